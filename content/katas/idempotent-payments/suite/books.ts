@@ -149,6 +149,7 @@ export function createBooks(schedule: Schedule): Books {
         settledAt: null,
         settledIn: -1,
         effectIn: null,
+        effectAt: null,
         outcome: null,
         faulted: false,
         wrote: false,
@@ -174,6 +175,7 @@ export function createBooks(schedule: Schedule): Books {
       if (call.moved) moves += 1;
       const run = runs[call.request]!;
       if (failed !== null && call.faulted) run[call.name === 'create' ? 'chargeFailed' : 'storeFailed'] = true;
+      call.effectAt = at;
       call.effectIn = run.lastIn = told(call, run)
         ? happen({ kind: 'effect', at, call, entries: store.entries(at), moves, failed })
         : passOver(call, 1);

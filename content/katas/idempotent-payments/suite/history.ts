@@ -33,6 +33,7 @@ export interface Call {
   settledIn: number;
   /** The event in which it took effect; null where it had none. */
   effectIn: number | null;
+  effectAt: number | null;
   outcome: Outcome | null;
   /** Whether a fault made it fail. */
   faulted: boolean;

@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { run } from './testing/judge-in-process.ts';
+import { mutantOf } from '../../../testing/mutants.ts';
+import { judge, run } from './testing/judge-in-process.ts';
+import { clock } from './words.ts';
 
 const plain = readFileSync(join(import.meta.dirname, '../solutions/plain.js'), 'utf8');
 const result = await run(plain);
@@ -28,4 +30,15 @@ test('a call says when it arrives, and so does its answer', () => {
   for (const { sent = [] } of events)
     for (const { id, arrives } of sent)
       expect(events.filter(({ message }) => message?.id === id).map(({ at }) => at)).toEqual(arrives);
+});
+
+test('a sentence names each event by its time in the trace, even a charge whose handler was killed', async () => {
+  const judged = await judge((await mutantOf('idempotent-payments', 'takes-over-and-charges-anew')).source);
+  if (judged.kind === 'crashed') throw new Error(judged.error);
+  expect(judged.violations.map(({ invariant }) => invariant)).toContain('crash-charged-once');
+  for (const { message, counterexample } of judged.violations) {
+    const { causes, cited = [], trace } = counterexample;
+    const named = cited.map((end) => message.slice(0, end).split(' at ').at(-1));
+    expect(named).toEqual(causes.map((cause) => clock(trace.events[cause]!.at)));
+  }
 });

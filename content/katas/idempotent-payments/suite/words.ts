@@ -32,7 +32,7 @@ const isSilent = ({ end }: Run): boolean => end.kind === 'killed' || end.kind ==
 export const made = (call: Call, by = call): Citation => when(call.issuedIn, call.issuedAt, by);
 /** When a call was carried out; when it was made, where it never was. */
 export const done = (call: Call): Citation =>
-  call.effectIn === null ? made(call) : when(call.effectIn, call.settledAt ?? call.issuedAt, call);
+  call.effectIn === null ? made(call) : when(call.effectIn, call.effectAt!, call);
 
 export const name = (run: Run): string => `request ${letter(run.index)}`;
 export const Name = (run: Run): string => `Request ${letter(run.index)}`;

@@ -27,7 +27,7 @@ export class Calm {
     this.#books = books;
     this.#liveness = liveness;
     this.#side = liveness.connected.map((index) => books.nodes[index] as NodeBook);
-    this.#watch = new Watch(calmAt, network);
+    this.#watch = new Watch(calmAt, network, liveness.rule);
   }
 
   /** Before each turn, and at the schedule's end, while the books are as the last turn left them: how the quiet found them. */

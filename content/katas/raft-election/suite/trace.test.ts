@@ -97,7 +97,9 @@ test('a counterexample of the bonus shows the partition: two sides, and every li
   session.explore(Infinity);
   const result = session.conclude();
   const violations = result.kind === 'explored' ? result.violations : [];
-  const { trace } = violations.find(({ invariant }) => invariant === 'partition-majority-elects')!.counterexample;
+  const { message, counterexample } = violations.find(({ invariant }) => invariant === 'partition-majority-elects')!;
+  expect(message).toContain('everyone on its side followed it');
+  const { trace } = counterexample;
   const reached = (from: number) => trace.events.map(({ node }) => node).filter((to) => !trace.cuts!.some((cut) => cut.from === from && cut.to === to)); // prettier-ignore
   const sides = new Set(Array.from({ length: trace.nodes }, (_, node) => [...new Set(reached(node))].sort().join()));
   expect([...sides].map((side) => side.split(',').length).sort()).toEqual([2, 3]);

@@ -38,11 +38,14 @@ export const partitionMajorityElects = {
  */
 export class Watch {
   readonly #calmAt: number;
+  /** Who has to follow the leader, in a sentence. */
+  readonly #everyone: string;
   /** From when on nothing that happened before the calm has any further consequence for a leader that everyone follows. */
   readonly quietAt: number;
   #settled: (Entry & { leader: NodeBook; term: number }) | null = null;
 
-  constructor(calmAt: number, { delayMaxMs, spikeMs }: Network) {
+  constructor(calmAt: number, { delayMaxMs, spikeMs }: Network, rule: string) {
+    this.#everyone = rule === partitionMajorityElects.id ? 'everyone on its side' : 'everyone';
     this.#calmAt = calmAt;
     const stragglersMs = delayMaxMs + spikeMs;
     // Followers have heard from their leader again, and it from them: it may step down when it hears from no majority.
@@ -71,7 +74,7 @@ export class Watch {
       return null;
     }
     if (turn.term !== settled.term || turn.election || settled.leader.role !== 'Leader') {
-      return finding`${Name(settled.leader)} led term ${settled.term} and everyone followed it ${when(settled)}; nothing failed after that, and yet ${turn.election ? `${name(turn.node)} started an election` : `${name(turn.node)} ${turn.term === settled.term ? 'became' : `went to term ${turn.term} as`} a ${turn.role.toLowerCase()}`} ${when(turn, turn)}.`;
+      return finding`${Name(settled.leader)} led term ${settled.term} and ${this.#everyone} followed it ${when(settled)}; nothing failed after that, and yet ${turn.election ? `${name(turn.node)} started an election` : `${name(turn.node)} ${turn.term === settled.term ? 'became' : `went to term ${turn.term} as`} a ${turn.role.toLowerCase()}`} ${when(turn, turn)}.`;
     }
     return turn.at >= settled.at + watchedMs ? 'seen' : null;
   }
