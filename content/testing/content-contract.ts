@@ -146,7 +146,7 @@ async function testJudgedContentOf(kata: Kata): Promise<void> {
         const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
         if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
         expect(timesTheShortest(known, slug, file, killing)).toBeLessThanOrEqual(2);
-        expect(troubleSeeing(killing)).toEqual([]);
+        expect(verdict.violations.flatMap(troubleSeeing)).toEqual([]);
       }
     },
   );

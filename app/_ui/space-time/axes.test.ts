@@ -5,7 +5,7 @@ import { placesOf } from './lane-order.ts';
 import { layoutSpaceTime } from './layout.ts';
 import { partitionInWords, partitionsOf } from './partitions.ts';
 import { clipped, textWidth, wrapped } from './text-width.ts';
-import { eventOnTheAxis, onTheAxis } from './ticks.ts';
+import { eventOnTheAxis, hairlineOf, onTheAxis } from './ticks.ts';
 
 const local = (at: number, node = 0): TraceEvent => ({ at, node, kind: 'local', state: {} });
 const both = (a: number, b: number, since: number, until?: number): Cut[] => [{ from: a, to: b, since, until }, { from: b, to: a, since, until }]; // prettier-ignore
@@ -81,4 +81,14 @@ test('texts are measured, broken and cut to a width', () => {
   expect(wrapped('votes for node 2', 12, 60, 3)).toEqual(['votes for', 'node 2']);
   expect(wrapped('unbreakable', 12, 20, 3)).toBeNull();
   expect(clipped('k'.repeat(255), 12, 60)).toMatch(/^k+…$/);
+});
+
+test('a hairline stops short of the labels in its way, and of no others', () => {
+  const labels = [
+    { x1: 180, x2: 200, y1: 5, y2: 20 },
+    { x1: 50, x2: 80, y1: 0, y2: 15 },
+    { x1: 100, x2: 120, y1: 12, y2: 27 },
+  ];
+  const pieces = hairlineOf({ y: 10, text: '5' }, 0, 200, labels);
+  expect(pieces.map(({ from, to }) => `${from.x}–${to.x}`)).toEqual(['0–47', '83–177']);
 });

@@ -9,6 +9,7 @@ import { type Emphasis, MessageMark } from './message-mark.tsx';
 import type { MessageLine } from './messages.ts';
 import { type Pen, penOf } from './pen.ts';
 import { textWidth } from './text-width.ts';
+import { hairlineOf } from './ticks.ts';
 import { Words } from './words-mark.tsx';
 
 export interface DrawingProps {
@@ -78,11 +79,13 @@ interface Part {
 function Axis({ layout, pen }: Part) {
   const { axis } = layout.measures;
   const turned = pen.direction === 'right';
-  return layout.ticks.map(({ y, text }) => {
+  return layout.ticks.map((tick) => {
+    const { y, text } = tick;
+    const hairline = hairlineOf(tick, axis, layout.width, layout.labels);
     const at = pen.at(turned ? { x: axis - 10, y } : { x: axis - 6, y: y + 4 });
     return (
       <g key={y} aria-hidden="true">
-        <path className="tick" d={pen.line({ x: axis, y }, { x: layout.width, y })} />
+        <path className="tick" d={hairline.map(({ from, to }) => pen.line(from, to)).join('')} />
         <text className="axis" x={at.x} y={at.y} textAnchor={turned ? 'middle' : 'end'}>
           {text}
         </text>

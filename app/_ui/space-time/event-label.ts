@@ -3,7 +3,7 @@ import type { EventWords } from '../story/words.ts';
 import { clipped, wrapped } from './text-width.ts';
 
 /** Lanes as far apart as this have room for whole labels. */
-export const roomy = 165;
+export const roomy = 140;
 
 /** Pixels: less of a text says nothing. */
 const leastClipped = 56;
@@ -41,6 +41,8 @@ export function variantsOf({ deed, label, brief }: EventWords, { gap, widths, si
   if (first || cited)
     variants.push([short], ...folded([short], 2, room), ...inTwo(short, size), [short.split(', ')[0]!]);
   if (cited && !first && !brief) variants.push([deed.toLowerCase()], ...folded([deed.toLowerCase()], 3, room));
+  // Beside its number on a phone, an amount fits only above its currency.
+  if (cited && /^[\d.,]+ [A-Z]{3}$/.test(brief)) variants.push(brief.split(' '));
   const widest = widths[0] ?? 0;
   if (cited && widest > leastClipped) variants.push([clipped(first || brief, size, widest)]);
   return variants.filter(([line = '']) => line !== '');

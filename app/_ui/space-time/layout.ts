@@ -74,7 +74,7 @@ function filled(plan: Plan, telling: Telling | null) {
   const { fill = 0 } = plan.options;
   const { top, row } = plan.measures;
   const { y2 } = usual.marks.span;
-  const wider = Math.min(2, (fill - 8 - top) / Math.max(1, y2 - top));
+  const wider = Math.min(3, (fill - 8 - top) / Math.max(1, y2 - top));
   return wider > 1.05 ? placeWords({ ...plan, measures: { ...plan.measures, row: row * wider } }, telling) : usual;
 }
 

@@ -51,7 +51,7 @@ function signsIn({ lanes, cone, events, rivals, messages, cuts }: SpaceTimeLayou
     ['cone', 'what led to it', cone.some(({ from, to }) => from.x !== to.x || from.y !== to.y)],
     ['charge', 'money moved', events.some(({ sign }) => sign === 'charge')],
     ['ring', 'the other leader', rivals.length > 0],
-    ['ring', 'the other event', pair !== undefined && pair.sign !== 'charge'],
+    ['ring', 'compare with this event', pair !== undefined && pair.sign !== 'charge'],
     ['ringed-charge', 'the first charge', pair?.sign === 'charge'],
     ['refused', records.size > 0 ? 'refused or failed' : 'refused', messages.some(({ tone, fate }) => tone === 'refuse' && fate === 'received')],
     ['flying', 'on its way', fates.has('flying')],

@@ -4,6 +4,7 @@
  */
 import type { Trace } from '../../../grader/contract/trace.ts';
 import { moment } from '../story/moment.ts';
+import type { Box, Segment } from './geometry.ts';
 import type { TimeScale } from './time-scale.ts';
 
 /** A moment on the axis. */
@@ -15,6 +16,8 @@ export interface Tick {
 /** Pixels between two ticks: what one wishes, and the least. */
 const wished = 56;
 const least = 20;
+/** Pixels between a hairline and a label. */
+const clearance = 3;
 /** Milliseconds that are told as such. */
 const inFull = 10_000;
 
@@ -30,7 +33,11 @@ export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[]
   }
   const ticks: Tick[] = [];
   const put = (y: number, text: string) => {
-    if ([ticks.at(-1), ...named].every((other) => !other || Math.abs(y - other.y) >= least)) ticks.push({ y, text });
+    if (
+      [ticks.at(-1), ...named].every((other) => !other || Math.abs(y - other.y) >= least) &&
+      !named.some((other) => other.text === text)
+    )
+      ticks.push({ y, text });
   };
   const ends = [...scale.breaks.map(({ next }) => next), events.length].filter((next) => next > 0);
   let first = 0;
@@ -49,6 +56,14 @@ export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[]
     first = end;
   }
   return [...ticks, ...named].sort((a, b) => a.y - b.y);
+}
+
+/** A tick's hairline from `x1` to `x2`, in pieces that stop short of the labels in its way. */
+export function hairlineOf({ y }: Tick, x1: number, x2: number, labels: readonly Box[]): Segment[] {
+  const inTheWay = labels.filter((label) => label.y1 <= y && y <= label.y2).sort((a, b) => a.x1 - b.x1);
+  const starts = [x1, ...inTheWay.map((label) => label.x2 + clearance)];
+  const ends = [...inTheWay.map((label) => label.x1 - clearance), x2];
+  return starts.flatMap((x, piece) => (x < ends[piece]! ? [{ from: { x, y }, to: { x: ends[piece]!, y } }] : []));
 }
 
 /** 1, 2 or 5 of a power of ten, and no part of a millisecond. */

@@ -140,7 +140,9 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, { telling, measures, ga
       first: mark.x < (span.x1 + span.x2) / 2 ? 'left' : 'right',
       // Far from its event, a text without a number seems to be another's.
       outs: isCited(mark) ? nearby : [],
-      ...(mark.broken ? { far: alongTheRule } : {}),
+      ...(mark.broken
+        ? { far: alongTheRule.filter((out) => direction === 'right' || out + reach < gap - numberRoom) }
+        : {}),
     },
     under:
       mark.broken && rule && direction === 'down'

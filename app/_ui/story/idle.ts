@@ -22,7 +22,8 @@ export const idleness: Readonly<Record<Kata, Idleness>> = {
       if (senders.length === 0) return counted(run.length, 'timer');
       const [leader] = senders;
       const whose = senders.every((one) => one === leader) ? ` of ${namesOf(trace).inText(leader!)}` : '';
-      return `${counted(senders.length, 'heartbeat')}${whose}`;
+      const answers = run.filter(({ message }) => message?.type === 'AppendEntriesReply').length;
+      return `${counted(senders.length, answers >= senders.length ? 'answered heartbeat' : 'heartbeat')}${whose}`;
     },
   },
   payments: {

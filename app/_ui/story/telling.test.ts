@@ -83,6 +83,7 @@ describe('a customer who pays twice', () => {
       'the same, sent again',
       'A’s claim',
       'refused to B',
+      'no downstream key',
       'charges without a claim',
       '19.99 EUR charged',
       'record completed / 201, ch_1',
@@ -103,4 +104,54 @@ test('a source that breaks a rule by itself has no process that did anything', (
   expect(story(trace, { violatedAt: 0, rule: 'handler-under-30-lines' })).toEqual([
     'The source is read: 41 lines of code, to be under 30',
   ]);
+});
+
+describe('the picture names the cause', () => {
+  const changed = (trace: Trace, changes: Record<number, Partial<TraceEvent>>): Trace => ({
+    ...trace,
+    events: trace.events.map((event, index) => ({ ...event, ...changes[index] })),
+  });
+
+  test('of a node that saved its term and does not load it', () => {
+    const trace = changed(twoLeaders, { 10: { state: { currentTerm: 0, votedFor: null, state: 'Follower' } } });
+    expect(labels(trace)[10]).toBe('restarts in term 0, / its disk has term 1');
+  });
+
+  test('of a second leader whose own vote was spent', () => {
+    const trace = changed(twoLeaders, { 13: { ledger: { votes: { given: [0, 2], held: [2, 1] } } } });
+    expect(labels(trace, twoLeadersCited)[13]).toBe('second leader of term 1 / after voting twice in it');
+  });
+
+  test('of a late election, if a refusal moved the timer', () => {
+    const cited = { rule: 'election-not-late', causes: [4, 6, 13], violatedAt: 13 };
+    const refusal = (due: number) =>
+      labels(changed(twoLeaders, { 4: { timers: [400] }, 6: { timers: [due] } }), cited)[6];
+    expect(refusal(460)).toBe('resets timer to 460 ms / refuses node 0');
+    expect(refusal(400)).toBe('refuses node 0 / has voted for itself');
+  });
+
+  test('of a vote that arrives twice', () => {
+    const first = twoLeaders.events[8]!.message!;
+    const second = { ...first, id: 99 };
+    const telling = tellingOf(changed(twoLeaders, { 11: { message: second } }));
+    expect([first, second].map((message) => telling.message(message)?.label)).toEqual(['granted', 'granted again']);
+  });
+
+  test('of a second charge under another downstream key', () => {
+    const under = (index: number, idempotencyKey: string) => ({
+      message: { ...paidTwice.events[index]!.message!, body: { idempotencyKey } },
+    });
+    expect(labels(changed(paidTwice, { 10: under(10, 'a'), 13: under(13, 'b') }))[8]).toBe('new downstream key');
+    expect(labels(changed(paidTwice, { 10: under(10, 'a'), 13: under(13, 'a') }))[8]).toBe('');
+  });
+
+  test('of a wrong merge, by what the message carried', () => {
+    const message = { id: 0, from: 0, to: 1, body: { lamport: 3, vector: [3, 0] } };
+    const trace: Trace = {
+      nodes: 2,
+      events: [{ at: 0, node: 1, kind: 'receive', message, state: { lamport: 1, vector: [0, 1] } }],
+    };
+    expect(tellingOf(trace, { causes: [0] }).message(message)?.label).toBe('carries [3,0]');
+    expect(tellingOf(trace).message(message)).toBeNull();
+  });
 });

@@ -27,7 +27,8 @@ export const Claim = memo(function Claim({ execution, rule, onPick }: ClaimProps
         <h1 id="claim">{headOf(execution)}</h1>
         {rule && (
           <p className="claim-rule">
-            <WithCode>{rule.title}</WithCode>. <span className="text-ink-3">{rule.source}</span>
+            <WithCode>{rule.title}</WithCode>.{' '}
+            <span className="text-ink-3">{rule.source.replace(/^the /, 'The ')}</span>
           </p>
         )}
       </div>

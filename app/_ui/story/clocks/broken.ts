@@ -39,8 +39,7 @@ export const brokenClocks: Breaches<Tick> = {
     tick.event.ledger ? null : clockAnd(tick, 'wrong order', `should exceed tick ${tick.other ?? '–'}`),
   'concurrent-pairs-are-concurrent': (tick) =>
     clockAnd(tick, 'concurrent?', tick.other === null ? 'paired with itself' : `“concurrent” with tick ${tick.other}`),
-  'concurrent-pairs-complete': ({ other }) =>
-    breach('not listed', `concurrent with tick ${other ?? '–'},`, 'not listed'),
+  'concurrent-pairs-complete': (tick) => clockAnd(tick, 'pair missed', 'concurrent pair missed'),
   'pairs-in-order-once': (tick) => clockAnd(tick, 'listed wrongly', `listed wrongly with ${tick.other ?? '–'}`),
   'answers-well-formed': (tick) => clockAnd(tick, 'unreadable', 'its pairs are unreadable'),
   'verify-reports-every-fault': (tick) => clockAnd(tick, 'not reported', 'verify() finds no fault'),

@@ -10,6 +10,8 @@ export function clocksTelling(scene: Scene): KataTelling {
   const { trace, names, causes, rule: shown } = scene;
   // A rule about Lamport's time is seen in Lamport's time.
   const inShort = shown?.startsWith('lamport-') ? lamportInShort : stampInShort;
+  const receives = causes.map((index) => trace.events[index]).filter((event) => event?.kind === 'receive');
+  const citedMessages = new Set(receives.map((event) => event?.message?.id));
   return {
     event(index) {
       const event = trace.events[index]!;
@@ -23,7 +25,11 @@ export function clocksTelling(scene: Scene): KataTelling {
         brief: inShort(event.state),
       };
     },
-    message: () => null,
+    // What a cited receive was handed tells a wrong merge from a wrong send.
+    message({ id, body }) {
+      const carried = citedMessages.has(id) ? inShort(body) : '';
+      return carried === '' ? null : { label: `carries ${carried}`, brief: carried };
+    },
     breach(rule, index) {
       const other = causes.find((cause) => cause !== index);
       const tick = {

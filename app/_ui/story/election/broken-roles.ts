@@ -2,15 +2,18 @@
 import { breach, type Breach, type Breaches } from '../breach.ts';
 import { logEndIn } from './logs.ts';
 import { type Errand, errandOf } from './messages.ts';
-import { type Moment, sentTo, standsAs, tallyOf, won } from './moment.ts';
+import { type Moment, selfOf, sentTo, standsAs, tallyOf, won } from './moment.ts';
 import { neverALeader } from './broken-timing.ts';
 import { standingOf } from './standing.ts';
 
 export const brokenRoles: Breaches<Moment> = {
   'single-leader-per-term': (moment) => {
-    if (won(moment))
-      return breach('second leader', `second leader of term ${moment.is.term}`, `with ${tallyOf(moment)}`);
-    return breach('second leader', 'acts as second leader', `of term ${termLed(moment)}`);
+    if (!won(moment)) return breach('second leader', 'acts as second leader', `of term ${termLed(moment)}`);
+    const { given, held } = moment.scene.votes[moment.index]!;
+    // The tally leaves out a node's own second vote, and would look like a miscounted majority.
+    const isSpent = given.includes(selfOf(moment)) && !held.includes(selfOf(moment));
+    const how = isSpent ? 'after voting twice in it' : `with ${tallyOf(moment)}`;
+    return breach('second leader', `second leader of term ${moment.is.term}`, how);
   },
   'one-vote-per-term': (moment) => {
     const to = sentTo(moment, 'grants')[0];

@@ -1,5 +1,6 @@
 /** Kata 2: what happened to a node, and what it made of it, told from its state before and after and from what it sent. */
 import { enumerated } from '../reading.ts';
+import { before } from '../scene.ts';
 import type { EventWords } from '../words.ts';
 import { errandOf, termOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, standsInShort, won } from './moment.ts';
@@ -9,9 +10,26 @@ import { diskOf, unsaved } from './standing.ts';
 
 export function electionEvent(moment: Moment): EventWords {
   const words = wordsFor(moment);
+  const due = postponedUntil(moment);
+  if (due !== null) {
+    const reset = `resets timer to ${Math.round(due)} ms`;
+    const outcome = words.label.length > 0 ? `${words.outcome}; ${reset}` : reset;
+    return said(words.deed, outcome, [reset, ...words.label.slice(0, 1)], 'resets timer');
+  }
   // What the verdict cites is never without words, even where nothing came of it.
   if (words.label.length > 0 || !moment.scene.cited.has(moment.index)) return words;
   return { ...words, ...unchanged(moment) };
+}
+
+/**
+ * If an election came too late: the time to which a cited message moved the node's only timer. The sentence cites the last rightful reset
+ * first and the missed deadline last, so only events between them count.
+ */
+function postponedUntil({ scene, index, event }: Moment): number | null {
+  if (scene.rule !== 'election-not-late' || event.kind !== 'receive') return null;
+  if (!scene.causes.slice(1, -1).includes(index)) return null;
+  const [earlier, now] = [before(scene, index)?.timers, event.timers];
+  return earlier?.length === 1 && now?.length === 1 && now[0]! > earlier[0]! ? now[0]! : null;
 }
 
 /** A heartbeat that changes nothing else still restarts a timer. */
@@ -102,6 +120,10 @@ function crashes({ event }: Moment): EventWords {
 function restarts({ was, is, event }: Moment): EventWords {
   const holds = `term ${is.term ?? '–'}, ${typeof is.vote === 'number' ? `vote for ${is.vote}` : 'no vote'}`;
   const disk = diskOf(event);
+  if (disk?.term != null && is.term !== null && is.term < disk.term) {
+    const label = [`restarts in term ${is.term},`, `its disk has term ${disk.term}`];
+    return said('Restarts', `${holds}, though its disk has term ${disk.term}`, label, 'term not loaded');
+  }
   const ignored = disk !== null && typeof disk.vote === 'number' && disk.vote !== is.vote;
   if (ignored) return said('Restarts', `${holds}, though its disk has a vote`, ['restarts, ignoring the', `vote on disk: ${disk.vote as number}`], 'vote forgotten'); // prettier-ignore
   const forgets = typeof was?.vote === 'number' && typeof is.vote !== 'number';

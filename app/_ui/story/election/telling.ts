@@ -6,20 +6,25 @@ import { brokenRoles } from './broken-roles.ts';
 import { brokenTerms } from './broken-terms.ts';
 import { brokenTiming } from './broken-timing.ts';
 import { electionEvent } from './events.ts';
-import { electionMessage, termOf } from './messages.ts';
+import { electionMessage, errandOf, termOf } from './messages.ts';
 import { momentAt } from './moment.ts';
 import { standingOf } from './standing.ts';
 import { votesOf } from './votes.ts';
 
 const breaches = { ...brokenRoles, ...brokenTerms, ...brokenTiming };
+const grantedAgain = { label: 'granted again', brief: 'same vote' };
 
 export function electionTelling(base: Scene): KataTelling {
   const { trace, names } = base;
   const scene = { ...base, votes: votesOf(trace, names), firstLeader: firstLeaders(trace) };
   const foreign = foreignMessages(base);
+  const repeated = repeatedGrants(trace);
   return {
     event: (index) => electionEvent(momentAt(scene, index)),
-    message: (message: TraceMessage) => electionMessage(message, foreign.has(message.id)),
+    message: (message: TraceMessage) =>
+      repeated.has(message.id) && !foreign.has(message.id)
+        ? grantedAgain
+        : electionMessage(message, foreign.has(message.id)),
     breach: (rule, index) => (Object.hasOwn(breaches, rule) ? breaches[rule]!(momentAt(scene, index)) : null),
   };
 }
@@ -41,5 +46,18 @@ function foreignMessages(scene: Scene): ReadonlySet<number> {
     if (kind !== 'receive' || !message || !earlier) return;
     if (termOf(message) !== standingOf(earlier).term) found.add(message.id);
   });
+  return found;
+}
+
+/** Messages that repeat a vote which their receiver already got in another message. */
+function repeatedGrants({ events }: Trace): ReadonlySet<number> {
+  const firstIds = new Map<string, number>();
+  const found = new Set<number>();
+  for (const { kind, message } of events) {
+    if (kind !== 'receive' || !message || errandOf(message) !== 'grants') continue;
+    const vote = `${message.from} ${message.to} ${termOf(message)}`;
+    if (!firstIds.has(vote)) firstIds.set(vote, message.id);
+    else if (firstIds.get(vote) !== message.id) found.add(message.id);
+  }
   return found;
 }

@@ -27,7 +27,7 @@ export const brokenCalls: Breaches<PaymentMoment> = {
     return yetCharges(moment, `${whose} charge runs, yet`, 'charges, too');
   },
   'no-reprocessing': (moment) => yetCharges(moment, 'after the final answer,', 'charges again'),
-  'other-body-refused': either('another body’s key, yet', 'other body'),
+  'other-body-refused': either('the body differs, yet', 'other body'),
   'unavailable-is-503': either('store unavailable, yet', 'without store'),
   'left-claim-keeps-its-body': (moment) => {
     const claimed = moment.other && orderedBy(moment.other.event);
@@ -41,7 +41,11 @@ export const brokenCalls: Breaches<PaymentMoment> = {
   },
   'completed-is-terminal': overwritten,
   'saved-before-answered': ({ event }) =>
-    breach('too late', 'only after the answer,', event.message?.type === 'delete' ? 'releases its key' : 'saves it'),
+    breach(
+      'too late',
+      `not awaited: ${event.message?.type === 'delete' ? 'key freed' : 'saved'}`,
+      'only after the answer',
+    ),
   'calls-as-agreed': malformed,
 };
 

@@ -28,10 +28,13 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
   }
 }
 
-/** The line beside an event says what it asks for. Only a call that is cited, or a charge without a claim, has words of its own. */
-function charging({ trace, unclaimed, cited }: PaymentsScene, index: number): Pick<EventWords, 'label' | 'brief'> {
+/** The line beside an event says what it asks for. Only a cited call, or a charge that is unsafe, has words of its own. */
+function charging(scene: PaymentsScene, index: number): Pick<EventWords, 'label' | 'brief'> {
+  const { trace, unclaimed, cited } = scene;
   const { sent = [] } = trace.events[index]!;
   if (sent.some(({ id }) => unclaimed.has(id))) return { label: ['charges without a claim'], brief: 'no claim' };
+  const key = sent.map(({ id }) => scene.unrecognised.get(id)).find(Boolean);
+  if (key) return { label: [`${key} downstream key`], brief: `${key} key` };
   const [first] = sent;
   if (!first || !cited.has(index)) return { label: [], brief: '' };
   const call = askInWords(first).replace(/^create/, 'charges');

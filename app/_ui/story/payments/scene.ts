@@ -3,6 +3,7 @@ import type { Trace } from '../../../../grader/contract/trace.ts';
 import { isRequest, resultOf } from './calls.ts';
 import { type Move, movesOf } from './moves.ts';
 import { type Write, writesOf } from './records.ts';
+import { textIn } from '../reading.ts';
 import type { Scene } from '../scene.ts';
 
 export interface PaymentsScene extends Scene {
@@ -15,6 +16,8 @@ export interface PaymentsScene extends Scene {
   writeAt: ReadonlyMap<number, Write>;
   /** Calls made by a request that held no claim at the time, by the message's id. */
   unclaimed: ReadonlySet<number>;
+  /** Why the processor took a repeated charge for another one: it had no downstream key, or a new one. By the message's id. */
+  unrecognised: ReadonlyMap<number, 'no' | 'new'>;
 }
 
 export function paymentsSceneOf(scene: Scene): PaymentsScene {
@@ -27,6 +30,7 @@ export function paymentsSceneOf(scene: Scene): PaymentsScene {
     moveAt: new Map(moves.map((move) => [move.event, move])),
     writeAt: new Map(writesOf(scene.trace).map((write) => [write.event, write])),
     unclaimed: unclaimedCharges(scene.trace),
+    unrecognised: unrecognisedCharges(scene.trace, moves),
   };
 }
 
@@ -38,6 +42,19 @@ function unclaimedCharges({ events, lanes = [] }: Trace): ReadonlySet<number> {
     if (!isRequest(lanes[node])) continue;
     if (kind === 'receive' && message && resultOf(message) === 'true') holders.add(node);
     for (const { id, type } of sent) if (type === 'create' && !holders.has(node)) found.add(id);
+  }
+  return found;
+}
+
+function unrecognisedCharges({ events }: Trace, moves: readonly Move[]): ReadonlyMap<number, 'no' | 'new'> {
+  const firstKeys = new Map<string, string | null>();
+  const found = new Map<number, 'no' | 'new'>();
+  for (const { event, key } of moves) {
+    const { id, body } = events[event]!.message!;
+    const downstream = textIn(body, 'idempotencyKey');
+    if (!firstKeys.has(key)) firstKeys.set(key, downstream);
+    else if (downstream === null) found.set(id, 'no');
+    else if (downstream !== firstKeys.get(key)) found.set(id, 'new');
   }
   return found;
 }
