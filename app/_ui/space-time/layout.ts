@@ -44,7 +44,7 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
   const telling = options.telling ?? (measures.words ? tellingOf(trace, { violatedAt, causes, rule: options.rule }) : null);
   const { marks, labels, scale } = filled(plan, telling);
   const { rule } = marks;
-  const ticks = measures.axis > 0 ? ticksOf(trace, scale, causes) : [];
+  const ticks = measures.axis > 0 ? ticksOf(trace, scale, causes, direction) : [];
   return {
     ...marks,
     size,
@@ -53,7 +53,7 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
     width,
     height: options.height ?? marks.span.y2 + 4,
     heads: measures.words ? headsOf(trace, xs, width, direction) : [],
-    ticks: ticks.filter(({ y }) => !rule || Math.abs(y - rule.y) > 14),
+    ticks: ticks.filter(({ y, text }) => !rule || Math.abs(y - rule.y) > (direction === 'down' ? 14 : textWidth(text + rule.text, 11) / 2 + 12)),
     labels,
     ys: scale.ys,
   };

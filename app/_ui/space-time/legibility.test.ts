@@ -65,3 +65,14 @@ test('trouble is told in sentences', () => {
     expect.arrayContaining(['“here” covers event 0', 'Lane 0 runs through “here”']),
   );
 });
+
+test('every call of a payment says what it is, whether or not it is a cause', () => {
+  const { messages, labels } = layoutSpaceTime(chargedTwice.trace, {
+    size: 'full',
+    width: 765,
+    violatedAt: 0,
+    causes: [0],
+  });
+  expect(messages.some(({ lit }) => !lit)).toBe(true);
+  expect(labels.filter(({ about }) => about.kind === 'line')).toHaveLength(messages.length);
+});

@@ -7,6 +7,7 @@ import { badgeRadius } from './label-places.ts';
 import type { Label } from './labels.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { reachOf } from './marks.ts';
+import { textWidth } from './text-width.ts';
 import { hairlineOf } from './ticks.ts';
 
 export function troubleReading(layout: SpaceTimeLayout): string[] {
@@ -24,7 +25,16 @@ export function troubleReading(layout: SpaceTimeLayout): string[] {
     for (const { what, box } of things) if (overlap(label, box)) trouble.push(`${name} covers ${what}`);
     for (const { what, line, isLane } of lines) if (!(isLane && label.ground) && crosses(line, grown(label, -0.5))) trouble.push(`${what} runs through ${name}`); // prettier-ignore
   });
-  return [...trouble, ...namesMistaken(layout), ...numbersCovered(layout)];
+  return [...trouble, ...namesMistaken(layout), ...numbersCovered(layout), ...momentsCovered(layout)];
+}
+
+function momentsCovered({ ticks, rule, direction }: SpaceTimeLayout): string[] {
+  const moments = [...ticks, ...(rule ? [rule] : [])].sort((a, b) => a.y - b.y);
+  return moments.slice(1).flatMap(({ y, text }, place) => {
+    const earlier = moments[place]!;
+    const needed = direction === 'down' ? 12 : textWidth(earlier.text + text, 11) / 2;
+    return y - earlier.y < needed ? [`${text} covers ${earlier.text} on the axis`] : [];
+  });
 }
 
 /** Words of a message that stand nearer to another one, or beside its end. */

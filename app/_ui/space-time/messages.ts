@@ -4,7 +4,7 @@ import { kataOf } from '../story/kata.ts';
 import { isAsked, isError, resultOf } from '../story/payments/calls.ts';
 import type { CutBand } from './cuts.ts';
 import type { Point, Segment } from './geometry.ts';
-import { type Passage, passagesOf } from './passages.ts';
+import { isLate, type Passage, passagesOf } from './passages.ts';
 import { repliesAfterRequests } from './replies.ts';
 import type { TimeScale } from './time-scale.ts';
 import type { MessageTone } from './vocabulary.ts';
@@ -22,6 +22,7 @@ export interface MessageLine extends Segment {
   lit: boolean;
   /** Out for longer than the network usually takes: others have overtaken it. */
   late: boolean;
+  duplicate?: boolean;
 }
 
 interface Place {
@@ -43,8 +44,6 @@ interface Place {
   arrivesLater: ReadonlySet<number>;
 }
 
-/** What the network of kata 2 takes at most, in virtual milliseconds, unless it is meant to disturb. */
-const usualMost = 20;
 /** More of them than this hide what the picture is about. */
 const mostStrays = 3;
 
@@ -55,15 +54,14 @@ export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
   const isHidden = (index: number | undefined) => index === undefined || folded.has(index);
   const lines: MessageLine[] = [];
   for (const passage of passagesOf(trace, place.arrivesLater)) {
-    const { message, send, receive, arrives } = passage;
+    const { message, send, receive, duplicate } = passage;
     if (folded.size > 0 && isHidden(send) && isHidden(receive)) continue;
     const start = xs[send === undefined ? message.from : trace.events[send]!.node];
     const goal = xs[receive === undefined ? message.to : trace.events[receive]!.node];
     if (start === undefined || goal === undefined || (send === undefined && !ofTheJudge.has(message.from))) continue;
     const lit = receive === undefined ? place.isSentLit(send!, ofTheJudge.has(message.to)) : place.isLit(receive);
-    const delay = send === undefined || arrives === undefined ? 0 : arrives - trace.events[send]!.at;
     const ends = endsOf(passage, start, goal, place);
-    lines.push({ id: message.id, message, tone: toneIn(trace, message), send, receive, lit, late: isTimed && delay > usualMost, ...ends }); // prettier-ignore
+    lines.push({ id: message.id, message, tone: toneIn(trace, message), send, receive, lit, late: isTimed && isLate(trace, passage), duplicate, ...ends }); // prettier-ignore
   }
   const told = isTimed && ofTheJudge.size > 0 ? repliesAfterRequests(lines) : lines;
   const strays = told.filter(isStray);

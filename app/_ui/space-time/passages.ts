@@ -20,7 +20,16 @@ export interface Passage {
   /** When it arrives, or would have; in the trace's unit. */
   arrives?: number;
   fate: Fate;
+  /** The same message was received before. */
+  duplicate?: boolean;
 }
+
+/** What the network of kata 2 takes at most, in virtual milliseconds, unless it is meant to disturb. */
+const usualMost = 20;
+
+/** Whether a message of kata 2 was out for longer than usual. */
+export const isLate = ({ events }: Trace, { send, arrives }: Passage): boolean =>
+  send !== undefined && arrives !== undefined && arrives - events[send]!.at > usualMost;
 
 export function passagesOf(trace: Trace, arrivesLater: ReadonlySet<number>): Passage[] {
   const { events } = trace;
@@ -58,7 +67,7 @@ function read({ events }: Trace) {
   const receipts = new Map<number, number[]>();
   const dropped = new Set<number>();
   const passages: Passage[] = [];
-  let longest = 20;
+  let longest = usualMost;
   events.forEach((event, index) => {
     const { message, kind, at } = event;
     for (const sent of messagesSent(event)) if (!sends.has(sent.id)) sends.set(sent.id, { send: index, message: sent });
@@ -67,7 +76,14 @@ function read({ events }: Trace) {
     if (kind !== 'receive') return;
     const send = sends.get(message.id)?.send;
     if (send !== undefined) longest = Math.max(longest, at - events[send]!.at);
-    passages.push({ message, send, receive: index, arrives: at, fate: 'received' });
+    passages.push({
+      message,
+      send,
+      receive: index,
+      arrives: at,
+      fate: 'received',
+      duplicate: receipts.has(message.id),
+    });
     const earlier = receipts.get(message.id);
     if (earlier) earlier.push(at);
     else receipts.set(message.id, [at]);

@@ -18,9 +18,15 @@ export function layoutRecords(trace: Trace, x: number, scale: TimeScale, bottom:
     return ofKey.flatMap(({ event, record }, place): RecordStroke[] => {
       if (!record) return [];
       const next = ofKey[place + 1];
-      const expires = record.expires === null ? bottom : scale.at(record.expires);
+      const expires = record.expires === null ? bottom : expiryAt(scale, record.expires);
       const y2 = Math.min(bottom, expires, next ? scale.ys[next.event]! : bottom);
       return [{ x: track, y1: scale.ys[event]!, y2, look: record.status === 'completed' ? 'completed' : 'claim' }];
     });
   });
+}
+
+/** A record that expires in time that was cut out lasts until the cut: in proportion, an hour of a day would look like no time at all. */
+function expiryAt(scale: TimeScale, moment: number): number {
+  const after = scale.next(moment);
+  return scale.breaks.find(({ next }) => next === after)?.y ?? scale.at(moment);
 }

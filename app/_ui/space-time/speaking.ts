@@ -50,7 +50,7 @@ function speak(plan: Plan, marks: Marks, telling: Telling, everyCause: boolean):
   /** Messages with words, by place. */
   const spoken = new Set<number>();
   const byIndex = new Map(marks.events.map((mark) => [mark.index, mark]));
-  for (const wanted of wantedWords(marks, { telling, measures, direction, gap, rival, brief: trace.events.length > manyEvents, clocks: kataOf(trace) === 'clocks' })) {
+  for (const wanted of wantedWords(marks, { telling, measures, direction, gap, rival, brief: trace.events.length > manyEvents, trace, kata: kataOf(trace) })) {
     const { about, unless } = wanted;
     if (unless !== undefined && spoken.has(unless)) continue;
     const { label, badge, found, whole } = place(wanted, obstacles, direction);
@@ -65,7 +65,7 @@ function speak(plan: Plan, marks: Marks, telling: Telling, everyCause: boolean):
     if (mark && (isCited || everyCause)) crowded.push(mark.index);
     if (about.kind === 'rival' && broken !== undefined) crowded.push(broken);
     const line = about.kind === 'line' && everyCause ? marks.messages[about.index] : undefined;
-    if (line?.lit) crowded.push(line.receive ?? line.send!);
+    if (line && (line.lit || trace.lanes)) crowded.push(line.receive ?? line.send!);
   }
   return { labels, crowded: [...new Set(crowded)] };
 } // prettier-ignore

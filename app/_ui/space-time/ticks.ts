@@ -5,6 +5,8 @@
 import type { Trace } from '../../../grader/contract/trace.ts';
 import { moment } from '../story/moment.ts';
 import type { Box, Segment } from './geometry.ts';
+import type { Direction } from './sizes.ts';
+import { textWidth } from './text-width.ts';
 import type { TimeScale } from './time-scale.ts';
 
 /** A moment on the axis. */
@@ -22,19 +24,23 @@ const clearance = 3;
 const inFull = 10_000;
 
 /** `cited`: events whose moments the sentence names, and so does the axis. */
-export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[]): Tick[] {
+export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[], direction: Direction): Tick[] {
+  // Turned, moments stand side by side and need their width.
+  const isApart = (one: Tick, other: Tick) =>
+    Math.abs(one.y - other.y) >=
+    (direction === 'down' ? least : Math.max(least, textWidth(one.text + other.text, 11) / 2 + 8));
   const { events, lanes } = trace;
   const named: Tick[] = [];
   for (const index of cited.filter((one) => one in events).sort((one, other) => one - other)) {
     const [{ at }, y, last] = [events[index]!, scale.ys[index]!, named.at(-1)];
     const text = onTheAxis(trace, at);
-    const isFree = !last || (y - last.y >= least && text !== last.text);
+    const isFree = !last || (isApart({ y, text }, last) && text !== last.text);
     if (isFree && !(lanes && at >= inFull)) named.push({ y, text });
   }
   const ticks: Tick[] = [];
   const put = (y: number, text: string) => {
     if (
-      [ticks.at(-1), ...named].every((other) => !other || Math.abs(y - other.y) >= least) &&
+      [ticks.at(-1), ...named].every((other) => !other || isApart({ y, text }, other)) &&
       !named.some((other) => other.text === text)
     )
       ticks.push({ y, text });

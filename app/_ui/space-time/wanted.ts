@@ -1,4 +1,7 @@
 /** Which words a picture needs, in the order in which they matter: where the rule broke, what its sentence cites, partitions, causes. */
+import type { Trace } from '../../../grader/contract/trace.ts';
+import { isUnreceived } from '../story/clocks/unreceived.ts';
+import type { Kata } from '../story/kata.ts';
 import type { MessageWords, Telling } from '../story/words.ts';
 import { brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
 import type { Wanted } from './labels.ts';
@@ -17,8 +20,8 @@ export interface Speech {
   rival: readonly string[];
   /** Long traces have words at events, and at the messages of cited ones only. */
   brief: boolean;
-  /** Kata 1: a clock that went on while a message was under way explains what its receiver makes of it. */
-  clocks: boolean;
+  trace: Trace;
+  kata: Kata;
 }
 
 /** Lanes closer than this need smaller letters. */
@@ -61,13 +64,20 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
     ...lines.filter(({ isNear }) => isNear).map(({ wanted }) => wanted),
     ...(speech.brief ? [] : lines.filter(({ isNear }) => !isNear)).map(({ wanted }) => wanted),
     ...own.filter(twice).map((wanted) => ({ ...wanted, unless: said.get(wanted.about.index)?.line })),
-    ...(speech.clocks && !speech.brief ? events.filter((mark) => isMeanwhile(mark, messages)).map((mark) => ({ ...ofEvent(mark, marks, speech), faint: true })) : []),
+    ...(speech.brief ? [] : events.filter((mark) => explains(mark, messages, speech))).map((mark) => ({ ...ofEvent(mark, marks, speech), faint: true })),
   ];
 } // prettier-ignore
 
+/** Whether an event that is no cause gets words all the same: any of a payment, and clocks that explain what became of a message. */
+function explains(mark: EventMark, messages: readonly MessageLine[], { kata, trace }: Speech): boolean {
+  if (mark.lit) return false;
+  if (kata === 'clocks') return isUnreceived(trace.events[mark.index]!) || isMeanwhile(mark, messages);
+  return kata === 'payments';
+}
+
 /** An event of the sender's, after it sent a message of the story and before that arrived. */
-const isMeanwhile = ({ lit, index, x }: EventMark, messages: readonly MessageLine[]): boolean =>
-  !lit && messages.some((line) => line.lit && line.from.x === x && line.send! < index && index < line.receive!);
+const isMeanwhile = ({ index, x }: EventMark, messages: readonly MessageLine[]): boolean =>
+  messages.some((line) => line.lit && line.from.x === x && line.send! < index && index < line.receive!);
 
 const isCited = ({ badge, broken }: EventMark): boolean => badge !== undefined || broken;
 
@@ -157,15 +167,16 @@ function namesIn({ label, brief }: MessageWords, gap: number): string[] {
   return [...new Set([label, label.includes(brief) ? brief : label.split(',')[0]!])];
 }
 
-/** Lost messages are no cause, but where there is room it is said what became of them. */
-function ofLine(line: MessageLine, index: number, { telling, gap }: Speech): Wanted | null {
+/** Causes and all of a payment's calls are named. Lost messages are no cause, but where there is room it is said what became of them. */
+function ofLine(line: MessageLine, index: number, { telling, gap, kata }: Speech): Wanted | null {
   const words = telling.message(line.message);
   const lost = line.fate === 'lost';
-  if (!words || !(line.lit || (lost && gap >= roomy))) return null;
-  const state = lost ? 'lost' : line.late ? 'late' : '';
+  const isNamed = line.lit || kata === 'payments';
+  if (!words || !(isNamed || (lost && gap >= roomy))) return null;
+  const state = lost ? 'lost' : line.duplicate ? 'duplicate' : line.late ? 'late' : '';
   const said = (text: string) => [[text, state].filter(Boolean).join(', ')];
   const whole = [...namesIn(words, gap).map(said), ...(state ? [[state]] : [])];
-  const variants = line.lit ? whole : [[state]];
+  const variants = isNamed ? whole : [[state]];
   const since = line.send ?? line.receive ?? 0;
   return {
     about: { kind: 'line', index },

@@ -1,6 +1,7 @@
 /** Which messages are under way after an event. */
 import type { Trace, TraceMessage } from '../../../grader/contract/trace.ts';
 import { messagesSent } from '../space-time/happened-before.ts';
+import { isUnreceived } from './clocks/unreceived.ts';
 import type { Kata } from './kata.ts';
 import { moment } from './moment.ts';
 import type { Names } from './names.ts';
@@ -12,7 +13,8 @@ import type { Flight } from './state-view.ts';
 const mostShown = 40;
 
 interface Sending extends Span {
-  message: TraceMessage;
+  /** Absent where the trace does not say whom it is for. */
+  message?: TraceMessage;
 }
 
 export function flightsOf(trace: Trace, names: Names, kata: Kata): (index: number) => readonly Flight[] {
@@ -20,6 +22,7 @@ export function flightsOf(trace: Trace, names: Names, kata: Kata): (index: numbe
   return (index) =>
     outAfter(index).map(({ message, from }) => {
       const since = from === index ? 'now' : `since ${moment(trace.events[from]!.at, kata)}`;
+      if (!message) return { what: 'message', from: names.short(trace.events[from]!.node), to: '?', since };
       return {
         what: inLine(message.type ?? 'message', 40),
         from: names.short(message.from),
@@ -36,8 +39,14 @@ function sendingsOf(trace: Trace): readonly Sending[] {
     if (message && (kind === 'receive' || kind === 'drop')) received.set(message.id, index);
   });
   const longest = longestFlight(trace, received);
-  return events.flatMap((event, from) =>
-    messagesSent(event).map((message) => ({ message, from, until: lastOut(trace, message, from, received, longest) })),
+  return events.flatMap((event, from): Sending[] =>
+    isUnreceived(event)
+      ? [{ from, until: events.length - 1 }]
+      : messagesSent(event).map((message) => ({
+          message,
+          from,
+          until: lastOut(trace, message, from, received, longest),
+        })),
   );
 }
 

@@ -1,5 +1,6 @@
 /** Folds what repeats itself and changes nothing, such as heartbeats, into one line. */
 import type { Trace } from '../../../grader/contract/trace.ts';
+import { eventsAfterCutChanges } from './election/network.ts';
 import { idleness } from './idle.ts';
 import { kataOf } from './kata.ts';
 import type { Line } from './lines.ts';
@@ -10,6 +11,7 @@ export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {
   const { events } = trace;
   const { isIdle, leastFolded, inWords } = idleness[kataOf(trace)];
   const previous = previousOnLane(trace);
+  const cutChanges = eventsAfterCutChanges(trace);
   const lines: Line[] = [];
   let first = 0;
   const close = (end: number): void => {
@@ -23,7 +25,7 @@ export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {
       first = index;
     }
     const earlier = events[previous[index]!];
-    if (earlier && !kept.has(index) && isIdle(event, earlier)) return;
+    if (earlier && !kept.has(index) && !cutChanges.has(index) && isIdle(event, earlier)) return;
     close(index);
     lines.push({ kind: 'event', index });
     first = index + 1;

@@ -83,3 +83,27 @@ test('clocks stand beside what the judge counts only where that differs', () => 
   expect(part(stateReaderOf(trace)(1), 'Clocks')).toEqual(['Lamport 1 1*', 'vector [1,0] [1,1]*!']);
   expect(part(stateReaderOf(trace)(1), 'As the judge')).toEqual(['Lamport 1 1', 'vector [1,0] [0,1]']);
 });
+
+test('a record that has expired says when, and how long it had to live when it was written', () => {
+  const later = { ...paidTwice.events[0]!, at: 90_000_000, sent: [] };
+  const view = stateReaderOf({ ...paidTwice, events: [...paidTwice.events, later] })(14);
+  expect(part(view, 'Store').at(-1)).toBe('expires in 24 h none');
+  expect(view.notes).toEqual(['The record of order-81 expired at 24 h.']);
+});
+
+test('a simulation’s message that nobody receives stays in flight', () => {
+  const events = (['send', 'local'] as const).map((kind, at) => ({
+    at,
+    node: 0,
+    kind,
+    state: { lamport: at + 1, vector: [at + 1, 0] },
+  }));
+  expect(stateReaderOf({ nodes: 2, events })(1).flights).toEqual([
+    { what: 'message', from: '0', to: '?', since: 'since tick 0' },
+  ]);
+});
+
+test('a disk that caught up after a message was sent does not pass for saved in time', () => {
+  const { notes } = stateReaderOf(twoLeaders, { rule: 'durable-before-send', causes: [3] })(3);
+  expect(notes).toEqual(['The table shows the disk after this event, not at the moment when node 0 sent its message.']);
+});

@@ -23,7 +23,9 @@ export function tellingOf(trace: Trace, cited: Cited = {}): Telling {
     event(index) {
       const words = telling.event(index);
       const breach = isBroken(index) ? telling.breach(rule!, index) : null;
-      return fitted(breach ? broken(words, breach) : words);
+      const told = breach ? broken(words, breach) : words;
+      const outcome = [told.outcome, ...(telling.remarks?.get(index) ?? [])].filter(Boolean).join('; ');
+      return fitted({ ...told, outcome });
     },
     message(message) {
       const words = telling.message(message);

@@ -2,6 +2,7 @@
 import type { TraceEvent } from '../../../../grader/contract/trace.ts';
 import { brokenClocks } from './broken.ts';
 import { lamportIn, lamportInShort, stampInFull, stampInShort, vectorIn } from './stamps.ts';
+import { isUnreceived } from './unreceived.ts';
 import { inLine, textIn } from '../reading.ts';
 import { before, type Scene } from '../scene.ts';
 import type { KataTelling } from '../kata-telling.ts';
@@ -16,13 +17,14 @@ export function clocksTelling(scene: Scene): KataTelling {
     event(index) {
       const event = trace.events[index]!;
       const label = labelOf(event, inShort);
+      const waits = shown !== undefined && isUnreceived(event);
       const truth = event.ledger && stampInFull(event.ledger);
       const stamp = stampInFull(event.state);
       return {
         deed: deedOf(event, names.inText),
         outcome: [stamp, truth && `should be ${truth}`].filter(Boolean).join('; '),
-        label,
-        brief: inShort(event.state),
+        label: waits ? [...label, 'sent, not received'] : label,
+        brief: waits ? `${inShort(event.state)}, sent` : inShort(event.state),
       };
     },
     // What a cited receive was handed tells a wrong merge from a wrong send.

@@ -12,9 +12,11 @@ import type { Votes } from './votes.ts';
 
 const mostNotes = 5;
 
-export function electionNotes({ names, trace }: Scene, states: readonly LaneState[], counted: ReadonlyMap<TraceEvent, Votes>, index: number): string[] {
+export function electionNotes(scene: Scene, states: readonly LaneState[], counted: ReadonlyMap<TraceEvent, Votes>, index: number): string[] {
+  const { names, trace } = scene;
   const rivals = rivalLeaders(states);
   const notes = [
+    savedLateNote(scene, index),
     rivals.length > 1 ? `Nodes ${enumerated(rivals.map(names.id))} lead the same term.` : null,
     cutInWords(trace, names, trace.events[index]?.at ?? 0),
   ];
@@ -29,6 +31,15 @@ export function electionNotes({ names, trace }: Scene, states: readonly LaneStat
   if (states.some(({ kind }) => kind === 'hidden')) notes.push('The judge plays the nodes without a state: only their messages are known.');
   return notes.filter((note) => note !== null).slice(0, mostNotes);
 } // prettier-ignore
+
+/** The tables show the disk after the event, when it may have caught up with what the node sent. */
+function savedLateNote({ rule, causes, trace, names }: Scene, index: number): string | null {
+  if (rule !== 'durable-before-send' || index !== Math.max(...causes)) return null;
+  const event = trace.events[index]!;
+  const lost = unsaved(event);
+  if (diskOf(event) === null || lost.term || lost.vote) return null;
+  return `The table shows the disk after this event, not at the moment when ${names.inText(event.node)} sent its message.`;
+}
 
 /** For a request that the logs decide. */
 function logsNote(event: TraceEvent | undefined, names: Names): string | null {

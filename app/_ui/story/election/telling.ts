@@ -8,6 +8,7 @@ import { brokenTiming } from './broken-timing.ts';
 import { electionEvent } from './events.ts';
 import { electionMessage, errandOf, termOf } from './messages.ts';
 import { momentAt } from './moment.ts';
+import { networkRemarks } from './network.ts';
 import { standingOf } from './standing.ts';
 import { votesOf } from './votes.ts';
 
@@ -25,6 +26,7 @@ export function electionTelling(base: Scene): KataTelling {
       repeated.has(message.id) && !foreign.has(message.id)
         ? grantedAgain
         : electionMessage(message, foreign.has(message.id)),
+    remarks: networkRemarks(trace, names),
     breach: (rule, index) => (Object.hasOwn(breaches, rule) ? breaches[rule]!(momentAt(scene, index)) : null),
   };
 }

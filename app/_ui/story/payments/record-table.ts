@@ -15,8 +15,8 @@ export function recordTables(writes: readonly Write[]): (index: number, at: numb
 
 function recordTable({ event, key, record, before, beforeAt }: Write, index: number, at: number): StatePart {
   const now = living(record, at);
-  const row = (name: string, read: (record: StoredRecord) => string): StateRow => {
-    const [then, text] = [before ? read(before) : 'none', now ? read(now) : 'none'];
+  const row = (name: string, read: (record: StoredRecord, seenAt: number) => string): StateRow => {
+    const [then, text] = [before ? read(before, beforeAt ?? at) : 'none', now ? read(now, at) : 'none'];
     const cell = { text, changed: event === index && then !== text };
     return { name, cells: [{ text: then }, name === 'written by' && before && now ? { ...cell, odd: then !== text } : cell] }; // prettier-ignore
   };
@@ -27,7 +27,9 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
       row('status', ({ status }) => status),
       row('written by', ({ by }) => by),
       row('answer', ({ response }) => response ?? 'null'),
-      row('expires', ({ expires }) => (expires === null ? '–' : `in ${moment(Math.max(0, expires - at), 'payments')}`)),
+      row('expires', ({ expires }, seenAt) =>
+        expires === null ? '–' : `in ${moment(Math.max(0, expires - seenAt), 'payments')}`,
+      ),
     ],
   };
 }

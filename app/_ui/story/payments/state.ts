@@ -3,7 +3,9 @@ import { moment } from '../moment.ts';
 import type { Scene } from '../scene.ts';
 import type { PartsReader } from '../state.ts';
 import { keyLivesMs, moneyTable } from './money-table.ts';
+import { keyInShort } from './orders.ts';
 import { recordTables } from './record-table.ts';
+import { living, type Write } from './records.ts';
 import { requestsAfter } from './request-state.ts';
 import { type PaymentsScene, paymentsSceneOf } from './scene.ts';
 
@@ -26,6 +28,7 @@ function notesAfter({ trace, moves, moveAt, writeAt }: PaymentsScene, index: num
   const { record, before } = writeAt.get(index) ?? {};
   if (record && before && before.by !== record.by)
     notes.push(`Request ${record.by} wrote over the record of request ${before.by}.`);
+  notes.push(...expiryNotes(writeAt.values(), index, trace.events[index]?.at ?? 0));
   const move = moveAt.get(index);
   if (!move) return notes;
   const earlier = moves.find(({ event, key }) => event < index && key === move.key);
@@ -33,4 +36,11 @@ function notesAfter({ trace, moves, moveAt, writeAt }: PaymentsScene, index: num
     notes.push(`Money had moved for this key already, at ${moment(earlier.at, 'payments')}.`);
   if (!trace.events[index]!.sent?.length) notes.push('The money has moved, and nobody hears of it.');
   return notes;
+}
+
+/** Says why the record that was written last is gone, if nobody deleted it. */
+function expiryNotes(writes: Iterable<Write>, index: number, at: number): string[] {
+  const last = [...writes].findLast(({ event }) => event <= index);
+  if (!last?.record || living(last.record, at)) return [];
+  return [`The record of ${keyInShort(last.key, 28)} expired at ${moment(last.record.expires!, 'payments')}.`];
 }

@@ -1,0 +1,49 @@
+/** What the network did, in words. It has no events of its own, so each fact is told with the nearest event of a node. */
+import type { Trace } from '../../../../grader/contract/trace.ts';
+import { isLate, type Passage, passagesOf } from '../../space-time/passages.ts';
+import type { Names } from '../names.ts';
+import { enumerated } from '../reading.ts';
+import { cutInWords } from './cuts.ts';
+
+/** Clauses by event: partitions that began or ended before it, a duplicate or late message that it received, and what it sent in vain. */
+export function networkRemarks(trace: Trace, names: Names): ReadonlyMap<number, readonly string[]> {
+  const remarks = new Map<number, string[]>();
+  const remark = (index: number, words: string) => remarks.set(index, [...(remarks.get(index) ?? []), words]);
+  for (const index of eventsAfterCutChanges(trace)) {
+    const cut = cutInWords(trace, names, trace.events[index]!.at) ?? 'The network is whole again.';
+    remark(index, `by now ${cut.charAt(0).toLowerCase()}${cut.slice(1, -1)}`);
+  }
+  const passages = passagesOf(trace, new Set());
+  for (const passage of passages) {
+    const { send, receive, arrives, duplicate } = passage;
+    if (receive === undefined) continue;
+    if (duplicate) remark(receive, 'the message is a duplicate');
+    else if (isLate(trace, passage))
+      remark(receive, `the message is late: it took ${Math.round(arrives! - trace.events[send!]!.at)} ms`);
+  }
+  for (const [send, lanes] of unreached(passages)) {
+    const to = enumerated([...lanes].map(names.id));
+    remark(send, lanes.size === 1 ? `its message to node ${to} is lost` : `its messages to nodes ${to} are lost`);
+  }
+  return remarks;
+}
+
+/** The first event after each moment at which a link was cut or mended. */
+export function eventsAfterCutChanges({ events, cuts = [] }: Trace): ReadonlySet<number> {
+  const moments = new Set(cuts.flatMap(({ since, until = since }) => [since, until]));
+  return new Set(
+    [...moments].map((moment) => events.findIndex(({ at }) => at >= moment)).filter((index) => index >= 0),
+  );
+}
+
+/** By sending event, the lanes that no copy of a message reached. */
+function unreached(passages: readonly Passage[]): ReadonlyMap<number, ReadonlySet<number>> {
+  const surviving = new Set(
+    passages.filter(({ fate }) => fate !== 'lost' && fate !== 'down').map(({ message }) => message.id),
+  );
+  const found = new Map<number, Set<number>>();
+  for (const { send, message } of passages)
+    if (send !== undefined && !surviving.has(message.id))
+      found.set(send, (found.get(send) ?? new Set<number>()).add(message.to));
+  return found;
+}
