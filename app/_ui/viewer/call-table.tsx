@@ -48,7 +48,8 @@ export const CallTable = memo(function CallTable(props: StoryProps & { calls: re
                 )}
                 <Row
                   event={event}
-                  call={callAt.get(event)}
+                  call={line.kind === 'event' ? callAt.get(event) : undefined}
+                  folded={line.kind === 'fold' ? line.what : undefined}
                   row={first + by}
                   current={first + by === place}
                   aside={past.size > 0 && !past.has(event)}
@@ -75,16 +76,22 @@ interface RowProps {
   event: number;
   /** Absent where the sentence cites an event that is no call. */
   call: CallRow | undefined;
+  /** What the row stands for, if that is more than one event. */
+  folded: string | undefined;
   row: number;
   current: boolean;
   aside: boolean;
   narration: Narration;
 }
 
-const Row = memo(function Row({ event, call, row, current, aside, narration }: RowProps) {
+const Row = memo(function Row({ event, call, folded, row, current, aside, narration }: RowProps) {
   const broken = event === narration.violatedAt;
   const lane = narration.trace.events[event]!.node;
-  const words = call ?? { from: narration.names.short(lane), call: narration.telling.event(event).deed, answer: '' };
+  const words = call ?? {
+    from: narration.names.short(lane),
+    call: folded ?? narration.telling.event(event).deed,
+    answer: '',
+  };
   return (
     <tr
       data-row={row}
@@ -92,9 +99,7 @@ const Row = memo(function Row({ event, call, row, current, aside, narration }: R
       className={`${aside ? 'aside' : ''} ${broken ? 'broken' : ''}`}
     >
       <td className="num">{narration.figure(event)}</td>
-      <td>
-        <span className="story-n">{words.from}</span>
-      </td>
+      <td>{folded === undefined && <span className="story-n">{words.from}</span>}</td>
       <th scope="row" colSpan={call ? 1 : 2}>
         <button type="button" tabIndex={current ? 0 : -1}>
           {words.call} <CauseNumber number={narration.numberOf(event)} broken={broken} />

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../../grader/contract/trace.ts';
 import type { Shown } from './execution.ts';
+import { paidTwice, paidTwiceCited } from '../story/testing/paid-twice.ts';
 import { allLines, shortLines, storyOf } from './shown-lines.ts';
 
 const message = { id: 0, from: 0, to: 1 };
@@ -42,4 +43,11 @@ it('tells payments by their calls, and by what else the sentence cites', () => {
   const events = [on(0, { sent: [get] }), on(1, { kind: 'receive', message: get }), on(0), on(0)];
   const payments = { nodes: 3, lanes: ['Request A', 'Store', 'Processor'], events };
   expect(shortOf({ trace: payments, violatedAt: 3, causes: [3] })).toEqual([1, 3]);
+});
+
+it('gives what a handler printed a row among its calls', () => {
+  const events = paidTwice.events.with(4, { ...paidTwice.events[4]!, console: 'no record' });
+  const story = storyOf({ ...paidTwiceCited, trace: { ...paidTwice, events } });
+  const rows = shortLines(story, allLines(story, new Set()));
+  expect(rows.map((row) => row.kind === 'event' && row.index)).toEqual([2, 3, 4, 6, 7, 10, 12, 13]);
 });

@@ -35,7 +35,9 @@ export const allLines = ({ shown }: Story, opened: ReadonlySet<number>): Line[] 
 
 /** Those of `all` that belong to the short story; `all` itself where nothing would be left out, or nothing broke. */
 export function shortLines({ shown, past, calls }: Story, all: readonly Line[]): readonly Line[] {
-  const wanted = calls ? new Set([...calls.map(({ event }) => event), ...citedBy(shown)]) : past;
+  // A handler prints between its calls, so those events need rows of their own.
+  const printing = shown.trace.events.flatMap((event, index) => (event.console ? [index] : []));
+  const wanted = calls ? new Set([...calls.map(({ event }) => event), ...printing, ...citedBy(shown)]) : past;
   if (wanted.size === 0) return all;
   const short = all.filter((line) => (line.kind === 'event' ? wanted.has(line.index) : holdsAny(line, wanted)));
   return short.length === all.length ? all : short;

@@ -42,11 +42,14 @@ export function StateTable({ parts }: { parts: readonly StatePart[] }) {
   );
 }
 
+/** Characters of a status or an amount, which stay on one line: `in_progress`. */
+const shortMost = 11;
+
 function Cell({ text, changed, odd, broken }: StateCell) {
   const looks = [changed && 'changed', odd && 'odd', broken && 'broken'].filter(Boolean).join(' ');
   return (
     <td className={looks || undefined}>
-      <span>{text}</span>
+      <span className={text.length <= shortMost ? 'short' : undefined}>{text}</span>
       {changed && <span className="sr-only">, changed</span>}
       {odd && <span className="sr-only">, contradicted</span>}
       {broken && <span className="sr-only">, breaks the rule</span>}

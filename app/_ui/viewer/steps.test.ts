@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
 import type { Line } from '../story/lines.ts';
+import { paidTwice } from '../story/testing/paid-twice.ts';
 import { alongLane, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';
 
 const message = { id: 7, from: 0, to: 1 };
@@ -48,4 +49,9 @@ it('picks nodes by their own names, and by their places where they have others',
   expect(laneOfDigit({ ...trace, ids: [4, 0, 26] }, 0)).toBe(1);
   expect(laneOfDigit({ ...trace, ids: [4, 0, 26] }, 2)).toBe(2);
   expect(laneOfDigit(trace, 9)).toBeNull();
+});
+
+it('follows a request from the store to the processor in the table of calls', () => {
+  const calls = [2, 3, 6, 7, 10, 12, 13].map(event);
+  expect([2, 6, 7].map((from) => alongLane(paidTwice, calls, from, 1, true))).toEqual([6, 13, 10]);
 });

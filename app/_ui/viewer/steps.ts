@@ -2,6 +2,7 @@
 import type { Trace } from '../../../grader/contract/trace.ts';
 import { messagesSent } from '../space-time/happened-before.ts';
 import type { Line } from '../story/lines.ts';
+import { isAsked } from '../story/payments/calls.ts';
 
 /** The event at which one stands on a line: what folds has passed. */
 export const eventOf = (line: Line): number => (line.kind === 'event' ? line.index : line.last);
@@ -24,13 +25,23 @@ export function isShown(lines: readonly Line[], event: number): boolean {
   return line !== undefined && event <= eventOf(line);
 }
 
-/** The next event of the same lane that is shown, `by` 1 or −1 lines away; null where there is none. */
-export function alongLane({ events }: Trace, lines: readonly Line[], from: number, by: 1 | -1): number | null {
-  const lane = events[from]?.node;
+/** The next event of the same lane that is shown, `by` 1 or −1 lines away; null where there is none. `byCaller`: a call counts for its request. */
+export function alongLane(
+  trace: Trace,
+  lines: readonly Line[],
+  from: number,
+  by: 1 | -1,
+  byCaller = false,
+): number | null {
+  const laneOf = (index: number) => {
+    const { node, message } = trace.events[index] ?? {};
+    return byCaller && message && isAsked(trace, message) ? message.from : node;
+  };
+  const lane = laneOf(from);
   const start = placeOf(lines, from) + (by === 1 || isShown(lines, from) ? by : 0);
   for (let place = start; lines[place]; place += by) {
     const event = eventOf(lines[place]!);
-    if (events[event]?.node === lane) return event;
+    if (laneOf(event) === lane) return event;
   }
   return null;
 }

@@ -70,7 +70,8 @@ export function useStepping(story: Story, startAt: number): Stepping {
       start: () => toLine(0),
       end: () => toLine(Infinity),
       violation: () => to(now().story.shown.violatedAt),
-      alongLane: (by) => to(alongLane(now().story.shown.trace, now().lines, now().cursor, by)),
+      alongLane: (by) =>
+        to(alongLane(now().story.shown.trace, now().lines, now().cursor, by, now().lines === now().short)),
       message: () => to(nextOfMessage(now().story.shown.trace, now().cursor)),
       digit(digit) {
         const { trace } = now().story.shown;

@@ -32,7 +32,7 @@ function isTaken({ ctrlKey, metaKey, altKey, target }: KeyboardEvent, key: strin
   // Many keyboards have brackets only with AltGr, which counts as Ctrl and Alt, or with Option.
   if ((ctrlKey || metaKey || altKey) && !(altKey && (key === '[' || key === ']'))) return true;
   if (!(target instanceof HTMLElement)) return false;
-  // A slider has arrow keys of its own, and no use for letters.
-  if (target.matches('input[type=range]')) return key.length > 1;
+  // A slider handles arrows, Home and End itself. Its PageDown goes back, the opposite of a presenter's.
+  if (target.matches('input[type=range]')) return /^(Arrow|Home$|End$)/.test(key);
   return target.matches('textarea, select, [contenteditable], input:not([type=radio])');
 }
