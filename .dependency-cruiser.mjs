@@ -218,6 +218,8 @@ export default {
     may(e2e, ops, prisma, contract, publicContent, keys, mutants),
     // What each role gets at every address.
     { from: { path: e2e }, to: { path: '^app/_server/access/' } },
+    // Sample executions, to step through in a browser.
+    { from: { path: e2e }, to: { path: '^app/_ui/story/testing/' } },
     // An analysis in order, for a learner to write in a browser.
     { from: { path: e2e }, to: { path: '^content/katas/outage-postmortem/samples/' } },
     { from: { path: e2e }, to: { dependencyTypes: ['npm', 'npm-dev', 'core'] } },

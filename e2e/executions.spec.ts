@@ -1,19 +1,25 @@
 import type { Page } from '@playwright/test';
+import { paidTwice, paidTwiceCited } from '../app/_ui/story/testing/paid-twice.ts';
+import { twoLeaders, twoLeadersCited } from '../app/_ui/story/testing/two-leaders.ts';
+import type { Verdict } from '../grader/contract/verdict.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
-import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';
+import { brokenRule, failedVerdict, verdictShowing } from './harness/failed-verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
-/** A submission that failed; the address of its execution. */
-const execution = test.extend<{ address: string }>({
-  address: async ({ database, account }, provide) => {
-    const { id: attemptId } = await someAttempt(database, account.id);
-    const code = { kata: 'logical-clocks', language: 'typescript', source: Buffer.from('export class Process {}') };
-    const judged = { accountId: account.id, attemptId, ...code, state: 'done', verdict: failedVerdict } as const;
-    const { id } = await database.submission.create({ data: judged });
-    await provide(`/submissions/${id}/executions/${brokenRule}`);
-  },
+/** `store` keeps a submission with a verdict and returns its execution's address; `address` is that of one in kata 1. */
+const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promise<string>; address: string }>({
+  store: ({ database, account }, provide) =>
+    provide(async (verdict, rule) => {
+      const { kata } = verdict;
+      const { id: attemptId } = await someAttempt(database, account.id, { kata });
+      const code = { kata, language: 'typescript', source: Buffer.from('export class Process {}') };
+      const judged = { accountId: account.id, attemptId, ...code, state: 'done', verdict } as const;
+      const { id } = await database.submission.create({ data: judged });
+      return `/submissions/${id}/executions/${rule}`;
+    }),
+  address: async ({ store }, provide) => provide(await store(failedVerdict, brokenRule)),
 });
 
 const current = (page: Page) => page.getByRole('listitem').and(page.locator('[aria-current=step]'));
@@ -66,7 +72,51 @@ execution('an instructor fills the screen with it, without a keyboard', async ({
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeHidden();
   await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
   await page.getByRole('button', { name: 'Back one step' }).click();
-  await expect(page.getByText('tick 2', { exact: true })).toBeVisible();
+  // Ticks 1 and 2 are no causes, so the step passes over them.
+  await expect(page.getByText('tick 0', { exact: true })).toBeVisible();
+  await page.getByRole('slider').press('PageDown');
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);
   await page.getByRole('button', { name: 'Leave' }).click();
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeVisible();
+});
+
+execution('every key leads through an election', async ({ signedIn: page, store }) => {
+  await page.goto(await store(verdictShowing('raft-election', twoLeaders, twoLeadersCited), twoLeadersCited.rule));
+  const picture = page.getByRole('region', { name: 'Counterexample', exact: true });
+  await picture.getByRole('button', { name: /Crashes/ }).click();
+  const steps = [
+    [']', 'Restarts from disk'],
+    ['[', 'Crashes'],
+    ['ArrowRight', '2 of 3 votes: leader of term 1'],
+    ['Home', 'Starts'],
+    ['End', 'second leader'],
+    ['ArrowLeft', 'though it had voted for 0'],
+    ['m', 'second leader'],
+  ] as const;
+  for (const [key, told] of steps) {
+    await page.keyboard.press(key);
+    await expect(current(page)).toContainText(told);
+  }
+  await page.keyboard.press('c');
+  await expect(picture).toHaveAttribute('data-cone', 'off');
+  await page.keyboard.press('t');
+  await expect(picture).toContainClass('picture-right');
+
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('slider').fill('3');
+  await page.getByRole('button', { name: 'Copy link to this moment' }).click();
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copied).toContain(`${new URL(page.url()).pathname}?at=3`);
+  await page.goto(await copied());
+  await expect(page.getByRole('heading', { name: 'After step 4, at 162 ms' })).toBeVisible();
+  await expectAccessible(page);
+});
+
+execution('a payment’s calls fit into four columns', async ({ signedIn: page, store }) => {
+  await page.goto(await store(verdictShowing('idempotent-payments', paidTwice, paidTwiceCited), paidTwiceCited.rule));
+  const story = page.getByRole('region', { name: 'The execution in words' });
+  await expect(story.getByRole('columnheader')).toHaveText(['ms', 'From', 'Call', 'Answer']);
+  const [table, pane] = await Promise.all([story.locator('table').boundingBox(), story.boundingBox()]);
+  expect(table!.width).toBeLessThanOrEqual(pane!.width);
+  await expectAccessible(page);
 });

@@ -1,5 +1,5 @@
 /** A verdict as a stored submission has one: process 1 does not count its first event. What processes 0 and 2 do meanwhile led to nothing. */
-import type { TraceEvent } from '../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../grader/contract/trace.ts';
 import type { Verdict } from '../../grader/contract/verdict.ts';
 
 export const brokenRule = 'own-entry-counts-events';
@@ -12,7 +12,7 @@ const events: TraceEvent[] = [
   { at: 3, node: 1, kind: 'receive', message, state: { lamport: 2, vector: [1, 0, 0] }, ledger: { vector: [1, 1, 0] } },
 ];
 
-export const failedVerdict: Verdict = {
+export const failedVerdict: Extract<Verdict, { kind: 'failed' }> = {
   kind: 'failed',
   kata: 'logical-clocks',
   suite: '0123456789ab',
@@ -39,3 +39,17 @@ export const failedVerdict: Verdict = {
     },
   ],
 };
+
+/** The same verdict with another kata's execution. */
+export function verdictShowing(
+  kata: string,
+  trace: Trace,
+  { rule, ...cited }: { rule: string; violatedAt: number; causes: number[] },
+): Verdict {
+  const counterexample = { seed: 1, schedule: [], shrunkFrom: 30, trace, ...cited };
+  return {
+    ...failedVerdict,
+    kata,
+    violations: [{ invariant: rule, bonus: false, message: 'A rule broke.', counterexample }],
+  };
+}
