@@ -1,14 +1,15 @@
 'use client';
 /** Single keys of a page, by what `KeyboardEvent.key` calls them, letters in lower case. Not while something is typed, nor behind a dialog. */
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { isTyping } from '../prose/use-mark-keys.ts';
 
 export function useKeys(keys: Readonly<Record<string, (() => void) | undefined>>): void {
   const latest = useRef(keys);
-  useEffect(() => {
+  useLayoutEffect(() => {
     latest.current = keys;
   });
-  useEffect(() => {
+  // Listens before the first paint, so that a page that shows never drops a key.
+  useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       // Taken already: the second key of "go to".
       if (event.defaultPrevented || event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;

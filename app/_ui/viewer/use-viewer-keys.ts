@@ -1,16 +1,17 @@
 'use client';
 /** The viewer's keys. Those that step go on while they are held. */
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 
 export type Keys = Readonly<Record<string, (() => void) | undefined>>;
 
 /** `steps`: while they are held, too; `once`: at each press. Both by `KeyboardEvent.key`, letters in lower case. */
 export function useViewerKeys(steps: Keys, once: Keys): void {
   const latest = useRef({ steps, once });
-  useEffect(() => {
+  useLayoutEffect(() => {
     latest.current = { steps, once };
   });
-  useEffect(() => {
+  // Listens before the first paint, so that a page that shows never drops a key.
+  useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
       if (event.defaultPrevented || isTaken(event, key) || document.querySelector('dialog[open]')) return;
