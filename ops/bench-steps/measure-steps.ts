@@ -83,7 +83,8 @@ interface Opened {
 async function open({ page, address }: { page: Page; address: string }): Promise<Opened> {
   const startedAt = performance.now();
   await page.goto(address, { waitUntil: 'commit' });
-  await page.locator('svg.st .event').first().waitFor({ timeout: 120_000 });
+  // Checked at every frame: a locator would wait up to half a second between its checks.
+  await page.waitForFunction(() => document.querySelector('svg.st .event'), null, { timeout: 120_000 });
   const openMs = performance.now() - startedAt;
   await page.waitForLoadState('networkidle');
   return { page, session: await countWork(page), openMs };

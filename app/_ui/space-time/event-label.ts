@@ -29,6 +29,13 @@ export function brokenVariantsOf(
   return { variants: [[...label], ...folded(label, 2, { widths, size })], brief: [[brief], ...inTwo(brief, size)] };
 }
 
+/** For thousands of events at once: the short form, in one line or broken at its comma. Measuring every way to wrap them takes too long. */
+export function briefVariantsOf({ label: [first], brief }: EventWords): string[][] {
+  if (!first) return [];
+  const short = brief === '' || brief.endsWith('…') ? first : brief;
+  return short.includes(', ') ? [[short], short.split(/(?<=,) /)] : [[short]];
+}
+
 export function variantsOf({ deed, label, brief }: EventWords, { gap, widths, size, cited }: Room): string[][] {
   const room = { widths, size };
   // What it announces may be left out, and the word that announces it with it.
@@ -45,7 +52,9 @@ export function variantsOf({ deed, label, brief }: EventWords, { gap, widths, si
   if (cited && /^[\d.,]+ [A-Z]{3}$/.test(brief)) variants.push(brief.split(' '));
   const widest = widths[0] ?? 0;
   if (cited && widest > leastClipped) variants.push([clipped(first || brief, size, widest)]);
-  return variants.filter(([line = '']) => line !== '');
+  // Each variant is tried in dozens of places, so none is offered twice.
+  const distinct = new Map(variants.map((lines) => [lines.join('\n'), lines]));
+  return [...distinct.values()].filter(([line = '']) => line !== '');
 }
 
 /** Each line broken into at most so many, for each of the widths at which that can be done. */

@@ -27,7 +27,7 @@ export function placeWords(plan: Plan, telling: Telling | null) {
   for (let round = 1; ; round++) {
     const { marks } = laidOut;
     const { labels, crowded } = speak(plan, marks, telling, round <= 4 && trace.events.length <= fewEvents);
-    const pierced = piercedBy(marks);
+    const pierced = round < rounds ? piercedBy(marks) : [];
     if (round >= rounds || crowded.length + pierced.length === 0 || options.height) return { ...laidOut, labels };
     for (const index of pierced) room.set(index, (room.get(index) ?? 0) + measures.row * 0.35);
     for (const index of crowded) {

@@ -3,7 +3,7 @@ import type { Trace } from '../../../grader/contract/trace.ts';
 import { isUnreceived } from '../story/clocks/unreceived.ts';
 import type { Kata } from '../story/kata.ts';
 import type { MessageWords, Telling } from '../story/words.ts';
-import { brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
+import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
 import type { Wanted } from './labels.ts';
 import { type EventMark, reachOf } from './marks.ts';
 import type { MessageLine } from './messages.ts';
@@ -46,6 +46,7 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
   const said = new Map<number, { text: string; line: number }>();
   const lost = new Set<number | undefined>();
   const lines = messages.flatMap((line, index) => {
+    if (speech.brief && !concerns(line)) return [];
     const isLost = line.fate === 'lost' && !line.lit;
     // Once is enough for all that an event sent in vain.
     const wanted = isLost && lost.has(line.send) ? null : ofLine(line, index, speech);
@@ -62,7 +63,7 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
     ...ofMoments(marks, speech),
     ...own.filter((wanted) => !twice(wanted)),
     ...lines.filter(({ isNear }) => isNear).map(({ wanted }) => wanted),
-    ...(speech.brief ? [] : lines.filter(({ isNear }) => !isNear)).map(({ wanted }) => wanted),
+    ...lines.filter(({ isNear }) => !isNear).map(({ wanted }) => wanted),
     ...own.filter(twice).map((wanted) => ({ ...wanted, unless: said.get(wanted.about.index)?.line })),
     ...(speech.brief ? [] : events.filter((mark) => explains(mark, messages, speech))).map((mark) => ({ ...ofEvent(mark, marks, speech), faint: true })),
   ];
@@ -121,7 +122,7 @@ function ofMoments(
   ];
 }
 
-function ofEvent(mark: EventMark, { span, rule }: Marks, { telling, measures, gap, direction }: Speech): Wanted {
+function ofEvent(mark: EventMark, { span, rule }: Marks, { telling, measures, gap, direction, brief }: Speech): Wanted {
   const badge = mark.badge !== undefined && !mark.broken;
   const reach = reachOf(mark, measures);
   const size = gap < tight ? small : large;
@@ -133,7 +134,7 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, { telling, measures, ga
   const says =
     mark.broken && words.label.length > 0 && words.brief
       ? brokenVariantsOf(words, room)
-      : { variants: variantsOf(words, room) };
+      : { variants: brief && !room.cited ? briefVariantsOf(words) : variantsOf(words, room) };
   const { variants } = says;
   return {
     ...says,
