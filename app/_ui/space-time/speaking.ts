@@ -16,6 +16,8 @@ import { wantedWords } from './wanted.ts';
 const mostRounds = 7;
 /** Up to so many events every cause gets its words, whatever room that takes. */
 const fewEvents = 40;
+/** Up to so many, events move out of the way of passing lines. Among more, some line always passes one, and every round would be spent. */
+const untangledEvents = 200;
 const manyEvents = 1500;
 
 export function placeWords(plan: Plan, telling: Telling | null) {
@@ -27,7 +29,7 @@ export function placeWords(plan: Plan, telling: Telling | null) {
   for (let round = 1; ; round++) {
     const { marks } = laidOut;
     const { labels, crowded } = speak(plan, marks, telling, round <= 4 && trace.events.length <= fewEvents);
-    const pierced = round < rounds ? piercedBy(marks) : [];
+    const pierced = round < rounds && trace.events.length <= untangledEvents ? piercedBy(marks) : [];
     if (round >= rounds || crowded.length + pierced.length === 0 || options.height) return { ...laidOut, labels };
     for (const index of pierced) room.set(index, (room.get(index) ?? 0) + measures.row * 0.35);
     for (const index of crowded) {
