@@ -21,7 +21,8 @@ export function partitionsOf({ nodes, cuts = [] }: Trace): Partition[] {
   });
 }
 
-function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
+/** Nodes that reach one another, over others too, stand on one side. */
+export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
   const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
   const isOpen = (a: number, b: number) => !cut.has(`${a} ${b}`) || !cut.has(`${b} ${a}`);
   let sides: number[][] = [];

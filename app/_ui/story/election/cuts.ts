@@ -1,5 +1,6 @@
 /** Which nodes cannot reach one another at a moment, in a sentence. */
 import type { Trace } from '../../../../grader/contract/trace.ts';
+import { sidesOf } from '../../space-time/partitions.ts';
 import type { Names } from '../names.ts';
 import { enumerated } from '../reading.ts';
 
@@ -7,29 +8,10 @@ import { enumerated } from '../reading.ts';
 export function cutInWords({ nodes, cuts = [] }: Trace, names: Names, at: number): string | null {
   const now = cuts.filter(({ since, until = Infinity }) => since <= at && at < until);
   if (now.length === 0) return null;
-  const lost = new Set(now.map(({ from, to }) => `${from}>${to}`));
-  const sides = sidesOf(nodes, (one, other) => !lost.has(`${one}>${other}`) || !lost.has(`${other}>${one}`));
+  const sides = sidesOf(now, nodes);
   if (sides.length > 1)
     return `The network is cut: ${sides.map((side) => enumerated(side.map(names.id))).join(' | ')}.`;
   const [{ from, to }, ...others] = now as [(typeof now)[0], ...typeof now];
   const more = others.length === 0 ? '' : `, and on ${others.length} other link${others.length === 1 ? '' : 's'}`;
   return `Messages from ${names.inText(from)} to ${names.inText(to)} are lost${more}.`;
-}
-
-/** Nodes that reach one another, over others too, stand on one side. */
-function sidesOf(nodes: number, linked: (one: number, other: number) => boolean): number[][] {
-  const left = new Set(Array.from({ length: nodes }, (_, lane) => lane));
-  const sides: number[][] = [];
-  for (const first of left) {
-    const side = [first];
-    left.delete(first);
-    for (const one of side)
-      for (const other of left)
-        if (linked(one, other)) {
-          side.push(other);
-          left.delete(other);
-        }
-    sides.push(side.sort((a, b) => a - b));
-  }
-  return sides;
 }
