@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { paidTwice } from '../story/testing/paid-twice.ts';
 import { exchange } from './exchange.ts';
 import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 import { silentCauses, troubleReading } from './legibility.ts';
@@ -75,4 +76,10 @@ test('every call of a payment says what it is, whether or not it is a cause', ()
   });
   expect(messages.some(({ lit }) => !lit)).toBe(true);
   expect(labels.filter(({ about }) => about.kind === 'line')).toHaveLength(messages.length);
+});
+
+test('a record that expires while nothing happens is drawn up to the cut in time', () => {
+  const events = [...paidTwice.events, { ...paidTwice.events[0]!, at: 900_000_000, sent: [] }];
+  const { lanes, breaks } = layoutSpaceTime({ ...paidTwice, events }, { size: 'full', width: 806 });
+  expect(lanes[2]!.records.at(-1)!.y2).toBe(breaks.at(-1)!.y);
 });

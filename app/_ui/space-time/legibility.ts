@@ -8,7 +8,6 @@ import type { Label } from './labels.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { reachOf } from './marks.ts';
 import { textWidth } from './text-width.ts';
-import { hairlineOf } from './ticks.ts';
 
 export function troubleReading(layout: SpaceTimeLayout): string[] {
   const { labels, width } = layout;
@@ -70,18 +69,11 @@ function linesOf({
   lanes,
   cuts,
   rule,
-  ticks,
-  labels,
-  measures,
-  width,
 }: SpaceTimeLayout): { what: string; line: Segment; isLane?: boolean }[] {
   const down = (x: number, { y1, y2 }: { y1: number; y2: number }) => ({ from: { x, y: y1 }, to: { x, y: y2 } });
   return [
     ...messages.map((line) => ({ what: `Message ${line.id}`, line })),
     ...lanes.flatMap(({ x, node, strokes }) => strokes.map((stroke) => ({ what: `Lane ${node}`, line: down(x, stroke), isLane: true }))), // prettier-ignore
-    ...ticks
-      .flatMap((tick) => hairlineOf(tick, measures.axis, width, labels))
-      .map((line) => ({ what: 'A hairline', line })),
     ...cuts.map((cut) => ({ what: 'A cut', line: down(cut.edge, cut) })),
     ...(rule ? [{ what: 'The rule', line: { from: { x: rule.x1, y: rule.y }, to: { x: rule.x2, y: rule.y } } }] : []),
   ];
