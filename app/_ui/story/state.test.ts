@@ -107,3 +107,8 @@ test('a disk that caught up after a message was sent does not pass for saved in 
   const { notes } = stateReaderOf(twoLeaders, { rule: 'durable-before-send', causes: [3] })(3);
   expect(notes).toEqual(['The table shows the disk after this event, not at the moment when node 0 sent its message.']);
 });
+
+test('an update that keeps a record’s expiry does not mark it as changed', () => {
+  const events = [...paidTwice.events.slice(0, 12), { ...paidTwice.events[12]!, at: 3_600_009 }];
+  expect(part(stateReaderOf({ ...paidTwice, events })(12), 'Store').at(-1)).toBe('expires in 24 h in 23 h');
+});

@@ -68,7 +68,7 @@ describe('a customer who pays twice', () => {
     expect(story(paidTwice, paidTwiceCited).slice(6)).toEqual([
       'Receives A’s insert claim: answers true',
       'Receives B’s insert claim: answers false',
-      'Hears insert → true: calls create 19.99 EUR',
+      'Hears insert → true: calls create 19.99 EUR with no downstream key',
       'Hears insert → false: calls create 19.99 EUR without a claim',
       'Receives B’s create 19.99 EUR: 19.99 EUR charged, answers ch_1',
       'Hears create → ch_1: calls update: completed',

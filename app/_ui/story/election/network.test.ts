@@ -30,3 +30,8 @@ test('the story says when a partition begins and ends, and no fold hides that', 
     'no change; by now the network is whole again',
   ]);
 });
+
+test('the story calls no message lost if the trace does not say so', () => {
+  const events = [timer(10, { ...beat(0, 1, []), arrives: undefined }), { ...timer(500), node: 1 }];
+  expect(outcomes({ nodes: 2, events })[0]).toBe('sends heartbeats to 1');
+});

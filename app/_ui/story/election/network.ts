@@ -36,14 +36,14 @@ export function eventsAfterCutChanges({ events, cuts = [] }: Trace): ReadonlySet
   );
 }
 
-/** By sending event, the lanes that no copy of a message reached. */
+/** By sending event, the lanes that no copy of a message reached. Older traces note no arrivals, so a loss would be a guess. */
 function unreached(passages: readonly Passage[]): ReadonlyMap<number, ReadonlySet<number>> {
   const surviving = new Set(
     passages.filter(({ fate }) => fate !== 'lost' && fate !== 'down').map(({ message }) => message.id),
   );
   const found = new Map<number, Set<number>>();
   for (const { send, message } of passages)
-    if (send !== undefined && !surviving.has(message.id))
+    if (send !== undefined && message.arrives && !surviving.has(message.id))
       found.set(send, (found.get(send) ?? new Set<number>()).add(message.to));
   return found;
 }

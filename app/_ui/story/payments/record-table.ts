@@ -17,7 +17,8 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
   const now = living(record, at);
   const row = (name: string, read: (record: StoredRecord, seenAt: number) => string): StateRow => {
     const [then, text] = [before ? read(before, beforeAt ?? at) : 'none', now ? read(now, at) : 'none'];
-    const cell = { text, changed: event === index && then !== text };
+    // Compared at one moment: time that passes changes no expiry.
+    const cell = { text, changed: event === index && (before ? read(before, at) : 'none') !== text };
     return { name, cells: [{ text: then }, name === 'written by' && before && now ? { ...cell, odd: then !== text } : cell] }; // prettier-ignore
   };
   return {

@@ -47,8 +47,12 @@ function heardInWords({ message }: TraceEvent): string {
 }
 
 /** "calls create 19.99 EUR without a claim"; empty where it calls nothing. */
-function callsInWords({ unclaimed }: PaymentsScene, { sent = [] }: TraceEvent): string {
-  const calls = sent.map((one) => `${askInWords(one)}${unclaimed.has(one.id) ? ' without a claim' : ''}`);
+function callsInWords({ unclaimed, unrecognised }: PaymentsScene, { sent = [] }: TraceEvent): string {
+  const calls = sent.map((one) => {
+    const [call, key] = [askInWords(one), unrecognised.get(one.id)];
+    if (unclaimed.has(one.id)) return `${call} without a claim`;
+    return key ? `${call} with ${key === 'new' ? 'a new' : 'no'} downstream key` : call;
+  });
   return calls.length === 0 ? '' : `calls ${calls.join(' and ')}`;
 }
 
