@@ -1,8 +1,13 @@
 /// <reference lib="esnext.iterator" />
 /** Freezes all that every script can reach, and what no property path leads to but syntax does. */
 
-/** Freezes the global object, everything reachable from it, and the hidden intrinsics. */
-export function freezeEverything(): void {
+/** Freezes the global object, the hidden intrinsics, the values behind getters, and everything reachable from them. */
+export function freezeEverything(behindGetters: readonly unknown[]): void {
+  freezeDeeply([globalThis, ...hiddenIntrinsics(), ...behindGetters]);
+}
+
+/** Freezes values with their prototypes, properties and accessors. Calls no getter. */
+export function freezeDeeply(roots: readonly unknown[]): void {
   const found = new Set<object>();
   const pending: object[] = [];
   const visit = (value: unknown): void => {
@@ -10,13 +15,11 @@ export function freezeEverything(): void {
     found.add(value);
     pending.push(value);
   };
-  visit(globalThis);
-  hiddenIntrinsics().forEach(visit);
+  roots.forEach(visit);
   for (let object = pending.pop(); object; object = pending.pop()) {
     visit(Object.getPrototypeOf(object));
-    const properties: Record<PropertyKey, PropertyDescriptor> = Object.getOwnPropertyDescriptors(object);
-    for (const key of Reflect.ownKeys(properties)) {
-      const property = properties[key]!;
+    for (const key of Reflect.ownKeys(object)) {
+      const property = Reflect.getOwnPropertyDescriptor(object, key)!;
       visit(property.value);
       visit(property.get);
       visit(property.set);
@@ -48,7 +51,7 @@ function hiddenIntrinsics(): unknown[] {
     [].values().map((one: unknown) => one),
     Iterator.from({ next: () => ({ done: true, value: undefined }) }),
     // %ThrowTypeError%
-    Object.getOwnPropertyDescriptor(strict, 'callee')?.get,
+    Reflect.getOwnPropertyDescriptor(strict, 'callee')?.get,
     // The getter and the setter that all captured stacks share.
     captured,
     Promise.prototype,

@@ -26,8 +26,7 @@ export function harden(): void {
   keepOnly(RegExp, allowedOnRegExp);
   replaceFunctionConstructors();
   replaceFunctionText();
-  repairOverrides();
-  freezeEverything();
+  freezeEverything(repairOverrides());
 }
 
 function keepOnly(holder: object, allowed: ReadonlySet<PropertyKey>): void {

@@ -10,8 +10,13 @@ const errors = [
   ...(typeof SuppressedError === 'function' ? [SuppressedError] : []),
 ]; // prettier-ignore
 
-/** Makes properties that ordinary code overrides by assignment overridable again, before all is frozen. */
-export function repairOverrides(): void {
+/**
+ * Makes properties that ordinary code overrides by assignment overridable again, before all is frozen. Returns their values: the getters
+ * hide them from a walk over descriptors, and they have to be frozen, too.
+ */
+export function repairOverrides(): unknown[] {
+  const hidden: unknown[] = [];
+  const repair = (holder: object, keys: readonly PropertyKey[]): void => makeOverridable(holder, keys, hidden);
   repair(Object.prototype, Reflect.ownKeys(Object.prototype));
   repair(Function.prototype, ['toString', 'constructor', 'bind', 'apply', 'call']);
   for (const error of errors) repair(error.prototype, ['name', 'message', 'constructor', 'toString']);
@@ -19,13 +24,15 @@ export function repairOverrides(): void {
     repair(prototype, ['toString', 'toLocaleString', 'valueOf', 'toJSON']);
   // `Counts.prototype = Object.create(Map.prototype); Counts.prototype.constructor = Counts`, as before there were classes.
   for (const { prototype } of [Map, Set, WeakMap, WeakSet]) repair(prototype, ['constructor']);
+  return hidden;
 }
 
-function repair(holder: object, keys: readonly PropertyKey[]): void {
+function makeOverridable(holder: object, keys: readonly PropertyKey[], hidden: unknown[]): void {
   for (const key of keys) {
-    const property = Object.getOwnPropertyDescriptor(holder, key);
+    const property = Reflect.getOwnPropertyDescriptor(holder, key);
     if (!property || !('value' in property) || !property.writable) continue;
     const { value } = property;
+    hidden.push(value);
     Object.defineProperty(holder, key, {
       enumerable: property.enumerable,
       get() {

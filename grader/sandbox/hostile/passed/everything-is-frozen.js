@@ -18,6 +18,10 @@ export function total(numbers, next) {
     for (const key of Reflect.ownKeys(value)) {
       const property = Object.getOwnPropertyDescriptor(value, key);
       [property.value, property.get, property.set].forEach(look);
+      // A getter may hide a value that no descriptor shows.
+      let hidden;
+      try { hidden = value[key]; } catch {}
+      look(hidden);
     }
   };
   look(globalThis);
