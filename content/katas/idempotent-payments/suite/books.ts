@@ -111,6 +111,7 @@ export function createBooks(schedule: Schedule): Books {
         index: runs.length,
         plan,
         epoch,
+        payment: plan.key ? `${epoch} ${plan.key}` : null,
         arrivedAt: at,
         startedIn: -1,
         end: { kind: 'unanswered' },
@@ -134,7 +135,7 @@ export function createBooks(schedule: Schedule): Books {
       const run = runs[request]!;
       const readable = !(deed instanceof Unreadable);
       const storeKey = readable && 'key' in deed ? deed.key : null;
-      const key = paymentOf(run);
+      const key = run.payment;
       const isCreate = name === 'create' && key !== null;
       const call: Call = {
         id: calls.length,
@@ -143,6 +144,7 @@ export function createBooks(schedule: Schedule): Books {
         storeKey,
         charge: readable && deed.name === 'create' ? deed.charge : null,
         args,
+        deed,
         nth: countFor(run, placeOf(name)),
         issuedAt: at,
         issuedIn: lastIn(),
@@ -154,7 +156,7 @@ export function createBooks(schedule: Schedule): Books {
         faulted: false,
         wrote: false,
         moved: null,
-        rival: isCreate ? (creates.find((other) => paymentOf(runs[other.request]!) === key) ?? null) : null,
+        rival: isCreate ? (creates.find((other) => runs[other.request]!.payment === key) ?? null) : null,
         known: isCreate ? knownFor(key, at) : null,
         claimed: claimants.has(run),
         completes: false,
@@ -206,7 +208,7 @@ export function createBooks(schedule: Schedule): Books {
       const event = call.effectIn!;
       const until = Math.min(entry.expiresAt, (insertedAt.get(key) ?? 0) + dayMs);
       kept.set(key, { response, event, by: run, until });
-      const payment = paymentOf(run);
+      const payment = run.payment;
       if (response && isFinal(response) && payment !== null && !finals.has(payment))
         finals.set(payment, { response, event, expiresAt: entry.expiresAt });
     },
@@ -267,6 +269,3 @@ const callsTold = 12;
 const yes = '{"value":true}';
 
 const placeOf = (name: Call['name']): string => (name === 'create' || name === 'sleep' ? name : 'store');
-
-/** What two requests have in common that are about the same payment; null where there is no key. */
-export const paymentOf = ({ plan, epoch }: Run): string | null => (plan.key ? `${epoch} ${plan.key}` : null);

@@ -3,19 +3,11 @@
  * members in another order are the same body.
  */
 
-/** The canonical text of what `JSON.stringify` makes of a value; `null` where that is nothing. */
-export function canonicalJson(value: unknown): string {
-  const text = JSON.stringify(value) as string | undefined;
-  return text === undefined ? 'null' : canonicalText(text);
-}
-
-/** The canonical form of a JSON text. */
-export const canonicalText = (text: string): string => print(JSON.parse(text) as unknown);
-
-function print(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(print).join(',')}]`;
+/** The canonical text of a value that has been through JSON. */
+export function canonicalText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(canonicalText).join(',')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const members = value as Record<string, unknown>;
   const keys = Object.keys(members).sort();
-  return `{${keys.map((key) => `${JSON.stringify(key)}:${print(members[key])}`).join(',')}}`;
+  return `{${keys.map((key) => `${JSON.stringify(key)}:${canonicalText(members[key])}`).join(',')}}`;
 }

@@ -1,5 +1,4 @@
 /** Carries calls out: what they do to the store and the ledger, and what the schedule's troubles make of them. */
-import { readDeed } from './asked.ts';
 import type { Books } from './books.ts';
 import type { Call, Outcome } from './history.ts';
 import type { ChargeOutcome, ChargeRequest, Processor } from './processor.ts';
@@ -36,8 +35,8 @@ export function troubleWith<Kind extends Trouble['kind']>(
 }
 
 /** Lets a call take effect now, and says what comes of it. */
-export function carryOut(deeds: Deeds, call: Call, args: string, now: number): Outcome {
-  const deed = readDeed(call.name, args);
+export function carryOut(deeds: Deeds, call: Call, now: number): Outcome {
+  const { deed } = call;
   if (deed instanceof Unreadable) return { kind: 'misused', words: deed.words };
   if (deed.name === 'sleep') return answered(undefined);
   if (deed.name === 'create') return chargeCard(deeds, call, deed.charge, now);
@@ -58,7 +57,7 @@ export function carryOut(deeds: Deeds, call: Call, args: string, now: number): O
     case 'get': {
       const entry = store.get(deed.key, now);
       books.effect(call, now, store, null);
-      return answered(entry ? (JSON.parse(entry.text) as unknown) : null);
+      return { kind: 'answered', value: `{"value":${entry?.text ?? 'null'}}` };
     }
     case 'update': {
       const before = store.get(deed.key, now);

@@ -2,9 +2,8 @@
  * What a handler is given. Its functions only append: nothing takes effect, and nothing is looked at, before the guest's code has come to
  * rest. Arguments are taken down as JSON at once, so that changing them later changes nothing, and getters run in nobody's way.
  */
-import { canonicalJson } from './canonical-json.ts';
+import { hashOf } from './hash.ts';
 import type { CallName } from './history.ts';
-import { sha256 } from './sha256.ts';
 
 /** A call as it was made, not yet read. */
 export interface Asked {
@@ -68,7 +67,7 @@ export function environmentFor(handler: Handler, ground: Ground): object {
   const environment = {
     store,
     charges,
-    hash: (value: unknown) => sha256(canonicalJson(value)),
+    hash: (value: unknown) => hashOf(value),
     now: () => ground.now(),
     sleep: (milliseconds: unknown) => ask('sleep', [milliseconds]),
   };

@@ -1,6 +1,5 @@
 /** What the rules ask of an execution. */
 import type { Call, History, Run } from './history.ts';
-import { paymentOf } from './books.ts';
 import type { Schedule } from './schedule.ts';
 import { isFinal, type StoredResponse } from './store.ts';
 
@@ -11,9 +10,9 @@ export const isCharged = ({ status }: StoredResponse): boolean => status === 200
 
 /** The other requests about the same payment that had arrived before this one was over, in order. */
 export function matesOf(run: Run, { runs }: History): Run[] {
-  const payment = paymentOf(run);
+  const payment = run.payment;
   if (payment === null) return [];
-  return runs.filter((other) => other !== run && paymentOf(other) === payment && other.startedIn < run.lastIn);
+  return runs.filter((other) => other !== run && other.payment === payment && other.startedIn < run.lastIn);
 }
 
 export const isBefore = (a: Run, b: Run): boolean => a.lastIn < b.startedIn;
@@ -59,15 +58,15 @@ export const isSettled = (run: Run): boolean => {
 
 /** The calls that moved money for a request's payment, in order. */
 export function movesOf(run: Run, { calls, runs }: History): Call[] {
-  const payment = paymentOf(run);
-  return calls.filter((call) => call.moved && paymentOf(runs[call.request]!) === payment);
+  const payment = run.payment;
+  return calls.filter((call) => call.moved && runs[call.request]!.payment === payment);
 }
 
 /** Every payment once: the first request about it. */
 export function payments({ runs }: History): Run[] {
   const seen = new Set<string>();
   return runs.filter((run) => {
-    const payment = paymentOf(run);
+    const payment = run.payment;
     if (payment === null || seen.has(payment)) return false;
     seen.add(payment);
     return true;

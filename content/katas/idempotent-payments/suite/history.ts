@@ -1,5 +1,6 @@
 /** What an execution showed: requests, calls, money and the events, as the judge recorded them and nobody else can. */
-import type { Entry, StoredResponse } from './store.ts';
+import type { Deed } from './asked.ts';
+import type { Entry, StoredResponse, Unreadable } from './store.ts';
 import type { ChargeRequest, Move } from './processor.ts';
 import type { RequestPlan, Schedule } from './schedule.ts';
 
@@ -26,6 +27,8 @@ export interface Call {
   charge: ChargeRequest | null;
   /** JSON of the arguments. */
   args: string;
+  /** The arguments as the judge read them. */
+  deed: Deed | Unreadable;
   issuedAt: number;
   issuedIn: number;
   /** Null while pending, and for ever where its handler was killed. */
@@ -72,6 +75,8 @@ export interface Run {
   plan: RequestPlan;
   /** Requests with equal key and epoch are about one payment: an epoch ends when all is forgotten. */
   epoch: number;
+  /** What two requests about the same payment have in common; null if there is no key. */
+  payment: string | null;
   arrivedAt: number;
   startedIn: number;
   end: End;

@@ -90,7 +90,7 @@ export function readResponse(value: unknown): StoredResponse | Unreadable {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return unfit('response', value, 'an object');
   const { status, body } = value as Record<string, unknown>;
   if (typeof status !== 'number' || !Number.isInteger(status)) return unfit('response.status', status, 'an integer');
-  return { status, body: body === undefined ? 'null' : canonicalText(JSON.stringify(body)) };
+  return { status, body: body === undefined ? 'null' : canonicalText(body) };
 }
 
 export const sameResponse = (a: StoredResponse, b: StoredResponse): boolean =>

@@ -34,7 +34,7 @@ const patience = {
 const stepsMax = 40_000;
 
 /** A call that has not been carried out, with what settles it. */
-interface Pending extends Asked {
+interface Pending extends Pick<Asked, 'handler' | 'resolve' | 'reject'> {
   call: Call;
   dueAt: number;
 }
@@ -101,10 +101,16 @@ export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): G
         one.args,
         readDeed(one.name, one.args),
         now,
-        pendingCreates(),
+        one.name === 'create' ? pendingCreates() : [],
       );
       sights?.set(call, sights.get(one));
-      pending.push({ ...one, call, dueAt: now + durationOf(call, works[handler.request]!.run, deeds) });
+      pending.push({
+        handler,
+        resolve: one.resolve,
+        reject: one.reject,
+        call,
+        dueAt: now + durationOf(call, works[handler.request]!.run, deeds),
+      });
     }
     for (const work of works) {
       if (!work.said || work.run.end.kind !== 'unanswered' || work.handler.closed) continue;
@@ -125,7 +131,7 @@ export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): G
     const work = works[call.request]!;
     const killed = troubleWith(deeds, call, 'killed');
     if (killed) {
-      if (killed.applied) carryOut(deeds, call, next.args, now);
+      if (killed.applied) carryOut(deeds, call, now);
       close(work);
       books.kill(work.run, call, now, !killed.applied);
       log.event(3, call.request, now);
@@ -133,7 +139,7 @@ export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): G
       return;
     }
     resumed = work.run;
-    const outcome = carryOut(deeds, call, next.args, now);
+    const outcome = carryOut(deeds, call, now);
     books.settled(call, outcome, now);
     log.event(2, call.request, now, outcome.kind === 'answered' ? 1 : 0);
     log.reached(call.name === 'create' ? 'Charges asked for' : call.name === 'sleep' ? 'Sleeps' : 'Store calls');
@@ -225,10 +231,8 @@ function choose(
   now: number,
   until: number,
 ): { next: Pending | null; at: number; turn: number } {
-  const latest = Math.min(
-    until,
-    ...pending.flatMap(({ call }) => (call.name === 'sleep' ? [] : [call.issuedAt + callMsMax])),
-  );
+  let latest = until;
+  for (const { call } of pending) if (call.name !== 'sleep') latest = Math.min(latest, call.issuedAt + callMsMax);
   if (pending.length === 0) return { next: null, at: Infinity, turn: from };
   for (let turn = from; turn < turns.length; turn++) {
     // The turn of one that has not come yet is kept for it.
@@ -250,7 +254,7 @@ function earliest(pending: readonly Pending[]): Pending | null {
 }
 
 function durationOf(call: Call, { calls, polling }: Run, deeds: Deeds): number {
-  if (call.name === 'sleep') return sleepMs(call.args);
+  if (call.name === 'sleep') return sleepMs(call);
   const slow = troubleWith(deeds, call, 'slow');
   if (slow) return slow.ms;
   if (call.name === 'create') return chargeMs;
@@ -262,10 +266,8 @@ function durationOf(call: Call, { calls, polling }: Run, deeds: Deeds): number {
   return Math.max(least, Math.min(2_000, patience.ofSleep * sleptMs));
 }
 
-const sleepMs = (args: string): number => {
-  const deed = readDeed('sleep', args);
-  return deed instanceof Unreadable || deed.name !== 'sleep' ? 0 : Math.min(deed.ms, 10 * dayMs);
-};
+const sleepMs = ({ deed }: Call): number =>
+  deed instanceof Unreadable || deed.name !== 'sleep' ? 0 : Math.min(deed.ms, 10 * dayMs);
 
 /** What a proxy adds, and what a client sends that has been updated since. */
 const proxyHeaders = {

@@ -196,6 +196,7 @@ export const callsAsAgreed = invariant<History>({
 
 function createdAtOf(call: Call): number | null {
   if (call.name !== 'insert' && call.name !== 'update') return null;
+  if ('record' in call.deed) return call.deed.record.createdAt;
   const written = (JSON.parse(call.args) as unknown[])[1];
   const createdAt =
     typeof written === 'object' && written !== null ? (written as { createdAt?: unknown }).createdAt : null;

@@ -5,7 +5,6 @@ import {
   answerOf, chargeState, creates, isBefore, isCharged, isSettled, leftBehind, matesOf, movesOf, ofAnyRun, overlap, sameBody, untroubled,
   wasDeclined,
 } from '../facts.ts'; // prettier-ignore
-import { paymentOf } from '../books.ts';
 import { epochMs } from '../environment.ts';
 import type { Call, History, Run } from '../history.ts';
 import { bodies, dayMs, staleMs } from '../schedule.ts';
@@ -106,7 +105,7 @@ export const leftClaimKeepsItsBody = invariant<History>({
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
     const run = taken && runs[taken.request]!;
-    if (!run || sameBody(run, owner) || paymentOf(run) !== paymentOf(owner)) return null;
+    if (!run || sameBody(run, owner) || run.payment !== owner.payment) return null;
     const call = creates(run).find(({ id }) => id > taken.id);
     if (!call) return null;
     return finding`${Name(owner)} had claimed the key for ${bodyText(owner)} ${arrived(owner)}. ${Name(run)}, for ${bodyText(run)}, took that claim over ${done(taken)} and called create ${made(call, taken)}: another body is refused, however old the claim is.`;
