@@ -37,26 +37,28 @@ export function sessionLog(): SessionLog {
   let events = 0;
   const reached = new Map<string, number>();
 
-  const fold = (word: number) => {
-    low = Math.imul(low ^ word, 0x01000193);
-    low ^= low >>> 15;
-    high = Math.imul(high ^ word, 0x9e3779b1);
-    high ^= high >>> 13;
-  };
-  const answer = (...words: readonly number[]) => {
-    fold(words.length);
+  const fold = (words: readonly number[]): void => {
+    // Locals, so that the lanes stay in registers until the end.
+    let nextLow = foldLow(low, words.length);
+    let nextHigh = foldHigh(high, words.length);
     for (let index = 0; index < words.length; index++) {
       const word = words[index] as number;
-      fold(word | 0);
-      // Counts beyond 32 bits differ in what `| 0` drops.
-      if (word > 0x7fff_ffff) fold(Math.floor(word / 0x1_0000_0000) | 0);
+      nextLow = foldLow(nextLow, word);
+      nextHigh = foldHigh(nextHigh, word);
+      if (word > 0x7fff_ffff) {
+        // Counts beyond 32 bits differ in what `^` drops.
+        nextLow = foldLow(nextLow, word / 0x1_0000_0000);
+        nextHigh = foldHigh(nextHigh, word / 0x1_0000_0000);
+      }
     }
+    low = nextLow;
+    high = nextHigh;
   };
   return {
-    answer,
+    answer: (...words) => fold(words),
     event(...words) {
       events += 1;
-      answer(...words);
+      fold(words);
     },
     reached: (what, times = 1) => void reached.set(what, (reached.get(what) ?? 0) + times),
     get events() {
@@ -65,4 +67,14 @@ export function sessionLog(): SessionLog {
     hash: () => [high, low].map((lane) => (lane >>> 0).toString(16).padStart(8, '0')).join(''),
     coverage: () => Object.fromEntries(reached),
   };
+}
+
+function foldLow(lane: number, word: number): number {
+  const mixed = Math.imul(lane ^ word, 0x01000193);
+  return mixed ^ (mixed >>> 15);
+}
+
+function foldHigh(lane: number, word: number): number {
+  const mixed = Math.imul(lane ^ word, 0x9e3779b1);
+  return mixed ^ (mixed >>> 13);
 }

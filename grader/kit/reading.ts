@@ -31,9 +31,11 @@ export function readParts<Name extends string>(
   });
 }
 
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+
 /** A safe integer of at least 0; −0 counts as 0. */
 export function readCount(what: string, value: unknown): number {
-  if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value + 0;
+  if (isCount(value)) return value + 0;
   throw new Malformed(`${what} is ${described(value)}, not an integer of at least 0`);
 }
 
@@ -55,5 +57,6 @@ export function readList(subject: Subject, what: string, value: unknown, most: n
 export function readCounts(subject: Subject, what: string, value: unknown, length: number): number[] {
   const entries = readList(subject, what, value, longestRead);
   if (entries.length !== length) throw new Malformed(`${what} has ${entries.length} entries, not ${length}`);
-  return entries.map((entry, index) => readCount(`entry ${index} of ${what}`, entry));
+  // Naming an entry costs more than reading it, so only a bad one gets a name.
+  return entries.map((entry, index) => (isCount(entry) ? entry + 0 : readCount(`entry ${index} of ${what}`, entry)));
 }

@@ -25,10 +25,11 @@ export async function readUsage(pid: number): Promise<Usage | undefined> {
 
 function readProc(pid: number): Usage | undefined {
   try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
+    // Node reads UTF-8 in one native call. Any other encoding allocates a buffer per read, 500 times a second.
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     // The command's name may hold anything, in parentheses; fields 14 and 15 are user and system time.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    const pages = Number(readFileSync(`/proc/${pid}/statm`, 'latin1').split(' ')[1]);
+    const pages = Number(readFileSync(`/proc/${pid}/statm`, 'utf8').split(' ')[1]);
     return { cpuMs: (Number(fields[11]) + Number(fields[12])) * msPerTick, residentMib: pages * mibPerPage };
   } catch {
     return undefined;

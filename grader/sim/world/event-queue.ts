@@ -66,8 +66,14 @@ export class EventQueue<T> {
     for (;;) {
       let child = 2 * hole + 1;
       if (child >= last) break;
-      if (child + 1 < last && this.#before(child + 1, child)) child++;
-      const childAt = times[child] as number;
+      let childAt = times[child] as number;
+      if (child + 1 < last) {
+        const otherAt = times[child + 1] as number;
+        if (otherAt < childAt || (otherAt === childAt && (orders[child + 1] as number) < (orders[child] as number))) {
+          child++;
+          childAt = otherAt;
+        }
+      }
       if (childAt > at || (childAt === at && (orders[child] as number) > order)) break;
       times[hole] = childAt;
       orders[hole] = orders[child] as number;
@@ -88,11 +94,6 @@ export class EventQueue<T> {
     }
     this.#size = 0;
     this.#pushed = 0;
-  }
-
-  #before(a: number, b: number): boolean {
-    const difference = (this.#times[a] as number) - (this.#times[b] as number);
-    return difference < 0 || (difference === 0 && (this.#orders[a] as number) < (this.#orders[b] as number));
   }
 
   #grow(): void {

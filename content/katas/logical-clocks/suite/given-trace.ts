@@ -37,12 +37,10 @@ export function givenBy(schedule: Schedule): Given {
 
 /** A copy to hand out: its arrays and objects are in nobody else's hands. */
 export const linesOf = ({ history, stamps }: Given): GivenLine[] =>
-  history.map(({ process, kind, message }, index) => ({
-    process,
-    kind,
-    ...(message === undefined ? {} : { message }),
-    ...plain(stamps[index]!),
-  }));
+  history.map(({ process, kind, message }, index) => {
+    const { lamport, vector } = plain(stamps[index]!);
+    return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
+  });
 
 /** The trace as it was handed over; the ledger has the truth where a stamp was not. */
 export function drawGiven({ processes, history, truth, stamps }: Given): Trace {

@@ -59,7 +59,11 @@ export class Calm {
 
   /** The nodes that can reach one another in the calm; null where they are no majority, or where some fault was never ended. */
   #connected(): readonly NodeBook[] | null {
-    const up = this.#side.every((node) => node.up) ? this.#side : this.#side.filter((node) => node.up);
+    // Asked after every event of the calm, when nearly always all nodes are running.
+    if (this.#side.every(isRunning)) return this.#side.length < this.#books.majority ? null : this.#side;
+    const up = this.#side.filter((node) => node.up);
     return up.length < this.#books.majority || up.some(({ paused }) => paused) ? null : up;
   }
 }
+
+const isRunning = ({ up, paused }: NodeBook): boolean => up && !paused;

@@ -152,7 +152,8 @@ export function readLog(raw: unknown, what: string): number[] {
 function length(raw: unknown, what: string): number {
   if (!Array.isArray(raw)) throw new Misuse(`${what} is ${described(raw)}, not an array.`);
   // A proxy of an array is one, too, and may say anything: an object whose value changes with each comparison.
-  return count(raw.length, `length of the ${what}`);
+  const size: unknown = raw.length;
+  return isCount(size) ? size : count(size, `length of the ${what}`);
 }
 
 /** Whom a node voted for; -1 = null. */

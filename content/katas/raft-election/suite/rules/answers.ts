@@ -46,11 +46,11 @@ export const replyCarriesCurrentTerm: Rule = {
     for (const flight of turn.sent) {
       const { message } = flight;
       if (message.type !== 'RequestVoteReply' && message.type !== 'AppendEntriesReply') continue;
-      const receiver = name(books.nodes[flight.to] as NodeBook);
+      const receiver = books.nodes[flight.to] as NodeBook;
       if (message.term !== turn.term)
-        return finding`${Name(node)}, in term ${turn.term} by then, answered ${receiver} with term ${message.term} ${when(turn, flight)}.`;
+        return finding`${Name(node)}, in term ${turn.term} by then, answered ${name(receiver)} with term ${message.term} ${when(turn, flight)}.`;
       if (message.type === 'AppendEntriesReply' && !message.granted && received.message.term === turn.term)
-        return finding`${Name(node)} answered an AppendEntries of its own term ${turn.term} from ${receiver} with success: false ${when(turn, flight)}.`;
+        return finding`${Name(node)} answered an AppendEntries of its own term ${turn.term} from ${name(receiver)} with success: false ${when(turn, flight)}.`;
     }
     return null;
   },

@@ -76,12 +76,14 @@ export const heartbeatInterval: Rule = {
   check(turn, books) {
     const { node, at } = turn;
     if (node.role !== 'Leader' || !node.up || node.paused) return null;
-    for (const peer of books.nodes) {
+    for (let index = 0; index < books.nodes.length; index++) {
+      const peer = books.nodes[index] as NodeBook;
       if (peer === node) continue;
       const last = node.beats[peer.index] as number;
       if (last === -Infinity) continue;
       if (at > dueAt(node, last) + epsilon && turn.kind !== 'resume')
         return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} at ${milliseconds(last)} and had sent no other ${when(turn)}, ${milliseconds(at - last)} later. The most is ${beatMaxMs} ms.`;
+      if (turn.sent.length === 0) continue;
       const flood = floodOf(turn, peer, last);
       // `deposedLeaderSilent` tells of a timer that an earlier leadership left running.
       if (flood !== null) return sentOutOfOffice(turn, books) ? null : flood;
