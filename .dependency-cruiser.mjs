@@ -124,7 +124,7 @@ export default {
     { from: { path: '^content/katas/[^/]+/suite/static/' }, to: { path: '^content/line-(count|limit)[.]ts$' } },
     packages('^content/line-count[.]ts$', 'prettier'),
     may(sandbox, contract),
-    packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'zod'),
+    packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
     may(judge, contract, sandbox, publicContent),
     may(worker, contract, judge, publicContent, prisma),
     // A deadline hands in what a learner would: by the same function as the site, and not by another that is meant to be the same.

@@ -12,7 +12,7 @@ export default {
     'grader/sandbox/{child,watch-parent}.ts',
     'grader/sandbox/testing/endless-judging.ts',
     'grader/sandbox/static-child.ts',
-    'grader/sandbox/realm/main.ts',
+    'grader/sandbox/realm/{main,own-realm}.ts',
     'content/katas/*/suite/{index,static/index,static/rules}.ts',
     'content/katas/*/mutants/*.ts',
     'content/testing/print-mutant.ts',

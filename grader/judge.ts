@@ -17,6 +17,7 @@ import { runEnding, verdictEnding, withStaticFindings, type Ending } from './san
 import { createParser, type Parser } from './sandbox/parser.ts';
 import { createPool, type PoolOutcome, type SuiteDescription } from './sandbox/pool.ts';
 import { wellFormedJson } from './sandbox/printable.ts';
+import type { SandboxProcess } from './sandbox/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checker.ts';
 import { inspectWalls, type Wall } from './sandbox/walls.ts';
 
@@ -65,6 +66,10 @@ export interface JudgeOptions {
   seedKey?: () => Promise<Uint8Array>;
   /** Default: one of this judge's own. */
   parser?: Parser;
+  /** How many submissions one warm isolate judges; with 0 there is none. Default: `submissionsPerIsolate`. */
+  submissionsPerIsolate?: number;
+  /** Default: `openSandboxProcess`. */
+  openProcess?: () => Promise<SandboxProcess>;
 }
 
 const katasFolder = fileURLToPath(new URL('../content/katas', import.meta.url));
@@ -101,7 +106,7 @@ interface Case {
 export function createJudge(options: JudgeOptions): Judge {
   const { children, spares = 0, log = () => undefined, katas = openKatas(), seedKey } = options;
   const limits = { ...defaultLimits, ...options.limits };
-  const pool = createPool(children, undefined, spares);
+  const pool = createPool(children, options.openProcess, spares, options.submissionsPerIsolate);
   const lanes = children + spares;
   const parser = options.parser ?? createParser(undefined, lanes);
 

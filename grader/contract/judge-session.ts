@@ -20,12 +20,25 @@ export interface Position {
  */
 export type Sights = Map<object, unknown>;
 
-/** The guest's module, instantiated anew on each call: nothing is shared between two instances, not even module variables. */
-export interface Guest {
+/**
+ * Makes a value of the judge's fit to give to the guest: plain objects, arrays, and functions of up to two arguments. In a warm isolate
+ * it returns a copy in the guest's realm, elsewhere the value itself, so pass only what the guest may keep and change.
+ */
+export type HandOver = <T>(value: T) => T;
+
+/** What the judge needs of the guest's realm, which in a warm isolate is not its own. */
+export interface GuestRealm {
+  readonly handOver: HandOver;
+  /** For `Sights`: only an error of the guest's realm has the guest's frames in its stack. */
+  readonly Error: ErrorConstructor;
+}
+
+/** The guest's module. Its instances share no state, not even module variables. */
+export interface Guest extends GuestRealm {
   /** Whether its source can make a promise. Only then are the promises that a handler leaves seen to before anybody looks at its node. */
   readonly promising: boolean;
   /**
-   * Evaluates the module once more and returns its exports as the guest wrote them: hostile values, to be read once.
+   * Returns the exports of another instance (the same frozen one if the module is stateless): hostile values, to be read once.
    * Throws whatever the module throws.
    */
   instantiate(): Readonly<Record<string, unknown>>;
@@ -68,6 +81,11 @@ export interface Suite {
   instead?: Readonly<Record<string, string>>;
   /** What to tell a failed submission that makes promises where the contract wants none. */
   promises?: string;
+  /**
+   * Forgets everything about the last submission. Only a suite that has this judges in a warm isolate. It must pass every object that it
+   * gives the guest through `handOver`, and so cannot give it promises.
+   */
+  reset?: (() => void) | undefined;
   /**
    * Opens a session; nothing runs until `explore`. `effort` is how many times as much work as usual goes into short counterexamples, for
    * measuring what there is to find; 1 where it is not said.

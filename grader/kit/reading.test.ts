@@ -3,6 +3,8 @@ import { described, Malformed, readCount, readCounts, readList, readParts } from
 import { Crash, type Subject, subjectOf } from './subject.ts';
 
 const subject: Subject = subjectOf({
+  handOver: (value) => value,
+  Error,
   instantiate: () => ({}),
   describe: (thrown) => ({ error: thrown instanceof Error ? thrown.message : 'something' }),
   promising: false,

@@ -58,6 +58,8 @@ const suite = (bonus = false, worst = doubles, eventsPerSchedule = Infinity) =>
   });
 
 const guestOf = (double: (number: number) => unknown): Guest => ({
+  handOver: (value) => value,
+  Error,
   instantiate: () => ({ double }),
   describe: (thrown) => ({ error: String(thrown), line: 3 }),
   promising: false,

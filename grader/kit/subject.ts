@@ -2,7 +2,7 @@
  * The one gap in the wall between the judge's code and the guest's, seen from inside the isolate. Guest code runs only within `touch`,
  * and everything it throws, also from inside a getter that the judge reads, comes out as a `Crash`: an outcome, never an error of ours.
  */
-import type { Guest, Sights } from '../contract/judge-session.ts';
+import type { Guest, GuestRealm, Sights } from '../contract/judge-session.ts';
 import type { Trace } from '../contract/trace.ts';
 
 /** The submission ended the execution. Line and column are of the generated module, as `Guest.describe` gives them. */
@@ -20,8 +20,8 @@ export class Crash extends Error {
 }
 
 /** The learner's module, as a scenario sees it. */
-export interface Subject {
-  /** One more instance of the module, sharing nothing with the others. Its exports are hostile until read. */
+export interface Subject extends GuestRealm {
+  /** One more instance of the module, sharing no state with the others. Its exports are hostile until read. */
   load(): Readonly<Record<string, unknown>>;
   /** Runs code of the guest: a call, or the reading of a property. The action does this and nothing else. */
   touch<T>(action: () => T): T;
@@ -53,6 +53,8 @@ export function subjectOf(guest: Guest): Subject {
   };
   return {
     load: () => touch(() => guest.instantiate()),
+    handOver: guest.handOver,
+    Error: guest.Error,
     touch,
     crash,
     call(name, action) {

@@ -11,6 +11,7 @@ export interface SuiteDefinition {
   /** See `Suite`. */
   instead?: Readonly<Record<string, string>>;
   promises?: string;
+  reset?: () => void;
   /** In the order in which their directed schedules are played. */
   scenarios: readonly Scenario[];
   /**
@@ -25,8 +26,8 @@ export interface SuiteDefinition {
   visible(subject: Subject, seed: number): RunResult | Steps<RunResult>;
 }
 
-/** A suite of the kit: whatever the contract leaves optional is there. */
-export interface KitSuite extends Required<Suite> {
+/** A suite of the kit: it has every optional part of the contract, except perhaps `reset`. */
+export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'reset'> {
   open(guest: Guest, options: { seed: number; schedules: number; effort?: number }): Required<JudgeSession>;
 }
 
@@ -43,6 +44,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
     invariants: ids.filter((id) => !bonus.has(id)),
     instead: definition.instead ?? {},
     promises: definition.promises ?? '',
+    reset: definition.reset,
     open: (guest, options) =>
       openSession({
         scenarios: definition.scenarios,

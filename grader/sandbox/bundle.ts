@@ -10,7 +10,9 @@ export { stop as stopBundling } from 'esbuild';
 export interface JudgeScript {
   /** An expression: the realm's entry function. */
   code: string;
-  /** SHA-256 of the code, the first 12 hex digits: the version of the suite. */
+  /** An expression that hardens a submission's own realm in a warm isolate. It holds nothing of the suite. */
+  ownRealm: string;
+  /** SHA-256 of both, the first 12 hex digits: the version of the suite. */
   hash: string;
 }
 
@@ -50,12 +52,22 @@ const hashOf = (code: string): string => createHash('sha256').update(code).diges
 
 async function bundle(suiteFile: string): Promise<JudgeScript> {
   const specifier = `./${relative(sandboxFolder, suiteFile).split(sep).join('/')}`;
+  const [code, ownRealm] = await Promise.all([
+    // The suite is evaluated first, while the realm is still soft.
+    expressionOf(`import suite from ${JSON.stringify(specifier)};
+import { openRealm } from './realm/main.ts';
+export default openRealm(suite);`),
+    expressionOf(`import { openOwnRealm } from './realm/own-realm.ts';
+export default openOwnRealm();`),
+  ]);
+  return { code, ownRealm, hash: hashOf(code + ownRealm) };
+}
+
+/** Bundles a module into an expression whose value is its default export. */
+async function expressionOf(contents: string): Promise<string> {
   const result = await build({
     stdin: {
-      // The suite is evaluated first, while the realm is still soft.
-      contents: `import suite from ${JSON.stringify(specifier)};
-import { openRealm } from './realm/main.ts';
-export default openRealm(suite);`,
+      contents,
       resolveDir: sandboxFolder,
       sourcefile: 'judge.ts',
       loader: 'ts',
@@ -73,6 +85,5 @@ export default openRealm(suite);`,
     tsconfigRaw: '{}',
     logLevel: 'silent',
   });
-  const code = result.outputFiles[0]!.text;
-  return { code, hash: hashOf(code) };
+  return result.outputFiles[0]!.text;
 }

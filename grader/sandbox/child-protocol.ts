@@ -3,7 +3,7 @@ import type { Limits } from './limits.ts';
 import type { RealmReply } from './realm-protocol.ts';
 
 /** A judge script, sent once to each process; later named by its hash. */
-export type LoadRequest = { kind: 'load'; hash: string; code: string };
+export type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: string };
 export type JudgeRequest = {
   kind: 'judge';
   hash: string;
@@ -15,17 +15,26 @@ export type JudgeRequest = {
 };
 /** Asks who did not come to an end in that work, which has used up its time before. */
 export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
+/** Tries the same work in the warm isolate, which retires after `submissionsMax` submissions. */
+export type WarmRequest = Omit<JudgeRequest, 'kind'> & { kind: 'judge-warm'; submissionsMax: number };
 export type ProbeRequest = { kind: 'probe'; hash: string };
-export type ChildRequest = LoadRequest | JudgeRequest | EndlessRequest | ProbeRequest;
+export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessRequest | ProbeRequest;
 
 export type ChildReply =
   | { kind: 'progress'; schedules: number; of: number }
   | { kind: 'loaded'; description: RealmReply & { kind: 'described' } }
   | { kind: 'judged'; outcome: ChildOutcome }
+  | WarmReply
   | { kind: 'found'; endless?: Endless }
   | { kind: 'probed'; facts: ProbeFacts }
   /** Something of ours went wrong. */
   | { kind: 'failed'; note: string };
+
+export type WarmReply =
+  /** `nth`: the submission's place in its isolate, from 1. `shared`: one module instance served all nodes. */
+  | { kind: 'judged-warm'; outcome: ChildOutcome; nth: number; shared: boolean }
+  /** A fresh isolate has to decide. `ineligible`: nothing ran; `void`: it ran, and neither passed nor failed cleanly. */
+  | { kind: 'declined'; reason: 'ineligible' | 'void' };
 
 /** How a submission ended inside the process. Positions are of the generated code. */
 export type ChildOutcome =

@@ -9,8 +9,10 @@ import type { ChildReply, ChildRequest } from './child-protocol.ts';
 import { findEndless } from './find-endless.ts';
 import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
 import { probeRealm } from './probe-realm.ts';
+import { createWarmJudge, type WarmJudge } from './warm/warm-judge.ts';
 
-const scripts = new Map<string, LoadedScript>();
+type Script = LoadedScript & { judgeWarm: WarmJudge };
+const scripts = new Map<string, Script>();
 
 const reply = (message: ChildReply): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
 
@@ -18,11 +20,13 @@ async function handle(request: ChildRequest): Promise<ChildReply> {
   switch (request.kind) {
     case 'load': {
       const { script, description } = await loadScript(request.code);
-      scripts.set(request.hash, script);
+      scripts.set(request.hash, { ...script, judgeWarm: createWarmJudge(script, request.ownRealm) });
       return { kind: 'loaded', description };
     }
     case 'judge':
       return { kind: 'judged', outcome: await judgeInIsolate(scriptOf(request.hash), request, reply) };
+    case 'judge-warm':
+      return scriptOf(request.hash).judgeWarm(request, reply);
     case 'find-endless':
       return { kind: 'found', endless: await findEndless(scriptOf(request.hash), { ...request, kind: 'judge' }) };
     case 'probe':
@@ -39,7 +43,7 @@ async function handle(request: ChildRequest): Promise<ChildReply> {
   }
 }
 
-function scriptOf(hash: string): LoadedScript {
+function scriptOf(hash: string): Script {
   const script = scripts.get(hash);
   if (!script) throw new Error(`The judge script ${hash} was never loaded`);
   return script;

@@ -19,3 +19,9 @@ export const wrapGuest = (body: string, locals: Readonly<Record<string, string>>
   `(function(){"use strict";\n${body}\nreturn {${Object.entries(locals)
     .map(([name, local]) => `${name}:${local}`)
     .join(',')}}})`;
+
+/** The key under which a stateless module's wrapper lists its top-level bindings, beside the exports. No contract has such an export. */
+export const bindingsKey = '$bindings$';
+
+/** Whether a module's text can make a promise. */
+export const isPromising = (code: string): boolean => /\b(?:async|Promise|queueMicrotask)\b/.test(code);

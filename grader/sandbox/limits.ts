@@ -23,5 +23,19 @@ export const defaultLimits: Limits = {
   answerKib: 4_096,
 };
 
+/**
+ * What a submission may use in a warm isolate before a fresh one takes over. Far less than its limits, so that the code and the garbage
+ * left by earlier submissions can never carry it over a limit or under one. With that margin the parent can look less often, too.
+ */
+export const warmLimits = (limits: Limits): Limits & { pauseMs: number } => ({
+  ...limits,
+  cpuMs: limits.cpuMs / 4,
+  memoryMib: limits.memoryMib / 2,
+  pauseMs: 20,
+});
+
+/** Submissions after which a warm isolate retires. */
+export const submissionsPerIsolate = 20;
+
 /** Submissions after which a sandbox process is replaced, as every disposed isolate leaves a little behind. */
-export const submissionsPerChild = 50;
+export const submissionsPerChild = 3 * submissionsPerIsolate;

@@ -4,11 +4,11 @@ import { defaultLimits, submissionsPerChild } from './limits.ts';
 import { createPool } from './pool.ts';
 import type { Exchange, SandboxProcess } from './sandbox-process.ts';
 
-const script = { code: '', hash: 'abc' };
+const script = { code: '', ownRealm: '', hash: 'abc' };
 const request = { guest: '', seed: 1, limits: defaultLimits, work: { kind: 'run' } as const };
 const loaded: ChildReply & { kind: 'loaded' } = {
   kind: 'loaded',
-  description: { kind: 'described', exports: {}, invariants: [] },
+  description: { kind: 'described', exports: {}, invariants: [], reusable: true },
 };
 const judged: Exchange = { kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'unfit', message: 'fine' } } };
 const died: Exchange = { kind: 'died', note: 'for no reason' };
@@ -66,6 +66,37 @@ describe('the pool', () => {
       expect(seen).toMatchObject({ started: 2, killed: 1 });
     },
   );
+
+  const graded = { ...request, work: { kind: 'grade', schedules: 100 } as const };
+
+  test.each<Exchange>([
+    died,
+    { kind: 'exhausted', resource: 'time', limit: 1 },
+    { kind: 'exhausted', resource: 'memory', limit: 1 },
+    { kind: 'replied', reply: { kind: 'failed', note: 'ours' } },
+  ])('never blames a submission for what happened in a warm isolate: %o', async (warm) => {
+    const { seen, open } = scripted([[warm], [judged]]);
+    const pool = createPool(1, open);
+    await pool.describe(script);
+    expect(await pool.judge(script, graded)).toEqual({ kind: 'unfit', message: 'fine' });
+    expect(seen).toEqual({ started: 2, killed: 1, requests: ['load', 'judge-warm', 'load', 'judge'] });
+  });
+
+  test('never lets progress fall back when a fresh isolate takes over', async () => {
+    const pool = createPool(1, async () => ({
+      pid: 1,
+      kill: async () => undefined,
+      exchange: async ({ kind }, _, onProgress) => {
+        if (kind === 'load') return { kind: 'replied', reply: loaded };
+        for (const schedules of kind === 'judge' ? [20, 80] : [50]) onProgress!(schedules, 100);
+        return kind === 'judge' ? judged : { kind: 'replied', reply: { kind: 'declined', reason: 'void' } };
+      },
+    }));
+    const shown: number[] = [];
+    await pool.describe(script);
+    await pool.judge(script, graded, (schedules) => shown.push(schedules));
+    expect(shown).toEqual([50, 50, 80]);
+  });
 
   test('replaces a process after so many submissions', async () => {
     const { seen, open } = scripted([[judged]]);

@@ -1,7 +1,7 @@
 /** Warm sandbox processes, each judging one submission at a time, replaced as soon as one has seen anything unusual. */
 import type { JudgeScript } from './bundle.ts';
 import type { ChildOutcome, ChildReply, Endless, ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
-import { defaultLimits, submissionsPerChild, type Limits } from './limits.ts';
+import { defaultLimits, submissionsPerChild, submissionsPerIsolate, warmLimits, type Limits } from './limits.ts';
 import { openSandboxProcess, type Exchange, type SandboxProcess } from './sandbox-process.ts';
 
 export type SuiteDescription = Extract<ChildReply, { kind: 'loaded' }>['description'];
@@ -36,11 +36,15 @@ interface Slot {
   judged: number;
 }
 
-/** Makes a pool of `children` processes, none of them started yet, and of `spares` that start only when all others are busy. */
+/**
+ * Makes a pool of `children` processes, none of them started yet, and of `spares` that start only when all others are busy.
+ * `submissionsMax`: how many submissions one warm isolate judges; with 0 there is none.
+ */
 export function createPool(
   children: number,
   open: () => Promise<SandboxProcess> = openSandboxProcess,
   spares = 0,
+  submissionsMax = submissionsPerIsolate,
 ): Pool {
   /** A rejection is looked at by whoever needs the process; until then it is nobody's. */
   const start = (): Promise<SandboxProcess> => {
@@ -107,7 +111,7 @@ export function createPool(
     try {
       const { process } = await ready(slot, script);
       const exchanged = await process.exchange(request, limits, onProgress);
-      slot.judged += 1;
+      if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'declined') slot.judged += 1;
       if (!isClean(exchanged) || slot.judged >= submissionsPerChild) await replace(slot);
       return exchanged;
     } catch (error) {
@@ -115,6 +119,26 @@ export function createPool(
       await replace(slot);
       return { kind: 'died', note: error instanceof Error ? String(error.stack) : String(error) };
     }
+  };
+
+  /** A shortcut to a pass or a failure. Undefined after anything else, even a dead process: a fresh isolate then decides. */
+  const judgeWarm = async (
+    slot: Slot,
+    script: JudgeScript,
+    request: Omit<JudgeRequest, 'kind' | 'hash'>,
+    onProgress: (schedules: number, of: number) => void,
+  ): Promise<ChildOutcome | undefined> => {
+    if (submissionsMax === 0 || request.work.kind !== 'grade' || !descriptions.get(script.hash)?.reusable)
+      return undefined;
+    const limits = warmLimits(request.limits);
+    const tried = await attempt(
+      slot,
+      script,
+      { ...request, kind: 'judge-warm', hash: script.hash, limits, submissionsMax },
+      limits,
+      onProgress,
+    );
+    return tried.kind === 'replied' && tried.reply.kind === 'judged-warm' ? tried.reply.outcome : undefined;
   };
 
   const findEndless = async (
@@ -151,8 +175,11 @@ export function createPool(
         }
       });
     },
-    judge: (script, request, onProgress) =>
+    judge: (script, request, report) =>
       inSlot(async (slot) => {
+        const onProgress = risingOnly(report);
+        const warm = await judgeWarm(slot, script, request, onProgress);
+        if (warm) return warm;
         const notes: string[] = [];
         // What ends for no known reason is tried once more, in a fresh process.
         while (notes.length < 2) {
@@ -188,9 +215,15 @@ export function createPool(
   };
 }
 
+/** A second try starts from the first schedule, and the learner's progress bar should not. */
+function risingOnly(report?: (schedules: number, of: number) => void): (schedules: number, of: number) => void {
+  let most = 0;
+  return (schedules, of) => report?.((most = Math.max(most, schedules)), of);
+}
+
 /** Whether a process has seen nothing that could outlast the submission. */
 const isClean = (exchanged: Exchange): boolean =>
   exchanged.kind === 'replied' &&
-  (exchanged.reply.kind === 'probed' ||
+  (['probed', 'judged-warm', 'declined'].includes(exchanged.reply.kind) ||
     (exchanged.reply.kind === 'judged' &&
       !['memory', 'exhausted', 'long-winded'].includes(exchanged.reply.outcome.kind)));

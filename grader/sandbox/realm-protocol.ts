@@ -19,7 +19,8 @@ export type RealmCommand =
 export type RealmCrash = { kind: 'crashed'; error: string; line?: number; column?: number };
 
 export type RealmReply =
-  | { kind: 'described'; exports: Record<string, ExportKind>; invariants: string[] }
+  /** `reusable`: the suite may judge in a warm isolate. */
+  | { kind: 'described'; exports: Record<string, ExportKind>; invariants: string[]; reusable: boolean }
   /** With the values of the exports that are text, which somebody outside may want to look at. */
   | { kind: 'opened'; texts: Record<string, string> }
   /** An export is not what the contract says. */

@@ -9,18 +9,16 @@ import { promisify } from 'node:util';
 const require = createRequire(import.meta.url);
 const childFile = fileURLToPath(new URL('./child.ts', import.meta.url));
 
-/** What the process may read: its own code, isolated-vm, and what isolated-vm's loader looks at to choose a binary. */
+/** What the process may read: its own code, acorn, isolated-vm, and what isolated-vm's loader looks at to choose a binary. */
 const readable = (): string[] => {
   const isolatedVm = dirname(require.resolve('isolated-vm'));
   const loader = dirname(createRequire(join(isolatedVm, 'package.json')).resolve('node-gyp-build'));
+  const acorn = ['acorn', 'acorn-walk'].map((name) => dirname(require.resolve(`${name}/package.json`)));
   const root = join(dirname(childFile), '..', '..');
-  return [dirname(childFile), isolatedVm, loader, join(root, 'package.json'), '/etc/alpine-release'];
+  return [dirname(childFile), ...acorn, isolatedVm, loader, join(root, 'package.json'), '/etc/alpine-release'];
 };
 
-/**
- * A verdict is a fresh isolate with cold code, and over in half a second. Measured with kata 2; by the time the engine is warm, after ten
- * thousand schedules, neither makes a difference.
- */
+/** A verdict is over in less than a second, and V8's defaults suit programs that run for much longer. */
 const engine = [
   // The judge's functions are compiled when its script is loaded, once per process, and come out of V8's code cache afterwards; by default
   // only those that are called at once do. 8 ms less for each submission: a twelfth of one that fails early.
@@ -28,6 +26,8 @@ const engine = [
   // The optimising compiler gives each function the code of those that it calls, up to 920 bytes of it, and has not earned what that costs
   // when a verdict is over. A third of it takes a tenth of the processor time from a verdict (of a thousand schedules; 5 % to 20 %).
   '--max-inlined-bytecode-size-cumulative=300',
+  // At the default of 3,000 it also optimises code that has nearly finished its work: 5 % to 10 % of a verdict.
+  '--invocation-count-for-turbofan=20000',
 ];
 
 /** Starts a process. Only the time zone is in its environment. */

@@ -10,6 +10,8 @@ export interface Allowance {
   idleMs: number;
   /** MiB of resident memory. */
   memoryMib: number;
+  /** Milliseconds between two looks, if they may be rarer than usual. */
+  pauseMs?: number;
 }
 
 export type Excess =
@@ -64,7 +66,7 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
   let idleMs = 0;
   let lookedAt = performance.now();
   while (!seen.over) {
-    await new Promise((resolve) => setTimeout(resolve, usageSource.pauseMs));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(usageSource.pauseMs, allowance.pauseMs ?? 0)));
     const usage = (await readUsage(pid)) ?? seen.last;
     if (seen.over) return undefined;
     const before = (seen.first ??= usage);

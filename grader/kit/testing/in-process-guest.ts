@@ -2,6 +2,7 @@
 import { format } from 'node:util';
 import { transformSync } from 'esbuild';
 import type { Guest } from '../../contract/judge-session.ts';
+import { isPromising } from '../../sandbox/guest-module.ts';
 
 type Instantiate = (module: { exports: Record<string, unknown> }) => void;
 
@@ -18,12 +19,14 @@ export function inProcessGuest(source: string): Guest {
   const log = (...values: unknown[]): void => void heard?.push(format(...values));
   const console = { log, info: log, warn: log, error: log, debug: log };
   return {
-    promising: false,
+    promising: isPromising(code),
     instantiate() {
       const module = { exports: {} };
       evaluate(module, virtualMath, console);
       return module.exports;
     },
+    handOver: (value) => value,
+    Error,
     describe: (thrown) => ({ error: thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : 'something else' }),
     locate: () => undefined,
     listen: (on) => void (heard = on ? [] : null),

@@ -17,6 +17,8 @@ export interface Output {
   listen(on: boolean, formats: boolean): void;
   /** What was printed since this was last asked; '' where nobody listens. */
   overheard(): string;
+  /** Calls `check` before each line is overheard. What it throws reaches the guest. */
+  beforeOverhearing(check: () => void): void;
 }
 
 /** Replaces the global `console`. Must run before the realm is frozen. */
@@ -24,8 +26,10 @@ export function installConsole(): Output {
   let kept: Excerpt | null = null;
   let listener: Overheard | null = null;
   let indent = '';
+  let check: (() => void) | undefined;
 
   const print = (values: readonly unknown[]): void => {
+    if (listener !== null) check?.();
     // Within this very call, so that where the stack ends, printing fails or not whether somebody listens or not.
     if (listener !== null)
       try {
@@ -56,5 +60,6 @@ export function installConsole(): Output {
     text: () => kept?.text() ?? '',
     listen: (on, formats) => void (listener = on ? overhear(formats) : null),
     overheard: () => listener?.taken() ?? '',
+    beforeOverhearing: (next) => void (check = next),
   };
 }

@@ -1,7 +1,9 @@
 /** The guest's module as the suite sees it. */
 import type { ExportKind, Guest, Position } from '../../contract/judge-session.ts';
+import { isPromising } from '../guest-module.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
+import type { OwnRealm } from './own-realm.ts';
 import type { VirtualWorld } from './virtual-world.ts';
 
 /** A function that evaluates the guest's module anew and returns the contract's exports: an object of `wrapGuest`'s making. */
@@ -10,8 +12,10 @@ export type GuestModule = () => Readonly<Record<string, unknown>>;
 /** The module, each of whose instances shares nothing with the others. */
 export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: Output, errors: Errors): Guest {
   return {
-    promising: /\b(?:async|Promise|queueMicrotask)\b/.test(sourceOf.call(evaluate)),
+    promising: isPromising(sourceOf.call(evaluate)),
     instantiate: () => Object.freeze(evaluate()),
+    handOver: (value) => value,
+    Error,
     describe: errors.describe,
     locate: (seen) =>
       typeof seen === 'function'
@@ -25,6 +29,21 @@ export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: 
     reseed(seed) {
       world.reseed(seed);
       output.restart();
+    },
+  };
+}
+
+/** The same for a module that lives in a realm of its own. */
+export function createWarmGuest(realm: OwnRealm): Guest {
+  const { module, instantiate, handOver, world, output, errors, alarm } = realm;
+  return {
+    ...createGuest(module, world, output, errors),
+    instantiate,
+    handOver,
+    Error: realm.Error,
+    describe() {
+      alarm.threw = true;
+      return { error: 'Thrown in a warm isolate' };
     },
   };
 }

@@ -4,28 +4,22 @@
  */
 import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../contract/judge-session.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
-import { installAllocation } from './allocation.ts';
-import { installConsole } from './console.ts';
-import { installErrors } from './errors.ts';
-import { createGuest, textsOf, wrongKind, type GuestModule } from './guest.ts';
+import { furnish } from './furnish.ts';
+import { createGuest, createWarmGuest, textsOf, wrongKind, type GuestModule } from './guest.ts';
 import { harden } from './harden.ts';
-import { installPlatform } from './platform.ts';
-import { installVirtualWorld } from './virtual-world.ts';
-import { installWebGlobals } from './web-globals.ts';
+import type { OwnRealm } from './own-realm.ts';
+
+/** A submission comes as a module of this realm or, in a warm isolate, with a realm of its own. */
+type Submission = GuestModule | OwnRealm;
 
 /** Hardens this realm for good and returns the entry function. Call it once, last, after every module of the judge has been evaluated. */
-export function openRealm(suite: Suite): (command: string, module?: GuestModule) => string {
-  const allocation = installAllocation();
-  const output = installConsole();
-  const errors = installErrors();
-  const platform = installPlatform(errors);
-  platform.offer(suite.instead ?? {});
-  const world = installVirtualWorld(platform.askedForTime);
-  installWebGlobals();
+export function openRealm(suite: Suite): (command: string, submission?: Submission) => string {
+  const { allocation, output, errors, platform, world } = furnish(suite.instead);
   harden();
 
   let guest: Guest | undefined;
   let session: JudgeSession | undefined;
+  let alarm: OwnRealm['alarm'] | undefined;
 
   const remarks = (): LocatedRemark[] => [
     ...platform.remarks(),
@@ -33,13 +27,24 @@ export function openRealm(suite: Suite): (command: string, module?: GuestModule)
   ];
 
   /** Yields where the guest's microtasks have to run. */
-  function* answer(command: RealmCommand, module: GuestModule | undefined): Generator<void, RealmReply> {
+  function* answer(command: RealmCommand, submission: Submission | undefined): Generator<void, RealmReply> {
     switch (command.kind) {
       case 'describe':
-        return { kind: 'described', exports: suite.exports, invariants: [...suite.invariants] };
+        return {
+          kind: 'described',
+          exports: suite.exports,
+          invariants: [...suite.invariants],
+          reusable: suite.reset !== undefined,
+        };
       case 'open': {
         output.keep(command.consoleUnits);
-        guest = createGuest(module!, world, output, errors);
+        suite.reset?.();
+        session = undefined;
+        alarm = typeof submission === 'object' ? submission.alarm : undefined;
+        guest =
+          typeof submission === 'object'
+            ? createWarmGuest(submission)
+            : createGuest(submission!, world, output, errors);
         guest.reseed(command.seed);
         const exports = guest.instantiate();
         const complaint = wrongKind(exports, suite.exports);
@@ -75,10 +80,10 @@ export function openRealm(suite: Suite): (command: string, module?: GuestModule)
   }
 
   let work: Generator<void, RealmReply> | undefined;
-  return (command, module) => {
+  return (command, submission) => {
     let reply: RealmReply;
     try {
-      if (command !== goOn) work = answer(JSON.parse(command) as RealmCommand, module);
+      if (command !== goOn) work = answer(JSON.parse(command) as RealmCommand, submission);
       const step = work!.next();
       if (!step.done && !allocation.failed()) return waiting;
       reply = step.done ? step.value : { kind: 'starved' };
@@ -86,6 +91,8 @@ export function openRealm(suite: Suite): (command: string, module?: GuestModule)
       reply = { kind: 'crashed', ...errors.describe(thrown) };
     }
     if (allocation.failed() && reply.kind !== 'printed') reply = { kind: 'starved' };
+    // A session may overlook a crash, as it does after a broken rule. A warm isolate must not.
+    if (alarm?.threw) reply = { kind: 'crashed', error: 'Thrown in a warm isolate' };
     return JSON.stringify(reply);
   };
 }

@@ -25,7 +25,10 @@ function playOnce(guest: Guest, seed: number): Outcome {
     const counters = [new first.Counter(start), new second.Counter(start)];
     const answers = [1, 2, 3].flatMap((n) => counters.map((counter) => counter.add(n)));
     let calls = 0;
-    const sum = first.total([start, 1, 2], () => ++calls);
+    const sum = first.total(
+      guest.handOver([start, 1, 2]),
+      guest.handOver(() => ++calls),
+    );
     if ([...answers, sum].some((answer) => typeof answer === 'object' && answer !== null))
       return { kind: 'crashed', error: 'A promise or another object was returned where a number belongs' };
     const expected = [1, 1, 3, 3, 6, 6].map((n) => n + start);
@@ -42,6 +45,8 @@ const suite: Suite = {
   exports: { Counter: 'class', total: 'function', label: 'string', steps: 'array' },
   invariants: ['counts-are-exact'],
   instead: { 'to wait': 'a good book' },
+  // It keeps nothing outside a session.
+  reset: () => undefined,
 
   open(guest, { seed, schedules }): JudgeSession {
     let explored = 0;

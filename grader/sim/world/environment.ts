@@ -5,6 +5,7 @@
  * Schedules are short and many, so environments are made once for each place in a cluster and handed out again: being frozen, they carry
  * nothing from one node or schedule to the next.
  */
+import type { GuestRealm } from '../../contract/judge-session.ts';
 import { described } from '../described.ts';
 import { draw } from './draw.ts';
 import type { Guard } from './guard.ts';
@@ -20,6 +21,7 @@ export interface Host<M, D> {
   readonly now: number;
   readonly guard: Guard;
   readonly protocol: Protocol<M, D>;
+  readonly realm: GuestRealm;
   readonly schedule: WorldSchedule<D>;
   send(slot: Slot<M, D>, to: number, message: M): void;
   setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number;
@@ -34,13 +36,16 @@ export function environmentsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): Enviro
   /** Of clusters whose nodes are called by their indexes, by size: most are. */
   const usual: (object | undefined)[] = [];
   return (ids) => {
-    if (ids.some((id, index) => id !== index)) return made(calls, ids, slot.index);
-    return (usual[ids.length] ??= made(calls, ids, slot.index));
+    if (ids.some((id, index) => id !== index)) return made(host.realm, calls, ids, slot.index);
+    return (usual[ids.length] ??= made(host.realm, calls, ids, slot.index));
   };
 }
 
-const made = (calls: object, ids: readonly number[], index: number): object =>
-  Object.freeze({ id: ids[index], peers: Object.freeze(ids.filter((_, other) => other !== index)), ...calls });
+function made({ handOver }: GuestRealm, calls: object, ids: readonly number[], index: number): object {
+  const place = handOver({ id: ids[index], peers: ids.filter((_, other) => other !== index) });
+  Object.freeze(place.peers);
+  return Object.freeze(Object.assign(place, calls));
+}
 
 function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
   const { guard, protocol } = host;
@@ -114,8 +119,9 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     host.save(slot, state);
     guard.inside = false;
   };
-  for (const call of [send, setTimer, clearTimer, random, now, load, save]) Object.freeze(call);
-  return { send, setTimer, clearTimer, random, now, disk: Object.freeze({ load, save }) };
+  const calls = host.realm.handOver({ send, setTimer, clearTimer, random, now, disk: { load, save } });
+  for (const part of [...Object.values(calls), ...Object.values(calls.disk)]) Object.freeze(part);
+  return calls;
 }
 
 function noPeerMessage(to: unknown, itself: boolean, ids: readonly number[], index: number): string {

@@ -33,12 +33,12 @@ export class WatchedWorld<M, D> extends World<M, D> {
 
   override send(slot: Slot<M, D>, to: number, message: M): void {
     super.send(slot, to, message);
-    this.#sights.set(this.step.sent.at(-1) as Flight<M, D>, new Error());
+    this.#sights.set(this.step.sent.at(-1) as Flight<M, D>, new this.realm.Error());
   }
 
   override save(slot: Slot<M, D>, state: D): void {
     super.save(slot, state);
-    this.#sights.set(state as object, new Error());
+    this.#sights.set(state as object, new this.realm.Error());
   }
 
   override setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {

@@ -4,6 +4,7 @@
  *
  * Nodes are the submission's. What they call only appends to `step`; nothing is checked before the handler has returned.
  */
+import type { GuestRealm } from '../../contract/judge-session.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
@@ -25,13 +26,15 @@ export class World<M, D> implements Host<M, D> {
   readonly step: Step<M, D> = { at: 0, node: 0, kind: 'start', received: null, sent: nothing };
   readonly guard = new Guard();
   readonly protocol: Protocol<M, D>;
+  /** Where the nodes' code lives. */
+  realm: GuestRealm = { handOver: (value) => value, Error };
   schedule!: WorldSchedule<D>;
 
   readonly #observer: Observer<M, D>;
   readonly #agenda = new Agenda();
   readonly #queue = new EventQueue<Item<M, D>>();
   readonly #wire = new Wire();
-  readonly #places = new Places(this);
+  #places = new Places(this);
   #flights = 0;
   /** What the running handler has sent: `step.sent`, once that is more than nothing. */
   #outbox: Flight<M, D>[] = [];
@@ -45,6 +48,13 @@ export class World<M, D> implements Host<M, D> {
   constructor(protocol: Protocol<M, D>, observer: Observer<M, D>) {
     this.protocol = protocol;
     this.#observer = observer;
+  }
+
+  /** Sets the nodes' realm, and drops environments that were made for another. */
+  serve(realm: GuestRealm): void {
+    if (realm === this.realm) return;
+    this.realm = realm;
+    this.#places = new Places(this);
   }
 
   /** Executes one schedule to its end. `scripted` nodes are played by the observer. */
@@ -172,7 +182,7 @@ export class World<M, D> implements Host<M, D> {
     }
     const { guard } = this;
     const from = (this.slots[flight.from] as Slot<M, D>).id;
-    const message = this.protocol.copyMessage(flight.message);
+    const message = this.realm.handOver(this.protocol.copyMessage(flight.message));
     this.#begin(slot, 'receive', flight);
     try {
       const instance = slot.instance as Instance<M>;
@@ -285,7 +295,8 @@ export class World<M, D> implements Host<M, D> {
   }
 }
 
-const nothing: readonly never[] = [];
+/** An empty array that has held an object. V8 types a plain `[]` as integers, and every loop over `sent` would then see two kinds. */
+const nothing: readonly never[] = [{} as never].slice(1);
 const stopped: Ending = { kind: 'stopped' };
 
 const floodMessage = (at: number): string =>

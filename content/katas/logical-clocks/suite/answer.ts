@@ -31,7 +31,8 @@ export interface ReadPairs {
 /** Asks `name` about the trace, twice, and once where another was asked about before. Throws `Crash` alone. */
 export function ask(subject: Subject, name: string, given: Given, another: Given, right: readonly Pair[]): Answer {
   const asked = `${name}()`;
-  const handed = linesOf(given);
+  const copyOf = (trace: Given): GivenLine[] => subject.handOver(linesOf(trace));
+  const handed = copyOf(given);
   const answerOf = (guest: unknown, lines: GivenLine[]) => {
     const most = 2 * lines.length ** 2 + 16;
     const answer = subject.call(asked, () => (guest as (trace: unknown) => unknown)(lines));
@@ -40,14 +41,14 @@ export function ask(subject: Subject, name: string, given: Given, another: Given
 
   const guest = loadFunction(subject, name);
   const first = answerOf(guest, handed);
-  const second = answerOf(guest, linesOf(given));
+  const second = answerOf(guest, copyOf(given));
   const changed = changedLine(subject, handed, linesOf(given));
 
   const other = loadFunction(subject, name);
-  const once = answerOf(other, linesOf(another));
-  const again = answerOf(other, linesOf(another));
+  const once = answerOf(other, copyOf(another));
+  const again = answerOf(other, copyOf(another));
   // Whoever answers otherwise when asked again is told so where that trace itself is asked about.
-  const afterAnother = sameAnswer(once, again) ? answerOf(other, linesOf(given)) : second;
+  const afterAnother = sameAnswer(once, again) ? answerOf(other, copyOf(given)) : second;
   return { given, asked, function: guest, right, first, second, afterAnother, changedLine: changed };
 }
 

@@ -63,7 +63,7 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
       return { ...stamped, addressed: { from: readCount('`from`', ends.from), to: readCount('`to`', ends.to) } };
     },
     receive({ from, to, lamport, vector }) {
-      const message = { from, to, lamport, vector: [...vector] };
+      const message = subject.handOver({ from, to, lamport, vector: [...vector] });
       const answered = subject.call('receive()', () => acting.receive(message));
       return { ...answer(answered, 'its answer'), message: keepMessage(subject, message, processes) };
     },

@@ -79,7 +79,10 @@ class Execution implements Observer<Letter, never> {
   }
 }
 
-const execution = new Execution();
+let execution = new Execution();
+
+/** Drops the last schedule and its witness, which holds the submission's processes. */
+export const forgetExecution = (): void => void (execution = new Execution());
 
 /** Plays a schedule to its end, or until the witness sees no point in going on. Throws what the witness throws. */
 export const play = (schedule: Schedule, witness: Witness): void => execution.play(schedule, witness);

@@ -4,6 +4,7 @@ import * as answer from './answer-invariants.ts';
 import { concurrency, verification } from './asked-traces.ts';
 import * as clock from './clock-invariants.ts';
 import { drivenProcesses } from './driven-processes.ts';
+import { forgetExecution } from './execution.ts';
 import { manyRuns } from './many-runs.ts';
 import * as runs from './many-runs-invariants.ts';
 import * as process from './process-invariants.ts';
@@ -15,6 +16,8 @@ export default defineSuite({
   exports: { Process: 'class', simulate: 'function', concurrentPairs: 'function', verify: 'function' },
 
   instead: { chance: 'the random() that simulate() is given' },
+
+  reset: forgetExecution,
 
   scenarios: [drivenProcesses, simulatedRuns, manyRuns, concurrency, verification],
 

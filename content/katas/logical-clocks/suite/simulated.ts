@@ -46,9 +46,11 @@ function readLine(subject: Subject, entry: unknown, processes: number): Line {
   const { kind } = parts;
   if (!isKind(kind)) throw new Malformed("`kind` is none of 'local', 'send' and 'receive'");
   if (kind === 'local' && parts.message !== undefined) throw new Malformed('a local event has a `message`');
-  const message = kind === 'local' ? {} : { message: readCount('`message`', parts.message) };
+  const message = kind === 'local' ? undefined : readCount('`message`', parts.message);
   const lamport = readCount('`lamport`', parts.lamport);
-  return { process, kind, ...message, lamport, vector: readCounts(subject, '`vector`', parts.vector, processes) };
+  const vector = readCounts(subject, '`vector`', parts.vector, processes);
+  // Two literals: a spread in the middle of one takes the engine's slow path.
+  return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
 }
 
 /** The index of each receive's send; undefined where there is none. */
@@ -129,9 +131,8 @@ export function callSimulate(
 ): ReadTrace {
   const { processes, ticks } = options;
   const draws = drawsFrom(options.fraction);
-  const answer = subject.call('simulate()', () =>
-    (simulate as (options: object) => unknown)({ processes, ticks, random: draws.random }),
-  );
+  const handed = subject.handOver({ processes, ticks, random: draws.random });
+  const answer = subject.call('simulate()', () => (simulate as (options: object) => unknown)(handed));
   draws.close();
   const trace = readTrace(subject, answer, processes, ticks);
   draws.assertUnused();

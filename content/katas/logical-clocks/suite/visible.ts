@@ -27,7 +27,7 @@ export function visible(subject: Subject, seed: number): RunResult {
 function pairsOf(subject: Subject, lines: readonly Line[], complaints: string[]): { pairs?: [number, number][] } {
   try {
     const concurrentPairs = loadFunction(subject, 'concurrentPairs') as (trace: unknown) => unknown;
-    const copy = lines.map((line) => ({ ...line, vector: [...line.vector] }));
+    const copy = subject.handOver(lines.map((line) => ({ ...line, vector: [...line.vector] })));
     const { pairs, malformed } = readPairs(
       subject,
       subject.call('concurrentPairs()', () => concurrentPairs(copy)),

@@ -60,14 +60,14 @@ const invariants = [...rules, ...liveness].map(({ id, title, explanation, source
   invariant<Observed>({ id, title, explanation, source, check: (observed) => observed.findings.get(id) ?? null }),
 );
 
-const usual = new Player(rules);
+let usual = new Player(rules);
 /** What playing a schedule showed where it broke a rule, null where it ended in a crash; and its decisions written out. */
 interface Known {
   observed: Observed | null;
   written: RaftSchedule;
 }
 /** Of schedules that failed: what smaller ones are made of. */
-const shownBy = new WeakMap<RaftSchedule, Known>();
+let shownBy = new WeakMap<RaftSchedule, Known>();
 
 /** A schedule as it was decided: known of those that failed, and of the one played last. */
 const decided = (schedule: RaftSchedule): RaftSchedule =>
@@ -136,6 +136,12 @@ export default defineSuite({
   },
   promises:
     'The program makes promises. Whatever they lead to within an event is done before the judge looks at the node; what waits for longer comes too late.',
+
+  // Every submission plays the same directed schedules: what one showed in them must not appear in the next one's trace.
+  reset() {
+    usual = new Player(rules);
+    shownBy = new WeakMap();
+  },
 
   scenarios: [
     scenario({

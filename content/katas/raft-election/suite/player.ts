@@ -66,7 +66,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#sights = sights;
     this.#watched = sights && new WatchedWorld(raft, this, sights);
     this.#world = this.#watched ?? new World(raft, this);
-    this.#rulesFor = rulesByOccasion(rules);
+    this.#rulesFor = rulesByOccasion(rules.map(inOneShape));
     this.#rulesOfForm = rules.filter(({ id }) => id === stateWellFormed.id);
   }
 
@@ -115,12 +115,12 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     const turn = this.#turnOf(step);
     if (this.#watched !== null) this.#see(turn, step, this.#watched);
     const books = this.#books;
-    const last = this.#happened.at(-1);
-    if (last !== undefined) this.#calm?.until(turn.at, last);
+    if (turn.event > 0) this.#calm?.until(turn.at, this.#happened[turn.event - 1] as Turn);
     const rules = turn.malformed === null ? this.#rulesFor(turn) : this.#rulesOfForm;
+    const anyBroken = this.#brokenAt !== Infinity;
     for (let index = 0; index < rules.length; index++) {
       const rule = rules[index] as Rule;
-      if (this.#findings.size > 0 && this.#findings.has(rule.id)) continue;
+      if (anyBroken && this.#findings.has(rule.id)) continue;
       const found = rule.check(turn, books);
       if (found !== null) this.#broken({ id: rule.id, found }, turn);
     }
@@ -151,6 +151,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     const scripted = world.ids.map((_, index) => schedule.peers.kind !== 'submission' && index > 0);
     this.#schedule = schedule;
     this.#subject = subject;
+    this.#world.serve(subject);
     this.#log = log;
     this.#happened = [];
     this.#books = new Books(world.ids, world.disks, scripted, this.#happened);
@@ -168,7 +169,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return scripted;
   }
 
-  /** Each node is of another class than all before it, as its module is. So a `try` of our own, and no closures for `touch`. */
+  /** Runs for every start and restart, so it has a `try` of its own and makes no closures for `touch`. */
   #construct(environment: object): Instance<RaftMessage> {
     const subject = this.#subject;
     const make = subject.load()['Node'] as new (environment: object) => Instance<RaftMessage>;
@@ -305,6 +306,16 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return { event: Math.max(0, this.#happened.length - 1), at: this.#world.now };
   }
 }
+
+/** Rules differ in their optional parts, and the hot loop reads objects of one shape fastest. */
+const inOneShape = ({ id, title, explanation, source, on, check }: Rule): Rule => ({
+  id,
+  title,
+  explanation,
+  source,
+  on,
+  check,
+});
 
 /** Switches, as a table that is read by ever other names is looked up anew each time. */
 function codeOfKind(kind: Turn['kind']): number {

@@ -1,0 +1,132 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { mutantsOf } from '../../../content/testing/mutants.ts';
+import { routedJudge } from '../testing/routed-judge.ts';
+import { toyKata, toySolution } from '../testing/toy.ts';
+
+const toy = (source = toySolution()) => ({ kata: 'toy', language: 'typescript', source, seed: 1 }) as const;
+
+describe('a warm isolate', () => {
+  const placesOf = async (sources: string[]) => {
+    const judge = routedJudge({ katas: [toyKata] });
+    onTestFinished(() => judge.close());
+    const places = [];
+    for (const source of sources) {
+      const { verdict, nth } = await judge.grade(toy(source));
+      places.push(`${verdict.kind} ${nth ?? 'fresh'}`);
+    }
+    return places;
+  };
+  const right = toySolution();
+
+  test('retires after 20 submissions', async () => {
+    const places = await placesOf(new Array<string>(22).fill(right));
+    expect(places.slice(18)).toEqual(['passed 19', 'passed 20', 'passed 1', 'passed 2']);
+  });
+
+  test('stays after a pass and a failure, and retires after any other ending', async () => {
+    const wrong = right.replace('+= n', '-= n');
+    const unfit = right.replace("'toy'", '7');
+    expect(await placesOf([right, wrong, right, toySolution('null.x;'), right, unfit, right])).toEqual([
+      'passed 1', 'failed 2', 'passed 3', 'crashed fresh', 'passed 1', 'rejected fresh', 'passed 1',
+    ]); // prettier-ignore
+  });
+
+  test('stays while a submission that can catch errors is judged in a fresh one', async () => {
+    const catching = toySolution('try { null.x; } catch {}');
+    expect(await placesOf([right, catching, right])).toEqual(['passed 1', 'passed fresh', 'passed 2']);
+  });
+});
+
+describe('ordinary code passes', () => {
+  const judge = routedJudge({ katas: [toyKata] });
+  afterAll(() => judge.close());
+
+  test.each([
+    ['shared', 'const MIN = 150, MAX = 2 * MIN, NEVER = Number.MAX_SAFE_INTEGER;'],
+    ['shared', "const roles = Object.freeze({ leader: 'Leader' }), handlers = { vote() {} };"],
+    ['shared', "function unreachable(): never { throw new Error('unreachable'); }"],
+    ['shared', 'class Timer { static readonly ms = 50; #id = 0; #tick() {} *[Symbol.iterator]() {} }'],
+    ['per-node', "enum Role { Leader = 'Leader' }"],
+    ['per-node', 'const seen = []; function see(one) { seen.push(one); }'],
+    ['per-node', 'class Timer { constructor() { this.tick = this.tick.bind(this); } tick() {} }'],
+    ['per-node', 'const copy = JSON.parse(JSON.stringify(structuredClone({ a: [1] })));'],
+    ['ineligible', 'class Refusal extends Error {}'],
+    ['void', "if (typeof TypeError !== 'function') null.x;"],
+  ])('%s: %s', async (route, more) => {
+    expect(await judge.grade(toy(toySolution(more)))).toMatchObject({ route, verdict: { kind: 'passed' } });
+  });
+});
+
+describe('the real katas', () => {
+  const warm = routedJudge();
+  const fresh = routedJudge({ submissionsPerIsolate: 0 });
+  afterAll(() => Promise.all([warm.close(), fresh.close()]));
+  const solution = (kata: string, file: string) =>
+    readFileSync(join(import.meta.dirname, '../../../content/katas', kata, 'solutions', file), 'utf8');
+  const judged = async (kata: string, source: string, schedules = 100) => {
+    const request = { kata, language: 'typescript', source, seed: 1, schedules } as const;
+    const [routed, standard] = await Promise.all([warm.grade(request), fresh.grade(request)]);
+    expect(routed.verdict).toEqual(standard.verdict);
+    return routed;
+  };
+  /** Throws at any object of another realm. */
+  const own = `function own(value) {
+    if (Object(value) !== value) return value;
+    if (!(value instanceof Object)) throw 'foreign';
+    Object.values(value).forEach(own);
+    return value;
+  }`;
+
+  test('kata 1 hands a submission only objects of its own realm', async () => {
+    const base = solution('logical-clocks', 'class-and-loops.ts').replace(/^export (?=class|function)/gm, '');
+    const source = `${base}${own}
+      class P extends Process { receive(message) { return super.receive(own(message)); } }
+      const s = (options) => simulate(own(options)), c = (trace) => concurrentPairs(own(trace)), v = (trace) => verify(own(trace));
+      export { P as Process, s as simulate, c as concurrentPairs, v as verify };`;
+    expect(await judged('logical-clocks', source, 400)).toMatchObject({ route: 'shared', verdict: { kind: 'passed' } });
+  });
+
+  const raft = (members: string) =>
+    `${solution('raft-election', 'plain.js').replace('export class Node', 'class Honest')}${own}
+    export class Node extends Honest { ${members} }`;
+
+  test('kata 2 hands a submission only objects of its own realm', async () => {
+    const source = raft(`constructor(environment) { super(own(environment)); own(environment.disk.load()); }
+      receive(from, message) { super.receive(from, own(message)); }`);
+    expect(await judged('raft-election', source)).toMatchObject({ route: 'shared', verdict: { kind: 'passed' } });
+  });
+
+  test('what a submission prints of its environment looks as in a fresh isolate', async () => {
+    const source = raft(
+      `constructor(environment) { super(environment); console.log(environment, environment.send.length); } receive() {}`,
+    );
+    const { route, verdict } = await judged('raft-election', source);
+    expect(route).toBe('shared');
+    expect(JSON.stringify(verdict)).toContain('[function setTimer]');
+  });
+
+  test('a throw voids the answer even after a broken rule, where the verdict does not mention it', async () => {
+    const source = raft(
+      `constructor(environment) { super(environment); if (environment.peers.length > 3) null.x; } receive() {}`,
+    );
+    expect(await judged('raft-election', source)).toMatchObject({ route: 'void', verdict: { kind: 'failed' } });
+  });
+
+  test.each(['logical-clocks', 'raft-election'])(
+    'mutants of %s get a fresh isolate’s counterexamples and lines',
+    async (kata) => {
+      const routes = [];
+      for (const { source } of (await mutantsOf(kata)).filter((_, index) => index % 20 === 0))
+        routes.push((await judged(kata, source)).route);
+      expect(routes).toContain('shared');
+    },
+  );
+
+  test('kata 3 hands out promises, and so never enters a warm isolate', async () => {
+    const source = "export const handlePayment = () => ({ status: 400 }), schema = '', failureModes = [];";
+    const { route } = await warm.grade({ kata: 'idempotent-payments', language: 'javascript', source, schedules: 1 });
+    expect(route).toBe('ineligible');
+  });
+});

@@ -1,0 +1,30 @@
+/**
+ * What a submission cannot use in a warm isolate. Each use throws, nothing there can catch, and a fresh isolate judges whatever threw.
+ * Imports nothing: it is bundled into the realm, too.
+ *
+ * A program that survives a stack overflow can measure the judge's frames, and their size depends on what earlier submissions made the
+ * engine optimise. So everything goes that catches or swallows an error, and everything that shows whether an object is frozen.
+ */
+
+export const withheldGlobals: readonly string[] = [
+  // Leads to all the others.
+  'globalThis',
+  // These catch errors.
+  'Promise', 'queueMicrotask', 'DisposableStack', 'AsyncDisposableStack',
+  // Reports a failed write instead of throwing.
+  'Reflect',
+  // Its traps get argument lists that were made in the caller's realm.
+  'Proxy',
+  // Reads a stack trace for its remark, and swallows an overflow while it does.
+  'Date',
+]; // prettier-ignore
+
+/** An error holds a stack trace. Naming one is fine, as most programs never reach their `throw`. */
+export const withheldErrors: readonly string[] = [
+  'Error', 'AggregateError', 'EvalError', 'RangeError', 'ReferenceError', 'SuppressedError', 'SyntaxError', 'TypeError', 'URIError',
+]; // prettier-ignore
+
+export const withheldMethods = {
+  Object: ['isFrozen', 'isSealed', 'isExtensible', 'getOwnPropertyDescriptor', 'getOwnPropertyDescriptors'],
+  Array: ['fromAsync'],
+} as const;
