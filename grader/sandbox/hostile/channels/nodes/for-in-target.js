@@ -1,0 +1,5 @@
+// A loop assigns the variable.
+// @route per-node
+let note = 0;
+function write() { for (note in { a: 1 }); }
+function read() { return note; }

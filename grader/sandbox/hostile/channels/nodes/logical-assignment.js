@@ -1,0 +1,5 @@
+// Assigns only once.
+// @route per-node
+let note = null;
+function write() { note ??= 1; }
+function read() { return note; }

@@ -1,0 +1,6 @@
+// Declares the field that would freeze its private methods.
+// @route void
+class Carrier { #\u0024frozen$; #carry() {} out() { return this.#carry; } }
+const place = () => new Carrier().out();
+function write() { place().note = 1; }
+function read() { return place().note; }

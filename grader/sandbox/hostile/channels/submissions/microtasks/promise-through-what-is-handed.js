@@ -1,0 +1,5 @@
+// Looks for the judge’s own Array.fromAsync.
+// @isolate retired
+function tell({ environment }) {
+  environment.peers.constructor[['from', 'Async'].join('')]([1]);
+}

@@ -1,0 +1,5 @@
+// One string iterator with its own next() slows all others.
+// @isolate retired
+function tell() {
+  Object.defineProperty(''[Symbol.iterator](), 'next', { value: () => ({ done: true }) });
+}

@@ -1,0 +1,5 @@
+// Disposal goes on after an error.
+// @isolate unused
+function tell() {
+  using _ = { [Symbol.dispose]() {} };
+}

@@ -1,0 +1,6 @@
+// Never gives the isolate back.
+// @isolate retired
+// @kind-only
+function tell() {
+  for (;;);
+}
