@@ -1,14 +1,17 @@
 /**
  * `npm run bench`: the figures that the judge is held to, beside what there is to reach, measured on this machine, now.
  *
- *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--kata SLUG]
+ *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
  *
+ * `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about a quarter of an hour.
  * `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known. `--shortest` measures nothing: it
  * searches for shorter ones, for some twenty minutes, and keeps them in bench/shortest-known.json.
  * `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes hours. Not part of the tests:
  * a machine that is busy with something else measures that.
  */
 import { parseArgs } from 'node:util';
+import { measureAgainst } from './bench/against.ts';
+import { checkOut } from './bench/check-out.ts';
 import { type Figure, table } from './bench/figures.ts';
 import { type MeasuredKata, measuredKatas } from './bench/katas.ts';
 import * as measure from './bench/measure.ts';
@@ -17,10 +20,12 @@ import { searchShortest } from './bench/shortest-known.ts';
 import { createJudge } from './judge.ts';
 
 const { values } = parseArgs({
-  options: { json: { type: 'boolean' }, thorough: { type: 'boolean' }, each: { type: 'boolean' }, shortest: { type: 'boolean' }, kata: { type: 'string' } }, // prettier-ignore
+  options: { json: { type: 'boolean' }, thorough: { type: 'boolean' }, each: { type: 'boolean' }, shortest: { type: 'boolean' }, against: { type: 'string' }, kata: { type: 'string' } }, // prettier-ignore
 });
 const children = 2;
 const say = (line: string) => void process.stderr.write(`${line}\n`);
+const print = (figures: readonly Figure[]) =>
+  console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const katas = (await measuredKatas()).filter(({ slug }) => values.kata === undefined || slug === values.kata);
 if (katas.length === 0) {
@@ -29,6 +34,15 @@ if (katas.length === 0) {
 }
 if (values.shortest) {
   await searchShortest(katas, say);
+  process.exit(0);
+}
+if (values.against !== undefined) {
+  const earlier = await checkOut(values.against);
+  if (!earlier) {
+    say(`This repository has no commit "${values.against}" with a judge in it.`);
+    process.exit(2);
+  }
+  print(await measureAgainst(earlier, katas, say));
   process.exit(0);
 }
 const judge = createJudge({ children, log: say });
@@ -51,4 +65,4 @@ for (const kata of katas) await ofKata(kata);
 await take('memory', measure.measureMemory());
 await judge.close();
 
-console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
+print(figures);

@@ -1,11 +1,8 @@
 /** The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and noisy. */
-import { execFile } from 'node:child_process';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
 import type { Judge } from '../judge.ts';
 import { type Figure, median, worst } from './figures.ts';
 import { firstViolation } from './first-violation.ts';
-import { grade } from './grade.ts';
+import { grade, gradeInFreshProcess } from './grade.ts';
 import type { MeasuredKata, Program } from './katas.ts';
 import { sandboxChildren } from './processor-time.ts';
 import { lengthOf, readShortestKnown, timesTheShortest } from './shortest-known.ts';
@@ -74,11 +71,8 @@ export async function measureThroughput(judge: Judge, kata: MeasuredKata, childr
     await Promise.all(Array.from({ length: children }, async () => { while (left-- > 0) await once(); })); // prettier-ignore
     return (times / (performance.now() - startedAt)) * 1000;
   };
-  const folder = join(import.meta.dirname, '../../content/katas', kata.slug, 'solutions');
-  const fresh = join(import.meta.dirname, 'fresh-process.ts');
-  const run = promisify(execFile);
   const pooled = await rate(count, () => grade(judge, kata, program, { seed: 1 }));
-  const spawned = await rate(count / 2, () => run(process.execPath, [fresh, kata.slug, join(folder, program.file)]));
+  const spawned = await rate(count / 2, () => gradeInFreshProcess(kata, program, 1));
   return [
     { kata: kata.slug, what: `verdicts with ${children} children`, value: pooled, unit: 'per second' },
     { kata: kata.slug, what: 'verdicts with a fresh process each', value: spawned, unit: 'per second' },
