@@ -25,7 +25,7 @@ export const defaultLimits: Limits = {
 
 /**
  * What a submission may use in a warm isolate before a fresh one takes over. Far less than its limits, so that the code and the garbage
- * left by earlier submissions can never carry it over a limit or under one. With that margin the parent can look less often, too.
+ * left by earlier submissions do not decide whether it exceeds one. With that margin the parent can look less often, too.
  */
 export const warmLimits = (limits: Limits): Limits & { pauseMs: number } => ({
   ...limits,

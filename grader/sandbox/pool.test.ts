@@ -74,6 +74,11 @@ describe('the pool', () => {
     { kind: 'exhausted', resource: 'time', limit: 1 },
     { kind: 'exhausted', resource: 'memory', limit: 1 },
     { kind: 'replied', reply: { kind: 'failed', note: 'ours' } },
+    {
+      kind: 'replied',
+      swollen: true,
+      reply: { kind: 'judged-warm', outcome: { kind: 'memory' }, nth: 1, shared: true },
+    },
   ])('never blames a submission for what happened in a warm isolate: %o', async (warm) => {
     const { seen, open } = scripted([[warm], [judged]]);
     const pool = createPool(1, open);
@@ -96,6 +101,12 @@ describe('the pool', () => {
     await pool.describe(script);
     await pool.judge(script, graded, (schedules) => shown.push(schedules));
     expect(shown).toEqual([50, 50, 80]);
+  });
+
+  test('replaces a process that still holds a submission’s memory, so that the next limit is not counted from there', async () => {
+    const { seen, open } = scripted([[{ ...judged, swollen: true }]]);
+    expect(await createPool(1, open).judge(script, request)).toEqual({ kind: 'unfit', message: 'fine' });
+    expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
   test('replaces a process after so many submissions', async () => {

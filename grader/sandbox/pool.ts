@@ -138,7 +138,9 @@ export function createPool(
       limits,
       onProgress,
     );
-    return tried.kind === 'replied' && tried.reply.kind === 'judged-warm' ? tried.reply.outcome : undefined;
+    return tried.kind === 'replied' && !tried.swollen && tried.reply.kind === 'judged-warm'
+      ? tried.reply.outcome
+      : undefined;
   };
 
   const findEndless = async (
@@ -224,6 +226,7 @@ function risingOnly(report?: (schedules: number, of: number) => void): (schedule
 /** Whether a process has seen nothing that could outlast the submission. */
 const isClean = (exchanged: Exchange): boolean =>
   exchanged.kind === 'replied' &&
+  !exchanged.swollen &&
   (['probed', 'judged-warm', 'declined'].includes(exchanged.reply.kind) ||
     (exchanged.reply.kind === 'judged' &&
       !['memory', 'exhausted', 'long-winded'].includes(exchanged.reply.outcome.kind)));

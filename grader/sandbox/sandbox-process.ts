@@ -7,11 +7,13 @@ import type { ChildReply, ChildRequest } from './child-protocol.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import { keepLastWords } from './last-words.ts';
 import type { Limits } from './limits.ts';
+import { readUsage } from './process-usage.ts';
 import { startChild } from './start-child.ts';
 import { within } from './watch-process.ts';
 
 export type Exchange =
-  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }> }
+  /** `swollen`: it holds much more memory than before. The next limit would be counted from there, so it must not be used again. */
+  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }>; swollen?: true }
   | { kind: 'exhausted'; resource: 'time' | 'memory' | 'output'; limit: number }
   /** The process ended for no reason that we know; `note` is for the log. */
   | { kind: 'died'; note: string }
@@ -29,6 +31,9 @@ export interface SandboxProcess {
   /** Ends it at once. Resolves when it is gone. */
   kill(): Promise<void>;
 }
+
+/** More MiB than a new warm isolate takes, nursery included. */
+const swellingMibMax = 96;
 
 /** Starts a process. Rejects where none can be started. */
 export async function openSandboxProcess(): Promise<SandboxProcess> {
@@ -56,14 +61,21 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     };
     replies.on('line', onLine);
     void gone.then((how) => end.resolve(deathOf(how, complaints(), limits)));
+    const before = await readUsage(child.pid!);
     const exchanged = await within(child.pid!, limits, (gotOn) => {
       getsOn = gotOn;
       child.stdin.write(`${JSON.stringify(request)}\n`);
       return end.promise;
     });
     replies.off('line', onLine);
-    if (exchanged.kind !== 'replied') child.kill('SIGKILL');
-    return exchanged;
+    if (exchanged.kind !== 'replied') {
+      child.kill('SIGKILL');
+      return exchanged;
+    }
+    const after = await readUsage(child.pid!);
+    return before && after && after.residentMib - before.residentMib > swellingMibMax
+      ? { ...exchanged, swollen: true }
+      : exchanged;
   };
 
   const kill = async () => {

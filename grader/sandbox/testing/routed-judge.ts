@@ -41,7 +41,7 @@ export function routedJudge(options: Partial<JudgeOptions> = {}): RoutedJudge {
 
 function routeOf(tried: Exchange | undefined): Omit<Routed, 'verdict'> {
   if (!tried) return { route: 'ineligible' };
-  const reply = tried.kind === 'replied' ? tried.reply : undefined;
+  const reply = tried.kind === 'replied' && !tried.swollen ? tried.reply : undefined;
   if (reply?.kind === 'judged-warm') return { route: reply.shared ? 'shared' : 'per-node', nth: reply.nth };
   return { route: reply?.kind === 'declined' ? reply.reason : 'void' };
 }

@@ -1,9 +1,10 @@
 // Leaves a buffer in a timer that never fires.
+// @isolate kept
 function tell({ environment }) {
-  const ballast = new ArrayBuffer(30 * 2 ** 20);
+  const ballast = new ArrayBuffer(2 * 2 ** 20);
   environment.setTimer(1e7, () => ballast);
 }
 // @next
 function hear() {
-  return new Uint8Array(200 * 2 ** 20).length === 0;
+  return new Uint8Array(4 * 2 ** 20).length === 0;
 }

@@ -3,7 +3,3 @@
 function tell({ node }) {
   node.ballast = new ArrayBuffer(70 * 2 ** 20);
 }
-// @next
-function hear() {
-  return new Uint8Array(200 * 2 ** 20).length === 0;
-}

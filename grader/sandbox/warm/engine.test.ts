@@ -1,0 +1,24 @@
+import ivm from 'isolated-vm';
+import { expect, test } from 'vitest';
+import { protectorsHold, roomyIsolate } from './engine.ts';
+
+/** MiB that an isolate of 64 may hold in addition. V8 counts the nursery three times: two halves, and young large objects. */
+function youngMib(isolate: ivm.Isolate): number {
+  const mib = isolate.getHeapStatisticsSync().heap_size_limit / 2 ** 20 - 64;
+  isolate.dispose();
+  return mib;
+}
+
+test('a warm isolate has a nursery of 16 MiB, and later fresh ones have the memory they always had', () => {
+  const usual = youngMib(new ivm.Isolate({ memoryLimit: 64 }));
+  expect(youngMib(roomyIsolate(64))).toBe(3 * 16);
+  expect(youngMib(new ivm.Isolate({ memoryLimit: 64 }))).toBe(usual);
+});
+
+test('asking about protectors leaves the engine’s own functions out of reach', () => {
+  const isolate = new ivm.Isolate();
+  const context = isolate.createContextSync();
+  expect(protectorsHold(context)).toBe(true);
+  expect(() => context.evalSync('%ArraySpeciesProtector()')).toThrow('Unexpected token');
+  isolate.dispose();
+});
