@@ -5,30 +5,30 @@ import type { AnyNode, Class, ClassBody } from 'acorn';
 export interface TopLevel {
   /** Every name that the module binds at its top. */
   names: ReadonlySet<string>;
-  /** Those known so far to hold a primitive. Operators call no `valueOf` on these. */
-  primitives: ReadonlySet<string>;
+  /** Those known so far to hold a number. Operators call no `valueOf` on these. */
+  numbers: ReadonlySet<string>;
 }
 
-export function isPrimitive(node: AnyNode, top: TopLevel): boolean {
-  const all = (...parts: AnyNode[]): boolean => parts.every((part) => isPrimitive(part, top));
+/** Only numbers may be computed. Texts and big integers can grow without bound, and sharing must not hide what that costs per node. */
+export function isNumber(node: AnyNode, top: TopLevel): boolean {
   switch (node.type) {
     case 'Literal':
-      return node.regex === undefined;
-    case 'TemplateLiteral':
-      return all(...node.expressions);
+      return typeof node.value === 'number';
     case 'UnaryExpression':
-      return all(node.argument);
+      return node.operator !== 'typeof' && isNumber(node.argument, top);
     case 'BinaryExpression':
-    case 'LogicalExpression':
-      return all(node.left, node.right);
-    case 'ConditionalExpression':
-      return all(node.test, node.consequent, node.alternate);
+      return isNumber(node.left, top) && isNumber(node.right, top);
     case 'Identifier':
-      return top.names.has(node.name) ? top.primitives.has(node.name) : /^(undefined|NaN|Infinity)$/.test(node.name);
+      return top.names.has(node.name) ? top.numbers.has(node.name) : /^(NaN|Infinity)$/.test(node.name);
     default:
-      return /^((Number|Math)\.[A-Z][A-Z\d_]*|Symbol\.iterator)$/.test(builtInName(node, top));
+      return /^(Number|Math)\.[A-Z][A-Z\d_]*$/.test(builtInName(node, top));
   }
 }
+
+const isPrimitive = (node: AnyNode, top: TopLevel): boolean =>
+  node.type === 'Literal'
+    ? node.regex === undefined
+    : isNumber(node, top) || builtInName(node, top) === 'Symbol.iterator';
 
 export function isInert(node: AnyNode, top: TopLevel): boolean {
   switch (node.type) {
@@ -57,7 +57,7 @@ export function isInert(node: AnyNode, top: TopLevel): boolean {
 function isInertClass({ id, superClass, body }: Class, outer: TopLevel): boolean {
   // Inside, the class's own name hides a constant or a built-in of that name.
   const own = new Set(id ? [id.name] : []);
-  const top = { names: own.union(outer.names), primitives: outer.primitives.difference(own) };
+  const top = { names: own.union(outer.names), numbers: outer.numbers.difference(own) };
   if (superClass && superClass.type !== 'Identifier') return false;
   return body.body.every((member) => isInertMember(member, !!superClass, top));
 }

@@ -5,12 +5,16 @@
  * The rules ignore scopes and refuse when in doubt. A refused module gets one instance per node, which only costs time.
  */
 import type { AnyNode, Statement } from 'acorn';
-import { isInert, isPrimitive } from './inert.ts';
+import { isInert, isNumber } from './inert.ts';
+
+/** Functions, classes and literals. A module with more could run out of time when evaluated per node, and sharing must not hide that. */
+const objectsMax = 300;
+const makesObject = /(Function|Class|Object|Array)(Declaration|Expression)$/;
 
 /** The names to freeze, or undefined if the module may keep state. `nodes` lists every node in the statements. */
 export function statelessBindings(statements: readonly Statement[], nodes: readonly AnyNode[]): string[] | undefined {
   const names = inertBindings(statements);
-  if (!names) return undefined;
+  if (!names || nodes.filter(({ type }) => makesObject.test(type)).length > objectsMax) return undefined;
   const written = nodes.flatMap(writtenBy);
   const keepsState =
     written.some((target) => names.has(rootOf(target))) ||
@@ -30,10 +34,10 @@ function inertBindings(statements: readonly Statement[]): Set<string> | undefine
     if (!value || !('id' in node) || node.id?.type !== 'Identifier' || values.has(node.id.name)) return undefined;
     values.set(node.id.name, value);
   }
-  const top = { names: new Set(values.keys()), primitives: new Set<string>() };
+  const top = { names: new Set(values.keys()), numbers: new Set<string>() };
   for (const [name, value] of values) {
     if (!isInert(value, top)) return undefined;
-    if (isPrimitive(value, top)) top.primitives.add(name);
+    if (isNumber(value, top)) top.numbers.add(name);
   }
   return top.names;
 }

@@ -52,10 +52,18 @@ describe('ordinary code passes', () => {
     ['per-node', 'const seen = []; function see(one) { seen.push(one); }'],
     ['per-node', 'class Timer { constructor() { this.tick = this.tick.bind(this); } tick() {} }'],
     ['per-node', 'const copy = JSON.parse(JSON.stringify(structuredClone({ a: [1] })));'],
+    ['per-node', "const one = 'x', two = one + one;"],
+    ['per-node', "const one = 'x', two = `${one}${one}`;"],
+    ['per-node', 'const big = 7n ** 300n;'],
     ['ineligible', 'class Refusal extends Error {}'],
     ['void', "if (typeof TypeError !== 'function') null.x;"],
   ])('%s: %s', async (route, more) => {
     expect(await judge.grade(toy(toySolution(more)))).toMatchObject({ route, verdict: { kind: 'passed' } });
+  });
+
+  test('per-node: a module that is expensive by its size alone', async () => {
+    const source = toySolution(`const many = [${'class {},'.repeat(300)}];`);
+    expect(await judge.grade(toy(source))).toMatchObject({ route: 'per-node', verdict: { kind: 'passed' } });
   });
 });
 

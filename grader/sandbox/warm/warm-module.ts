@@ -13,6 +13,8 @@ export interface WarmModule {
   shared: boolean;
 }
 
+/** The field that `freezable` adds to classes. */
+const freezer = '#$frozen$';
 const globals = [...withheldGlobals, absentHolder];
 const methods: readonly string[] = Object.values(withheldMethods).flat();
 
@@ -21,7 +23,7 @@ export function warmModuleOf(guest: string): WarmModule | undefined {
   const parsed = isPromising(guest) ? undefined : parseWrapper(guest);
   if (!parsed || parsed.nodes.some((node) => catches(node) || wouldRetire(node))) return undefined;
   // Between the wrapper's "use strict" and its `return`.
-  const bindings = statelessBindings(parsed.wrapper.body.body.slice(1, -1), parsed.nodes);
+  const bindings = !guest.includes(freezer) && statelessBindings(parsed.wrapper.body.body.slice(1, -1), parsed.nodes);
   const module = bindings ? freezable(guest, bindings, parsed.nodes) : guest;
   // The declaration is never reached, so every use of these names throws, even under `typeof`.
   return { code: `(()=>{return ${module};let ${[...globals, ...withheldErrors].join()}})()`, shared: !!bindings };
@@ -45,7 +47,7 @@ function freezable(guest: string, bindings: readonly string[], nodes: readonly A
     );
     // Not `Object.freeze`: the module may have an `Object` of its own.
     if (hidden.length > 0)
-      code = insert(code, start + 1, `#$frozen$=[${hidden.join()}].forEach({}.constructor.freeze);`);
+      code = insert(code, start + 1, `${freezer}=[${hidden.join()}].forEach({}.constructor.freeze);`);
   }
   return code;
 }

@@ -1,5 +1,5 @@
 // Declares the field that would freeze its private methods.
-// @route void
+// @route per-node
 class Carrier { #\u0024frozen$; #carry() {} out() { return this.#carry; } }
 const place = () => new Carrier().out();
 function write() { place().note = 1; }
