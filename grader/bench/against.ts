@@ -23,7 +23,11 @@ export async function measureAgainst(
 ): Promise<Figure[]> {
   const contenders: Contender[] = [
     { name: earlier.commit, open: (children) => earlier.createJudge({ children, log }) },
-    { name: 'now, a new isolate each', open: (children) => createJudge({ children, log, submissionsPerIsolate: 1 }) },
+    { name: 'now, fresh isolates only', open: (children) => createJudge({ children, log, submissionsPerIsolate: 0 }) },
+    {
+      name: 'now, first in a warm isolate',
+      open: (children) => createJudge({ children, log, submissionsPerIsolate: 1 }),
+    },
     { name: 'now', open: (children) => createJudge({ children, log }) },
   ];
   const figures: Figure[] = [];
