@@ -161,6 +161,7 @@ export function createBooks(schedule: Schedule): Books {
         claimed: claimants.has(run),
         completes: false,
         settlesClaim: false,
+        reopens: false,
       };
       calls.push(call);
       run.calls.push(call);
@@ -193,6 +194,7 @@ export function createBooks(schedule: Schedule): Books {
       const completed = entry.status === 'completed';
       replace(call, before);
       call.settlesClaim &&= completed || response !== null;
+      call.reopens = isTransient(before?.response ?? null);
       owners.set(key, run);
       const stays = completed && !isTransient(response);
       // Nobody has a failure to store before there was a charge.

@@ -54,6 +54,8 @@ export interface Call {
   completes: boolean;
   /** Whether it completed or released the claim of its own handler. */
   settlesClaim: boolean;
+  /** The record that it changed held a transient failure at that moment. */
+  reopens: boolean;
 }
 
 export interface FinalAnswer {

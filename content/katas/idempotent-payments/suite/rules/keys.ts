@@ -121,8 +121,8 @@ export const youngClaimLeftAlone = invariant<History>({
     const taken = owner.lostBy;
     if (taken?.name !== 'update' || taken.request === owner.index) return null;
     // A failure that passes may be left in the record, for the next request to reopen: that is no claim any more.
-    if (runs[taken.request]!.found?.response || (owner.end.kind === 'answered' && owner.endedAt <= taken.issuedAt))
-      return null;
+    if (taken.reopens || runs[taken.request]!.found?.response) return null;
+    if (owner.end.kind === 'answered' && owner.endedAt <= taken.issuedAt) return null;
     const expected = (JSON.parse(taken.args) as [unknown, unknown, { createdAt?: number }?])[2]?.createdAt;
     const age = expected === undefined ? Infinity : taken.issuedAt - (expected - epochMs);
     if (age > staleMs) return null;
