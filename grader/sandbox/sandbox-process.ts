@@ -12,7 +12,7 @@ import { startChild } from './start-child.ts';
 import { within } from './watch-process.ts';
 
 export type Exchange =
-  /** `swollen`: it holds much more memory than before. The next limit would be counted from there, so it must not be used again. */
+  /** `swollen`: it holds much more memory than before. If a submission left that, the next one's limit would count from too high a mark. */
   | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }>; swollen?: true }
   | { kind: 'exhausted'; resource: 'time' | 'memory' | 'output'; limit: number }
   /** The process ended for no reason that we know; `note` is for the log. */
