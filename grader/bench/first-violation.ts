@@ -16,7 +16,7 @@ export async function firstViolation(
   seed: number,
   schedules: number,
 ): Promise<FirstViolation> {
-  const session = suite.open(inProcessGuest(source), { seed, schedules });
+  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules });
   const startedAt = performance.now();
   let found: { schedules: number; milliseconds: number } | undefined;
   for (;;) {

@@ -6,8 +6,11 @@ import { isPromising } from '../../sandbox/guest-module.ts';
 
 type Instantiate = (module: { exports: Record<string, unknown> }) => void;
 
-/** Only for sources of our own. Not for performance, either: the sandbox has frozen intrinsics, this has none. */
-export function inProcessGuest(source: string): Guest {
+/**
+ * Only for sources of our own. Not for performance, either: the sandbox has frozen intrinsics, this has none.
+ * `inSteps`: the caller lets microtasks run between steps, so the suite may wait for the promises that a handler leaves.
+ */
+export function inProcessGuest(source: string, { inSteps = false } = {}): Guest {
   const { code } = transformSync(source, { loader: 'ts', format: 'cjs', target: 'es2024' });
   const evaluate = new Function('module', 'Math', 'console', `const exports = module.exports;\n${code}`) as (
     module: { exports: Record<string, unknown> },
@@ -19,7 +22,7 @@ export function inProcessGuest(source: string): Guest {
   const log = (...values: unknown[]): void => void heard?.push(format(...values));
   const console = { log, info: log, warn: log, error: log, debug: log };
   return {
-    promising: isPromising(code),
+    promising: inSteps && isPromising(code),
     instantiate() {
       const module = { exports: {} };
       evaluate(module, virtualMath, console);
