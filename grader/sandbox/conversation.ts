@@ -39,7 +39,7 @@ export async function converse(
     return outcome.kind === 'concluded' && opened.kind === 'opened' ? { ...outcome, texts: opened.texts } : outcome;
   } catch (error) {
     if (isolate.isDisposed) throw error;
-    // The realm catches whatever is thrown while it is asked something. What comes out was thrown in a microtask after that.
+    // The realm catches every error during a command, so this one came from a later microtask.
     const { error: thrown, ...at } = describeThrownOut(error);
     return {
       kind: 'crashed',

@@ -77,7 +77,7 @@ async function judgeInOwnRealm(
   const guest = await compileGuest(isolate, context, code);
   if (guest.kind === 'uncompilable') return guest;
   const realm = takeIn.applySync(undefined, [guest.module.derefInto()], { result: { reference: true } });
-  // On the main thread, with an eighth of a fresh isolate's stack: what fits here fits there, whatever the size of the judge's frames.
+  // On Linux the main thread has an eighth of a fresh isolate's stack, so a recursion that fits here also fits there.
   const ask: Ask = async (command, submission) =>
     JSON.parse(
       entry.applySync(undefined, [JSON.stringify(command), submission?.derefInto()]) as unknown as string,

@@ -1,5 +1,5 @@
 /**
- * What a submission cannot use in a warm isolate. Each use throws, nothing there can catch, and a fresh isolate judges whatever threw.
+ * Built-ins that a warm isolate withholds. Using one throws an error that the submission cannot catch, and a fresh isolate takes over.
  * Imports nothing: it is bundled into the realm, too.
  *
  * A program that survives a stack overflow can measure the judge's frames, and their size depends on what earlier submissions made the
