@@ -4,7 +4,7 @@ import { countWords } from './prose.ts';
 
 /** In UTF-16 code units. */
 const limit = 20_000;
-const tooLong = 'An argument has at most 20,000 characters.';
+const tooLong = 'Keep your argument to 20,000 characters or fewer.';
 
 export const argumentSchema = z.object({ argument: z.string().max(limit, tooLong) });
 export type Argument = z.infer<typeof argumentSchema>;

@@ -24,9 +24,9 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
     const fluent = distinction('fluent', ...everyKataTwice);
     expect(fluent.state).toEqual({ kind: 'open' });
     expect(fluent.text).toContain(
-      '4 of 4 katas passed twice. It also takes a second language (TypeScript and JavaScript are one) or a second coordination service or store',
+      '4 of 4 katas passed twice. The coding katas also require a second language (TypeScript and JavaScript count as one) or a second coordination service or store',
     );
-    expect(fluent.text).toContain('none is here yet');
+    expect(fluent.text).toContain('None is available yet');
   });
   it('counts a kata once it is passed in a second attempt, not in a second submission', () => {
     const sitting = attempt('raft-election', 'timed');

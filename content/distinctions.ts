@@ -14,14 +14,14 @@ const bonuses = [
     kata: 'raft-election',
     invariant: 'partition-majority-elects',
     title: 'Raft’s 2–3 partition',
-    text: 'Of a cluster split 2–3, the three elect a leader.',
+    text: 'When the cluster splits 2–3, the three-node side elects a leader.',
   },
   {
     id: 'claim-recovery',
     kata: 'idempotent-payments',
     invariant: 'stale-claim-recovered',
-    title: 'Recovery of a crashed claim',
-    text: 'A claim that a crash left behind is taken over.',
+    title: 'Claim recovery after a crash',
+    text: 'The handler takes over a claim left behind by a crash.',
   },
 ] as const;
 
@@ -60,7 +60,7 @@ function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Di
     title: 'Fluent',
     text: possible
       ? `${progress}, ${inTwoLanguages} of ${code.length} in two languages.`
-      : `${progress}. It also takes a second language (TypeScript and JavaScript are one) or a second coordination service or store for the katas in code: none is here yet, so this stays open.`,
+      : `${progress}. The coding katas also require a second language (TypeScript and JavaScript count as one) or a second coordination service or store. None is available yet, so this can’t be earned for now.`,
     state:
       twice === katas.length && inTwoLanguages === code.length
         ? { kind: 'earned', submission: null }

@@ -21,10 +21,10 @@ it('takes one that names, abbreviates and quotes', () => {
 it.each([
   ['', 'Write one sentence.'],
   [' \u200B\n', 'Write one sentence.'],
-  ['Take the larger counter. Then count the event itself.', 'Exactly one sentence: these are 2.'],
-  ['Take the larger counter.', 'At least 6 words: these are 4.'],
-  ['word '.repeat(61), 'At most 60 words: these are 61.'],
-  ['w'.repeat(100_000), 'This is far more than a sentence.'],
+  ['Take the larger counter. Then count the event itself.', 'Write exactly one sentence. You have 2.'],
+  ['Take the larger counter.', 'Write at least 6 words. You have 4.'],
+  ['word '.repeat(61), 'Write at most 60 words. You have 61.'],
+  ['w'.repeat(100_000), 'This is far too long. Write one sentence.'],
 ])('refuses %j', (text, message) => {
   expect(checkSentence(text)).toEqual({ kind: 'refused', message });
 });
@@ -39,7 +39,7 @@ it('counts an argument to fifty words', () => {
   expect(checkArgument({ argument: 'word '.repeat(4000) })).toMatchObject({ kind: 'ready' });
   expect(checkArgument({ argument: 'word '.repeat(4001) })).toMatchObject({
     kind: 'too-long',
-    message: 'An argument has at most 20,000 characters.',
+    message: 'Keep your argument to 20,000 characters or fewer.',
   });
 });
 

@@ -11,23 +11,23 @@ export interface ExplanationTask {
 export const explanationTasks: readonly ExplanationTask[] = [
   {
     kata: 'logical-clocks',
-    question: 'How do counters that no wall clock drives put events into an order that respects their causes?',
-    reader: 'Someone who programs, and has not heard of Lamport.',
+    question: 'How can counters put events in causal order without a wall clock?',
+    reader: 'A programmer who has never heard of Lamport.',
   },
   {
     kata: 'raft-election',
-    question: 'Why can a term never have two leaders, whatever crashes, splits or arrives twice?',
-    reader: 'Someone who programs, and has not heard of Raft.',
+    question: 'Why can a term never have two leaders, despite crashes, partitions and duplicated messages?',
+    reader: 'A programmer who has never heard of Raft.',
   },
   {
     kata: 'idempotent-payments',
-    question: 'How does a request that arrives many times move money once?',
-    reader: 'Someone who has written a handler for a payment, and nothing to protect it from retries.',
+    question: 'How does a request that arrives many times move money only once?',
+    reader: 'Someone who has written a payment handler but never protected one against retries.',
   },
   {
     kata: 'outage-postmortem',
-    question: 'What does one look for in an outage, to name what made it possible?',
-    reader: 'Someone who has been on call, and has not read a paper.',
+    question: 'What do you look for in an outage to identify what made it possible?',
+    reader: 'Someone who has been on call but has never read a research paper.',
   },
 ];
 
@@ -43,13 +43,13 @@ export type SentenceCheck = { kind: 'ready'; words: number } | { kind: 'refused'
 
 /** Exactly one sentence; what may be one is taken for one, and the reviewer sees it. The messages are for the writer. */
 export function checkSentence(text: string): SentenceCheck {
-  if (text.length > explanationLimit) return { kind: 'refused', message: 'This is far more than a sentence.' };
+  if (text.length > explanationLimit) return { kind: 'refused', message: 'This is far too long. Write one sentence.' };
   const found = countSentences(text);
   if (found === 0) return { kind: 'refused', message: 'Write one sentence.' };
-  if (found > 1) return { kind: 'refused', message: `Exactly one sentence: these are ${found}.` };
+  if (found > 1) return { kind: 'refused', message: `Write exactly one sentence. You have ${found}.` };
   const words = countWords(text);
   const { least, most } = explanationWords;
-  if (words < least) return { kind: 'refused', message: `At least ${least} words: these are ${words}.` };
-  if (words > most) return { kind: 'refused', message: `At most ${most} words: these are ${words}.` };
+  if (words < least) return { kind: 'refused', message: `Write at least ${least} words. You have ${words}.` };
+  if (words > most) return { kind: 'refused', message: `Write at most ${most} words. You have ${words}.` };
   return { kind: 'ready', words };
 }

@@ -30,7 +30,7 @@ it('begins with the first kata, against the clock', () => {
     kind: 'begin',
     kata: 'logical-clocks',
     title: 'Lamport and vector clocks',
-    text: 'Pass it in two attempts against the clock, one of them from memory.',
+    text: 'Pass it in two timed attempts, one of them from memory.',
     act: 'Start timed, 20 min',
     href: '/katas/logical-clocks?start=timed',
   });
@@ -43,7 +43,9 @@ it('goes on to what nothing is there of, before the first is repeated from memor
 it('says so where it is the only requirement with nothing accepted or waiting', () => {
   const step = next(...clocksMet, ...paid(), analysed('a'), ...explained('logical-clocks', 'idempotent-payments'));
   expect(step).toMatchObject({ kata: 'raft-election' });
-  expect(step.text).toBe('Pass it once, within its time. It is the only requirement with nothing accepted or waiting.');
+  expect(step.text).toBe(
+    'Pass it once within the time limit. This is the only requirement with nothing accepted or awaiting review.',
+  );
 });
 
 it('asks for the repetition from memory once everything has been begun', () => {
@@ -94,7 +96,7 @@ it('never sends anybody to a kata that is not open yet', () => {
   );
   const step = standingOf([...clocksMet, ...explained('logical-clocks')], onlyClocks).next;
   expect(step).toMatchObject({ kind: 'wait', href: '/' });
-  expect(step.title).toBe('What is missing is not open yet');
+  expect(step.title).toBe('The remaining katas aren’t open yet');
 });
 
 it('repeats what is due once all is met', () => {

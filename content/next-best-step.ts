@@ -45,8 +45,8 @@ function resume({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
       kind: 'resume',
       kata,
       title: titleOf(kata, katas),
-      text: 'It has passed. Hand in the argument, too, before the time is over.',
-      act: 'Go on',
+      text: 'Your code passed. Submit your argument before time runs out.',
+      act: 'Continue attempt',
       href: `/katas/${kata}`,
     };
   }
@@ -60,8 +60,8 @@ function assess({ evidence }: RequirementStanding): NextBestStep | null {
         kind: 'assess',
         kata: writing.kata,
         title: `Your ${writing.kind}`,
-        text: 'It is handed in. Assess it against the key that is now shown beside it.',
-        act: 'Assess it',
+        text: 'You’ve submitted it. Now assess it against the key shown next to it.',
+        act: 'Assess your work',
         href: hrefOf(writing),
       };
   return null;
@@ -77,8 +77,8 @@ function revise({ evidence }: RequirementStanding): NextBestStep | null {
     kind: 'revise',
     kata: writing.kata,
     title: `Your ${writing.kind}`,
-    text: 'It came back with reasons. Read them, and hand it in again.',
-    act: 'Read why',
+    text: 'It was returned. Read the feedback, then submit a revision.',
+    act: 'Read feedback',
     href: hrefOf(writing),
   };
 }
@@ -106,7 +106,7 @@ function explain(
     kata,
     title: titleOf(kata, katas),
     text: 'Explain its core technique in one sentence.',
-    act: 'Write the sentence',
+    act: 'Write explanation',
     href: `/explanations/${kata}`,
   };
 }
@@ -120,7 +120,7 @@ function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: 
   if (!kata || missing === null) return null;
   const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
   if (standing.have + waiting >= standing.need) return null;
-  const text = openOnly ? `${missing} It is the only requirement with nothing accepted or waiting.` : missing;
+  const text = openOnly ? `${missing} This is the only requirement with nothing accepted or awaiting review.` : missing;
   const about = { kind: 'begin', kata: kata.slug, title: kata.title, text } as const;
   if (kata.languages.length === 0) return { ...about, act: 'Choose an incident', href: `/katas/${kata.slug}` };
   const mode = modeOf(standing);
@@ -137,21 +137,23 @@ function modeOf({ requirement, evidence }: RequirementStanding): Exclude<Attempt
 }
 
 function nothingToBegin(unmet: readonly RequirementStanding[]): NextBestStep {
-  const common = { kata: null, act: 'See what is due', href: '/' };
+  const common = { kata: null, act: 'See what’s due', href: '/' };
   if (unmet.length === 0)
     return {
       kind: 'repeat',
       ...common,
       title: 'All five requirements are met',
-      text: 'What is repeated when it is due stays.',
+      text: 'Repeat each kata when it’s due, and it sticks.',
     };
   return {
     kind: 'wait',
     ...common,
-    title: unmet.some(({ state }) => state === 'in-review') ? 'Your part is done' : 'What is missing is not open yet',
+    title: unmet.some(({ state }) => state === 'in-review')
+      ? 'Your part is done'
+      : 'The remaining katas aren’t open yet',
     text: unmet.some(({ state }) => state === 'in-review')
-      ? 'What is missing waits for a review. Until then, repeat what is due.'
-      : 'Until then, repeat what is due.',
+      ? 'Your remaining work is awaiting review. In the meantime, repeat anything that’s due.'
+      : 'In the meantime, repeat anything that’s due.',
   };
 }
 

@@ -63,7 +63,7 @@ export function repetition(
 ): Repetition {
   const inOrder = [...results].sort((a, b) => a.at - b.at);
   for (const at of [now, ...inOrder.map((result) => result.at)])
-    if (!Number.isFinite(at)) throw new RangeError(`${at} is no moment`);
+    if (!Number.isFinite(at)) throw new RangeError(`${at} is not a valid timestamp`);
   const first = inOrder[0];
   const last = inOrder.at(-1);
   if (!first || !last) return { kind: 'never' };

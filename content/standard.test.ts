@@ -229,14 +229,14 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     expect(countings(4, one, again)).toEqual(['counts', 'same-incident']);
     const both = [analysis(sitting('gitlab-2017-01-31')), analysis(sitting('gitlab-2017-01-31'))];
     expect(countings(4, ...both)).toEqual(['waits', 'same-incident']);
-    expect(requirement(4, ...both).missing).toBe('Analyse one more, different incident against the clock.');
+    expect(requirement(4, ...both).missing).toBe('Analyse a different incident in a timed attempt.');
   });
   it('is in review while one of them waits, and then says so', () => {
     const unread = { ...two, review: waiting };
     expect(state(4, one, unread)).toBe('in-review, 1 of 2');
     expect(state(4, unread)).toBe('in-review, 0 of 2');
-    expect(requirement(4, one, unread).missing).toBe('One waits to be accepted.');
-    expect(requirement(4, unread).missing).toBe('Analyse one more, different incident against the clock.');
+    expect(requirement(4, one, unread).missing).toBe('One analysis is awaiting review.');
+    expect(requirement(4, unread).missing).toBe('Analyse a different incident in a timed attempt.');
   });
   it('one that came back does not count until its revision is accepted, which belongs to the same sitting', () => {
     const first = analysis(sitting('github-2018-10-21'), { review: returned });

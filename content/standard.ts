@@ -26,26 +26,26 @@ export const standard: readonly [Requirement, Requirement, Requirement, Requirem
     number: 2,
     katas: [election],
     title: 'Raft election without two leaders in a term',
-    sentence: 'Raft leader election passed once: no schedule saw two leaders in a term.',
+    sentence: 'Raft leader election passed once: no schedule produced two leaders in one term.',
   },
   {
     number: 3,
     katas: [payments],
     title: 'Payments within 30 minutes, with an argument',
     sentence:
-      'Idempotent payments passed within its 30 minutes, with four failure modes that hold and an argument handed in.',
+      'Idempotent payments passed within the 30-minute limit, with four verified failure modes and a submitted argument.',
   },
   {
     number: 4,
     katas: [postmortem],
     title: 'Two postmortems of different incidents',
-    sentence: 'Two postmortem analyses of different incidents, accepted.',
+    sentence: 'Two accepted postmortem analyses, each of a different incident.',
   },
   {
     number: 5,
     katas: catalogue.map(({ slug }) => slug),
     title: 'Each technique in one sentence',
-    sentence: 'Each kata’s core technique, explained in one sentence that was accepted.',
+    sentence: 'An accepted one-sentence explanation of each required kata’s core technique.',
   },
 ];
 
@@ -95,7 +95,7 @@ function clocksTwice(records: readonly StandingRecord[]): RequirementStanding {
   const passes = counted(evidence);
   const remembered = passes.some(({ attempt }) => attempt.mode === 'from-memory');
   return standing(standard[0], [Math.min(passes.length, remembered ? 2 : 1), 2], evidence, () => {
-    if (passes.length === 0) return 'Pass it in two attempts against the clock, one of them from memory.';
+    if (passes.length === 0) return 'Pass it in two timed attempts, one of them from memory.';
     return remembered ? 'Pass it in one more attempt, timed or from memory.' : 'Pass it once more, from memory.';
   });
 }
@@ -106,7 +106,7 @@ function electionOnce(records: readonly StandingRecord[]): RequirementStanding {
     standard[1],
     [Math.min(counted(evidence).length, 1), 1],
     evidence,
-    () => 'Pass it once, within its time.',
+    () => 'Pass it once within the time limit.',
   );
 }
 
@@ -116,10 +116,10 @@ function paymentsWithArgument(records: readonly StandingRecord[]): RequirementSt
   const passed = counted(attemptsOf(records, payments));
   const parts = counted(evidence).length > 0 ? 2 : passed.length > 0 ? 1 : 0;
   return standing(standard[2], [parts, 2], evidence, () => {
-    if (parts === 0) return 'Pass it within its time, and hand in the argument in the same attempt.';
+    if (parts === 0) return 'Pass it within the time limit and submit your argument in the same attempt.';
     return passed.some(({ attempt }) => attempt.end === null)
-      ? 'Hand in the argument, too, before the time of your attempt is over.'
-      : 'Pass it once more, with an argument of 50 words or more handed in within the same attempt.';
+      ? 'Submit your argument before time runs out.'
+      : 'Pass it again and submit an argument of at least 50 words in the same attempt.';
   });
 }
 
@@ -128,9 +128,9 @@ function twoAnalyses(records: readonly StandingRecord[]): RequirementStanding {
   const accepted = counted(evidence).length;
   return standing(standard[3], [Math.min(accepted, 2), 2], evidence, () => {
     const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
-    if (accepted + waiting === 0) return 'Analyse two different incidents, each against the clock.';
-    if (accepted + waiting === 1) return 'Analyse one more, different incident against the clock.';
-    return waiting === 1 ? 'One waits to be accepted.' : 'Both wait to be accepted.';
+    if (accepted + waiting === 0) return 'Analyse two different incidents, each in a timed attempt.';
+    if (accepted + waiting === 1) return 'Analyse a different incident in a timed attempt.';
+    return waiting === 1 ? 'One analysis is awaiting review.' : 'Both analyses are awaiting review.';
   });
 }
 
@@ -140,7 +140,7 @@ function everyExplanation(records: readonly StandingRecord[], katas: readonly Ka
   const accepted = counted(evidence).length;
   return standing(requirement, [accepted, requirement.katas.length], evidence, () => {
     const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
-    if (left.length === 0) return 'What you have written waits to be accepted.';
+    if (left.length === 0) return 'Your written work is awaiting review.';
     const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
     return `Explain ${new Intl.ListFormat('en-GB').format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
   });

@@ -16,8 +16,8 @@ export interface StuckWords {
 const endings: Record<Try['outcome'], [mark: string, why: string]> = {
   failed: ['failed each time', 'failed'],
   crashed: ['threw each time', 'threw an error'],
-  exhausted: ['ran too long each time', 'ran too long, or took too much memory'],
-  rejected: ['refused each time', 'was refused before it ran'],
+  exhausted: ['hit a limit each time', 'ran too long or used too much memory'],
+  rejected: ['rejected each time', 'was rejected before it ran'],
   passed: ['passed', 'passed'],
 };
 
@@ -36,33 +36,36 @@ export function stuckWords(stuck: Stuck): StuckWords {
           }
         : {
             mark: `${stuck.tries} tries, same rule`,
-            why: `${title}: each of the last ${stuck.tries} tries breaks ${stuck.rule}.`,
+            why: `${title}: each of the last ${stuck.tries} tries broke ${stuck.rule}.`,
           };
     case 'failures':
       return {
         mark: stuck.rules > 1 ? `${stuck.tries} tries, ${stuck.rules} rules` : `${stuck.tries} tries`,
-        why: `${title}: the last ${stuck.tries} tries failed${stuck.rules > 1 ? `, by ${stuck.rules} different rules` : ''}.`,
+        why: `${title}: the last ${stuck.tries} tries failed${stuck.rules > 1 ? `, breaking ${stuck.rules} different rules` : ''}.`,
       };
     case 'silent-after-failure':
       return {
-        mark: `silent ${spanOf(stuck.silentMs)} after a failure`,
-        why: `${title}: the last try failed, and no work has followed for ${spanOf(stuck.silentMs)}.`,
+        mark: `inactive ${spanOf(stuck.silentMs)} after a failure`,
+        why: `${title}: the last try failed, and there has been no activity for ${spanOf(stuck.silentMs)}.`,
       };
     case 'idle': {
       const span = spanOf(stuck.silentMs);
       const last = title === null ? '' : `${title}: `;
-      return { mark: `silent ${span}`, why: `${last}${last ? 'n' : 'N'}o work for ${span}, with requirements left.` };
+      return {
+        mark: `inactive ${span}`,
+        why: `${last}${last ? 'n' : 'N'}o activity for ${span}, with requirements still unmet.`,
+      };
     }
   }
 }
 
 /** What makes somebody stuck, for a tooltip: one line for each threshold. */
 export const stuckRules: readonly string[] = [
-  `${stuckThresholds.sameRuleTries} tries in a row break the same rule, or end in the same way`,
+  `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
   `${stuckThresholds.failedTries} tries in a row fail`,
-  `nothing for ${spanOf(stuckThresholds.silentInAttemptMs)} after a failure, in an open attempt`,
-  `nothing for ${spanOf(stuckThresholds.silentAfterFailureMs)} after a failure`,
-  `nothing for ${spanOf(stuckThresholds.idleMs)}, with requirements left`,
+  `no activity for ${spanOf(stuckThresholds.silentInAttemptMs)} after a failure, in an open attempt`,
+  `no activity for ${spanOf(stuckThresholds.silentAfterFailureMs)} after a failure`,
+  `no activity for ${spanOf(stuckThresholds.idleMs)}, with requirements still unmet`,
   `${spanOf(stuckThresholds.timeLeftMs)} or less left, and nothing has passed`,
 ];
 

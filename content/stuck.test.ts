@@ -33,7 +33,7 @@ describe('a learner is stuck', () => {
     const tries = [failed(40, 'x'), failed(30, 'a', 'b'), failed(20, 'b'), failed(10, 'c', 'b'), failed(5, 'b', 'c')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, same rule']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
-    expect(stuckWords(stuck!).why).toBe('Raft leader election: each of the last 4 tries breaks b.');
+    expect(stuckWords(stuck!).why).toBe('Raft leader election: each of the last 4 tries broke b.');
     expect(marksOf({ katas: [raft(tries.slice(2))] })).toEqual([]);
   });
 
@@ -60,20 +60,20 @@ describe('a learner is stuck', () => {
   it('when nothing comes after a failure, at once in an attempt and after two days without one', () => {
     const tries = [failed(15, 'a')];
     expect(marksOf({ katas: [raft(tries)], open: [open({ workedAt: ago(12) })] })).toEqual([
-      'silent 12 min after a failure',
+      'inactive 12 min after a failure',
     ]);
     expect(marksOf({ katas: [raft(tries)], open: [open()] })).toEqual([]);
     const left = { katas: [raft([failed(4 * day + 1, 'a')])], seenAt: ago(4 * day) };
-    expect(marksOf(left)).toEqual(['silent 4 days after a failure']);
+    expect(marksOf(left)).toEqual(['inactive 4 days after a failure']);
     expect(marksOf({ ...left, seenAt: ago(3 * day) })).toEqual([]);
   });
 
   it('when a week goes by with something left to do', () => {
     const katas = [raft([ended(9 * day, 'passed')])];
-    expect(marksOf({ katas, seenAt: ago(9 * day) })).toEqual(['silent 9 days']);
+    expect(marksOf({ katas, seenAt: ago(9 * day) })).toEqual(['inactive 9 days']);
     expect(marksOf({ katas, seenAt: ago(6 * day) })).toEqual([]);
     const [idle] = stuckOn({ left: true, katas, open: [], seenAt: ago(9 * day) }, now);
-    expect(stuckWords(idle!).why).toBe('Raft leader election: no work for 9 days, with requirements left.');
+    expect(stuckWords(idle!).why).toBe('Raft leader election: no activity for 9 days, with requirements still unmet.');
   });
 });
 
@@ -91,11 +91,11 @@ describe('a learner is not stuck', () => {
 
 it('says every threshold', () => {
   expect(stuckRules).toEqual([
-    '4 tries in a row break the same rule, or end in the same way',
+    '4 tries in a row break the same rule or end the same way',
     '6 tries in a row fail',
-    'nothing for 10 min after a failure, in an open attempt',
-    'nothing for 2 days after a failure',
-    'nothing for 7 days, with requirements left',
+    'no activity for 10 min after a failure, in an open attempt',
+    'no activity for 2 days after a failure',
+    'no activity for 7 days, with requirements still unmet',
     '5 min or less left, and nothing has passed',
   ]);
 });

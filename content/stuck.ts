@@ -6,7 +6,7 @@ const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 
 export const stuckThresholds = {
-  /** Judged submissions in a row that break the same rule, or end in the same way. */
+  /** Judged submissions in a row that break the same rule or end the same way. */
   sameRuleTries: 4,
   /** Judged submissions in a row that fail, whatever the rule. */
   failedTries: 6,

@@ -51,5 +51,5 @@ const lineOf = (
 ) => ({
   id: `q${index + 1}`,
   text: answer,
-  lookFor: [...lookFor, ...acceptable.map((other) => `Also stands: ${other}`)],
+  lookFor: [...lookFor, ...acceptable.map((other) => `Also acceptable: ${other}`)],
 });
