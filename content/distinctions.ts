@@ -2,6 +2,7 @@
 import type { Language } from '../grader/contract/request.ts';
 import { analysesOf, attemptsOf } from './evidence.ts';
 import type { Kata } from './kata.ts';
+import { requiredKatas } from './required-katas.ts';
 import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
 import type { Distinction } from './standing.ts';
 
@@ -26,8 +27,9 @@ const bonuses = [
 ] as const;
 
 export function distinctionsOf(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction[] {
+  const required = katas.filter(({ slug }) => requiredKatas.includes(slug));
   return [
-    fluency(records, katas),
+    fluency(records, required),
     ...bonuses.map(({ id, kata, invariant, title, text }): Distinction => {
       const submission = inTime(records, kata).find(({ bonus }) => bonus.includes(invariant));
       return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
@@ -42,7 +44,7 @@ const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRec
     .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts')
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 
-/** Every kata at least twice, those in code in two languages (TypeScript and JavaScript are one) or against two coordination services or stores. */
+/** Every required kata at least twice, those in code in two languages (TypeScript and JavaScript are one) or against two coordination services or stores. */
 function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
     (languages.length > 0 ? attemptsOf(records, slug) : analysesOf(records, slug)).filter(

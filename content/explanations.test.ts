@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { checkArgument } from './argument.ts';
-import { catalogue } from './catalogue.ts';
 import { checkSentence, explanationTasks } from './explanations.ts';
+import { requiredKatas } from './required-katas.ts';
 
-it('asks for a sentence about every kata', () => {
-  expect(explanationTasks.map(({ kata }) => kata)).toEqual(catalogue.map(({ slug }) => slug));
+it('asks for a sentence about every required kata', () => {
+  expect(explanationTasks.map(({ kata }) => kata)).toEqual(requiredKatas);
 });
 
 it('takes one sentence of six to sixty words', () => {

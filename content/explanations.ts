@@ -1,4 +1,4 @@
-/** The one-sentence explanations: what is asked of each kata. Public; what a sentence must hold is its kata's explanation-key.ts. */
+/** The one-sentence explanations: what is asked of each required kata. Public; what a sentence must hold is its kata's explanation-key.ts. */
 import { countSentences, countWords } from './prose.ts';
 
 export interface ExplanationTask {

@@ -10,9 +10,9 @@ test('slugs are unique and every summary fits', () => {
   for (const { summary } of catalogue) expect(summary.length).toBeLessThanOrEqual(80);
 });
 
-test('every kata has its content contract tried', () => {
-  for (const { slug } of catalogue)
-    expect(existsSync(join(import.meta.dirname, 'katas', slug, 'content.test.ts'))).toBe(true);
+test('every open kata has its content contract tried', () => {
+  for (const { slug } of catalogue.filter(({ status }) => status === 'open'))
+    expect(existsSync(join(import.meta.dirname, 'katas', slug, 'content.test.ts')), slug).toBe(true);
 });
 
 test('a kata that is not in the catalogue has no texts, whatever its name looks like', async () => {

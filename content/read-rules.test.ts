@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { catalogue } from './catalogue.ts';
+import { judgedKatas } from './catalogue.ts';
 import { findRule, readRules } from './read-rules.ts';
 
-test('every kata with code has rules, and each says what it asks for, why, and who says so', async () => {
+test('every open kata with code has rules, and each says what it asks for, why, and who says so', async () => {
   const rules = await readRules();
-  expect(Object.keys(rules).sort()).toEqual(catalogue.filter(({ languages }) => languages.length > 0).map(({ slug }) => slug).sort()); // prettier-ignore
+  expect(Object.keys(rules).sort(), 'Run npm run generate').toEqual(judgedKatas.map(({ slug }) => slug).sort());
   for (const rule of Object.values(rules).flat())
     for (const words of [rule.title, rule.explanation, rule.source]) expect(words, rule.id).not.toBe('');
 });

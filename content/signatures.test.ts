@@ -1,10 +1,9 @@
 /** What an attempt from memory begins with: every kata's exported signatures, and nothing that would have to be remembered. */
 import { expect, test } from 'vitest';
-import { catalogue } from './catalogue.ts';
+import { judgedKatas as katas } from './catalogue.ts';
 import { readKataTexts } from './read-kata.ts';
 import { typeProblems } from './testing/type-problems.ts';
 
-const katas = catalogue.filter(({ languages }) => languages.length > 0);
 const namesIn = (source: string): string[] =>
   [...source.matchAll(/^export (?:declare )?(?:async )?(?:class|function|const) (\w+)/gm)]
     .map(([, name]) => name!)

@@ -4,6 +4,7 @@ import { distinctionsOf } from './distinctions.ts';
 import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf } from './evidence.ts';
 import type { Kata } from './kata.ts';
 import { nextBestStep } from './next-best-step.ts';
+import { requiredKatas } from './required-katas.ts';
 import type { StandingRecord } from './standing-record.ts';
 import type { Evidence, Requirement, RequirementStanding, Standing } from './standing.ts';
 
@@ -43,7 +44,7 @@ export const standard: readonly [Requirement, Requirement, Requirement, Requirem
   },
   {
     number: 5,
-    katas: catalogue.map(({ slug }) => slug),
+    katas: requiredKatas,
     title: 'Each technique in one sentence',
     sentence: 'An accepted one-sentence explanation of each required kata’s core technique.',
   },

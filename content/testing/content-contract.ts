@@ -35,14 +35,15 @@ const outcomeOf = (verdict: Verdict): string =>
 /** Declares the tests of one kata of the catalogue. */
 export async function testContentOf(slug: string): Promise<void> {
   const kata = catalogue.find((one) => one.slug === slug);
-  if (!kata) throw new Error(`There is no kata ${slug}`);
+  if (!kata) throw new Error(`${slug} is not listed in content/catalogue.ts`);
+  if (kata.status === 'coming') return test.todo('meets the content contract once it is open');
   test('has a contract where what is handed in is code', async () => {
     const { api } = await readKataTexts(slug);
     expect(api.includes('export declare')).toBe(kata.languages.length > 0);
   });
+  testTextsOf(kata);
   // Prose is judged by people: there is no suite to hold its content to.
-  if (kata.languages.length === 0 || kata.status === 'open') testTextsOf(kata);
-  if (kata.languages.length > 0 && kata.status === 'open') await testJudgedContentOf(kata);
+  if (kata.languages.length > 0) await testJudgedContentOf(kata);
 }
 
 function testTextsOf({ slug }: Kata): void {
@@ -145,7 +146,8 @@ async function testJudgedContentOf(kata: Kata): Promise<void> {
         expect(outcomeOf(verdict)).toMatch(/^failed/);
         const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
         if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
-        expect(timesTheShortest(known, slug, file, killing)).toBeLessThanOrEqual(2);
+        const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
+        expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
         expect(verdict.violations.flatMap(troubleSeeing)).toEqual([]);
       }
     },
