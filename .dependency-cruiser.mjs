@@ -7,7 +7,7 @@ const place = {
   sim: '^grader/sim/',
   check: '^grader/check/',
   kit: '^grader/kit/',
-  suite: '^content/katas/[^/]+/suite/',
+  suite: '^content/(katas|examples)/[^/]+/suite/',
   sandbox: '^grader/sandbox/',
   judge: '^grader/judge[.]ts$',
   worker: '^grader/worker(/|[.]ts$)',
@@ -15,7 +15,7 @@ const place = {
   bench: '^grader/bench(/|[.]ts$)',
   /** What a page may know of a kata. */
   publicContent:
-    '^content/([^/]+[.]ts$|concepts/|katas/[^/]+/kata[.]ts$|katas/outage-postmortem/(?!keys/|samples/|[^/]*-key[.]))',
+    '^content/([^/]+[.]ts$|concepts/|(katas|examples)/[^/]+/kata[.]ts$|katas/outage-postmortem/(?!keys/|samples/|[^/]*-key[.]))',
   /** What prose and vignettes are judged by: the server's alone, shown to whom it concerns and when it is time. */
   keys: '^content/(spotting/|katas/[^/]+/(keys/|[^/]+-key[.]ts$))',
   server: '^app/_server/',
@@ -28,7 +28,7 @@ const place = {
   e2e: '^e2e/|^playwright[.]config[.]ts$',
 };
 /** Mutants are there for tests, too. */
-const test = '([.]test[.]tsx?$|/testing/|^content/katas/[^/]+/mutants/)';
+const test = '([.]test[.]tsx?$|/testing/|^content/(katas|examples)/[^/]+/mutants/)';
 /** What a worker does with every submission, and so does whoever judges one again. */
 const asWorkersDo = '^grader/worker/(seed-key|json-safe)[.]ts$';
 const mutants = '^content/testing/mutants[.]ts$';
@@ -201,7 +201,7 @@ export default {
     // Operations.
     may(prisma, '^ops/failure[.]ts$', '^grader/contract/queue[.]ts$'),
     may(ops, prisma, contract),
-    may('^ops/write-rules[.]ts$', '^content/read-rules[.]ts$'),
+    may('^ops/write-rules[.]ts$', '^content/(catalogue|read-rules)[.]ts$'),
     // A publisher's text comes by a page or by a command, and is read and kept by the same functions.
     may('^ops/import-text[.]ts$', '^app/_server/publication/(keep|read)-text[.]ts$', publicContent),
     // At the terminal an operator does to accounts what the page of people does, by the same functions.
@@ -231,7 +231,12 @@ export default {
   options: {
     doNotFollow: { path: ['node_modules', 'prisma/generated'] },
     exclude: {
-      path: ['(^|/)[.](next|data)', '^grader/sandbox/hostile/', '^content/katas/[^/]+/solutions/', '[.]css$'],
+      path: [
+        '(^|/)[.](next|data)',
+        '^grader/sandbox/hostile/',
+        '^content/(katas|examples)/[^/]+/solutions/',
+        '[.]css$',
+      ],
     },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },

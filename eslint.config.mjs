@@ -41,8 +41,8 @@ export default tseslint.config(
       'next-env.d.ts',
       'grader/sandbox/hostile/**',
       // Written the way learners write, each in a style of its own.
-      'content/katas/*/solutions/**',
-      'content/katas/*/{starter,memory}.*',
+      'content/{katas,examples}/*/solutions/**',
+      'content/{katas,examples}/*/{starter,memory}.*',
     ],
   },
   ...tseslint.configs.recommended,
@@ -78,7 +78,7 @@ export default tseslint.config(
   },
   {
     // The judge of one seed, wherever it stands.
-    files: ['grader/{sim,check,kit}/**/*.ts', 'content/katas/*/suite/**/*.ts'],
+    files: ['grader/{sim,check,kit}/**/*.ts', 'content/{katas,examples}/*/suite/**/*.ts'],
     // A suite's static checks run outside the isolate and replay nothing.
     ignores: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],
     rules: replayable,

@@ -4,7 +4,9 @@ import { defineConfig } from 'vitest/config';
 const database = '**/*.database.test.ts';
 /** What starts processes of its own or keeps something for its module's lifetime. */
 const judge = ['grader/**/*.test.ts', 'content/katas/*/**/*.test.ts'];
-const ignored = ['**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
+/** An example's test runs once the example is copied into content/katas. */
+const examples = 'content/examples/*/*.test.ts';
+const ignored = [examples, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
 // isolated-vm loads only in a process of its own, and only where Node starts without its snapshot.
 const processes = { pool: 'forks' as const, execArgv: ['--no-node-snapshot'] };
 /** Only what hangs takes as long: no test fails because the machine is slow or does something else, too. */

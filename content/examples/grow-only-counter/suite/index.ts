@@ -1,0 +1,38 @@
+/** The grow-only counter's suite: one scenario and three rules. Hidden from learners. */
+import { silent } from '../../../../grader/kit/log.ts';
+import { scenario } from '../../../../grader/kit/scenario.ts';
+import { defineSuite } from '../../../../grader/kit/suite.ts';
+import { type Observed, play } from './play.ts';
+import { countsTrackIncrements, mergeTakesMaximum, valueIsSum } from './rules.ts';
+import { duplicated, type Schedule, seeded, smaller } from './schedule.ts';
+
+/** A verdict reports broken rules in this order, so causes come before consequences. */
+const invariants = [countsTrackIncrements, mergeTakesMaximum, valueIsSum];
+
+const gossip = scenario<Schedule, Observed>({
+  id: 'gossip',
+  title: 'Nodes count and exchange their counts',
+  directed: [duplicated],
+  share: 100,
+  seeded,
+  play,
+  invariants,
+  smaller,
+  asData: ({ nodes, steps }) => [{ kind: 'cluster', nodes }, ...steps],
+  trace: (observed) => observed,
+});
+
+export default defineSuite({
+  exports: { Counter: 'class' },
+  scenarios: [gossip],
+  invariants,
+
+  // Opts in to warm isolates. This suite keeps nothing between submissions, so there is nothing to clear.
+  reset() {},
+
+  // A run is not judged, so its trace leaves out the correct answers.
+  visible(subject) {
+    const { nodes, events } = play(duplicated, subject, silent);
+    return { kind: 'ran', trace: { nodes, events: events.map(({ ledger, ...event }) => event) }, complaints: [] };
+  },
+});
