@@ -1,4 +1,10 @@
-/** The site, as a process of its own. Its environment comes from `processEnvironment` (ops/settings.ts). */
+/**
+ * Runs the site in its own process. Its environment comes from `processEnvironment` (ops/settings.ts).
+ *
+ * This is a custom server because `next start` trusts a client's X-Forwarded-For: it fills in the header only when it is missing, and
+ * application code cannot see the socket. A client could then claim any address and evade the per-address rate limits. This server
+ * rewrites the forwarding headers before Next reads them (ops/request-headers.ts).
+ */
 import { randomBytes } from 'node:crypto';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
