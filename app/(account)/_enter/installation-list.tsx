@@ -17,15 +17,15 @@ export function InstallationList({ status }: { status: InstallationStatus }) {
       </Line>
       <Line name="Judge" good={warm}>
         {workers.length === 0
-          ? 'No worker has reported yet'
+          ? 'No worker has connected yet'
           : `${counted(workers.length, 'worker')}, sandbox ${warm ? 'warm' : 'warming up'}`}
       </Line>
-      <Line name="Walls" good={walls.length > 0 && down.length === 0}>
+      <Line name="Sandbox" good={walls.length > 0 && down.length === 0}>
         {walls.length === 0
-          ? 'Not examined yet'
+          ? 'Not checked yet'
           : down.length === 0
-            ? `All ${walls.length} hold`
-            : `${walls.length - down.length} of ${walls.length} hold. ${down.map((wall) => wall.note).join(' ')}`}
+            ? `All ${walls.length} protections active`
+            : `${walls.length - down.length} of ${walls.length} protections active. ${down.map((wall) => wall.note).join(' ')}`}
       </Line>
     </ul>
   );

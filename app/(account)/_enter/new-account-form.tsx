@@ -53,7 +53,7 @@ export function NewAccountForm({ action, act, to, token, known }: NewAccountForm
       />
       <Field
         key={`email ${typed('email')}`}
-        label="E-mail"
+        label="Email"
         name="email"
         type="email"
         autoComplete="username"
@@ -66,11 +66,11 @@ export function NewAccountForm({ action, act, to, token, known }: NewAccountForm
         name="password"
         autoComplete="new-password"
         required
-        hint="At least 12 characters. A sentence is fine."
+        hint="At least 12 characters. A passphrase works well."
         refusal={refusalOf('password')}
       />
       <Button type="submit" look="primary" size="big" aria-disabled={pending || state.kind === 'done'}>
-        {pending ? 'Creating the account' : act}
+        {pending ? 'Creating account' : act}
       </Button>
     </form>
   );

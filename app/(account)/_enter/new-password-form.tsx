@@ -16,7 +16,7 @@ export function NewPasswordForm({ token, email }: { token: string; email: string
     const after = await setPasswordByLink(before, data);
     if (after.kind === 'done') {
       const refusal = await enterWith(email, String(data.get('password')), takeWayBack());
-      if (refusal !== null) setSignInRefusal(`${after.message} Signing in with it failed: ${refusal}`);
+      if (refusal !== null) setSignInRefusal(`${after.message} Couldn’t sign you in: ${refusal}`);
     }
     return after;
   }, idle);
@@ -37,11 +37,11 @@ export function NewPasswordForm({ token, email }: { token: string; email: string
         autoComplete="new-password"
         required
         autoFocus
-        hint="At least 12 characters. A sentence is fine."
+        hint="At least 12 characters. A passphrase works well."
         refusal={ofPassword}
       />
       <Button type="submit" look="primary" size="big" aria-disabled={pending || state.kind === 'done'}>
-        {pending ? 'Setting the password' : 'Set the password'}
+        {pending ? 'Setting password' : 'Set password'}
       </Button>
     </form>
   );

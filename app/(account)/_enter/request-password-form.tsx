@@ -28,7 +28,7 @@ export function RequestPasswordForm({ to }: { to: string }) {
       <Refusal message={refused && !refused.field ? refused.message : null} />
       <Field
         key={refused?.values['email']}
-        label="E-mail"
+        label="Email"
         name="email"
         type="email"
         autoComplete="username"
@@ -38,7 +38,7 @@ export function RequestPasswordForm({ to }: { to: string }) {
         refusal={refused?.field === 'email' ? refused.message : undefined}
       />
       <Button type="submit" look="primary" size="big" aria-disabled={pending}>
-        Ask the operator
+        Request reset link
       </Button>
     </form>
   );

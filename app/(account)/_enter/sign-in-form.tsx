@@ -26,7 +26,7 @@ export function SignInForm({ to }: { to: string }) {
   return (
     <form className="flex flex-col gap-4" method="post" onSubmit={(event) => void onSubmit(event)}>
       <Refusal message={state.kind === 'refused' ? state.message : null} />
-      <Field label="E-mail" name="email" type="email" autoComplete="username" required autoFocus />
+      <Field label="Email" name="email" type="email" autoComplete="username" required autoFocus />
       <PasswordField
         ref={password}
         label="Password"

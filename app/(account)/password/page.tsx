@@ -16,15 +16,15 @@ export default async function RequestPasswordPage({ searchParams }: Props) {
       <div>
         <h1>Forgot your password?</h1>
         <p className="mt-1 text-ink-2">
-          The operator of this installation gives you a link to set a new one. Nothing is mailed.
+          The site’s operator can give you a link to reset it. This site doesn’t send email.
         </p>
       </div>
       <RequestPasswordForm to={to} />
       <p className="text-13">
-        <Link href={signInPath(to)}>Back to signing in</Link>
+        <Link href={signInPath(to)}>Back to sign-in</Link>
       </p>
       <p className="border-t border-line pt-4 text-12 text-ink-3">
-        You are the operator? This command prints your link at the server:
+        If you’re the operator, run this on the server to get your link:
         <code className="mt-1 block wrap-anywhere text-ink-2">npm run operator -- reset-password ADDRESS</code>
       </p>
     </EnterPage>

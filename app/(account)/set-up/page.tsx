@@ -22,13 +22,12 @@ export default async function SetUpPage({ searchParams }: Props) {
       <div>
         <h1>Set up this dojo</h1>
         <p className="mt-1 text-ink-2">
-          Nobody has an account here yet. The first one operates the installation and can teach.
+          There are no accounts yet. The first account is the operator, who manages the site and can teach.
         </p>
       </div>
-      <NewAccountForm action={setUp} act="Create the first account" to="/" token={token} />
+      <NewAccountForm action={setUp} act="Create first account" to="/" token={token} />
       <p className="text-12 text-ink-3">
-        The link that brought you here was printed by the server when it started. It works once and ends in{' '}
-        {untilInWords(link.expiresAt)}.
+        This set-up link, printed when the server started, works once and expires in {untilInWords(link.expiresAt)}.
       </p>
     </EnterPage>
   );
@@ -37,10 +36,10 @@ export default async function SetUpPage({ searchParams }: Props) {
 function Spent() {
   return (
     <EnterPage>
-      <h1>This link opens nothing</h1>
+      <h1>This link is no longer valid</h1>
       <p className="text-ink-2">
-        It works once, for the first account, and only for a while. Where nobody has an account yet, start the
-        installation again: it prints a new one.
+        A set-up link creates only the first account, and expires if it isn’t used. If no account exists yet, restart
+        the server to get a new link.
       </p>
       <p>
         <Link href="/sign-in">Sign in</Link>

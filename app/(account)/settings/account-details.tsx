@@ -7,7 +7,7 @@ import { Detail, Line } from './detail.tsx';
 export function AccountDetails({ name, email, role }: { name: string; email: string; role: string }) {
   return (
     <dl>
-      <Detail term="Name" value={name} act="Change the name" action={changeNameByForm}>
+      <Detail term="Name" value={name} act="Change name" action={changeNameByForm}>
         {(typed, refusalOf) => (
           <Field
             key={typed('name')}
@@ -19,16 +19,16 @@ export function AccountDetails({ name, email, role }: { name: string; email: str
             autoFocus
             defaultValue={typed('name') ?? name}
             refusal={refusalOf('name')}
-            hint="Your instructors see it, and records of completion you make from now on."
+            hint="Shown to your instructors and on any new records of completion."
           />
         )}
       </Detail>
-      <Detail term="E-mail" value={email} act="Change the e-mail" action={changeEmailByForm}>
+      <Detail term="Email" value={email} act="Change email" action={changeEmailByForm}>
         {(typed, refusalOf) => (
           <>
             <Field
               key={typed('email')}
-              label="New e-mail"
+              label="New email"
               name="email"
               type="email"
               autoComplete="username"
@@ -36,7 +36,7 @@ export function AccountDetails({ name, email, role }: { name: string; email: str
               autoFocus
               defaultValue={typed('email')}
               refusal={refusalOf('email')}
-              hint="You sign in with it. Your instructors see it."
+              hint="Used to sign in, and shown to your instructors."
             />
             <PasswordField
               label="Current password"

@@ -35,11 +35,11 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
           </h3>
           {kind !== 'instructs' && instructors.length > 0 && (
             <p className="text-ink-2">
-              Instructed by <bdi>{visibleText(listed.format(instructors))}</bdi>.
+              Taught by <bdi>{visibleText(listed.format(instructors))}</bdi>.
             </p>
           )}
         </div>
-        {kind === 'instructs' && <Link href={`/cohorts/${id}`}>You instruct it</Link>}
+        {kind === 'instructs' && <Link href={`/cohorts/${id}`}>You’re an instructor</Link>}
         {kind !== 'instructs' && kind !== 'left' && (
           <AskFirst
             label="Leave"
@@ -49,14 +49,14 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
                 Leave <bdi>{visibleText(name)}</bdi>?
               </>
             }
-            yes="Leave the cohort"
-            no="Stay"
+            yes="Leave cohort"
+            no="Cancel"
             action={leaveCohortByForm}
             fields={{ cohort: id }}
             onDone={onLeft}
           >
             <p>You keep your account and all your work. {reachOfSharing.afterwards}</p>
-            <p>To come back you need its join code, or a link from an instructor.</p>
+            <p>To rejoin, you’ll need the join code or a link from an instructor.</p>
           </AskFirst>
         )}
       </div>
@@ -68,7 +68,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
           <input type="hidden" name="cohort" value={id} />
           <input type="hidden" name="shares" value="yes" />
           <Button type="submit" aria-disabled={pending}>
-            Share this, too
+            Share this too
           </Button>
         </form>
       )}
@@ -80,14 +80,14 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
 function Sight({ place }: { place: Place }) {
   switch (place.kind) {
     case 'instructs':
-      return <p>Its other instructors see none of your work.</p>;
+      return <p>The other instructors can’t see your work.</p>;
     case 'archived':
-      return <p>This cohort is archived: its instructors see none of your work.</p>;
+      return <p>This cohort is archived, so its instructors can’t see your work.</p>;
     case 'left':
       return (
         <p>
-          You left it. Its instructors still see the analyses, arguments and explanations you submitted before{' '}
-          <Moment ms={place.at.getTime()} />.
+          You left this cohort. Its instructors can still see the analyses, arguments and explanations you submitted
+          before <Moment ms={place.at.getTime()} />.
         </p>
       );
     case 'shares':
@@ -95,14 +95,14 @@ function Sight({ place }: { place: Place }) {
       return (
         <>
           <p>
-            Since <Moment ms={place.since.getTime()} /> they see:
+            Since <Moment ms={place.since.getTime()} />, they’ve been able to see:
           </p>
           <SeenList
             items={place.kind === 'shares' ? [...seenOfEveryLearner, ...seenOfSharedWork] : seenOfEveryLearner}
           />
           {place.kind === 'keeps' && (
             <>
-              <p>Unless you share it, they do not see:</p>
+              <p>Unless you share it, they can’t see:</p>
               <SeenList items={seenOfSharedWork} />
             </>
           )}
@@ -112,7 +112,7 @@ function Sight({ place }: { place: Place }) {
           </p>
           <p>{reachOfSharing.afterwards}</p>
           <p>
-            <Link href={`/shared/${place.id}`}>The page that they see</Link>
+            <Link href={`/shared/${place.id}`}>View the page they see</Link>
           </p>
         </>
       );

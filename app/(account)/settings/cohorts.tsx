@@ -22,7 +22,7 @@ export function Cohorts({ places }: { places: readonly Place[] }) {
     <>
       {places.length === 0 && (
         <p className="mb-3 text-ink-2">
-          You are in no cohort: only you see your work, apart from the records of completion you share by their link.
+          You aren’t in a cohort. Only you can see your work, except for any records of completion you share by link.
         </p>
       )}
       {places.map((place) => (
@@ -36,7 +36,7 @@ export function Cohorts({ places }: { places: readonly Place[] }) {
       ))}
       {left ? <Told outcome={left} /> : state.kind !== 'idle' && <Told outcome={state} />}
       <p className="mt-1 text-13 text-ink-2">
-        <Link href="/join">Join a cohort</Link> with the code that its instructor gave you.
+        <Link href="/join">Join a cohort</Link> with the code from your instructor.
       </p>
     </>
   );

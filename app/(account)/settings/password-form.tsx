@@ -33,12 +33,12 @@ export function PasswordForm({ email }: { email: string }) {
         name="password"
         autoComplete="new-password"
         required
-        hint="At least 12 characters. A sentence is fine."
+        hint="At least 12 characters. A passphrase works well."
         refusal={refusalOf('password')}
       />
       <div className="flex flex-wrap items-center gap-4">
         <Button type="submit" aria-disabled={pending}>
-          Change the password
+          Change password
         </Button>
         <span role="status" className="text-13">
           {state.kind === 'done' && <Held small>{state.message}</Held>}

@@ -39,7 +39,7 @@ export function Sessions({ sessions }: { sessions: readonly Session[] }) {
               <AskFirst
                 label="Sign out"
                 name={`Sign out ${browser || 'the unknown browser'}`}
-                question="Sign out there?"
+                question="Sign out of this session?"
                 yes="Sign out"
                 no="Cancel"
                 action={endSessionByForm}
@@ -47,8 +47,7 @@ export function Sessions({ sessions }: { sessions: readonly Session[] }) {
                 onDone={(message) => setTold({ message })}
               >
                 <p>
-                  {browser || 'That browser'} is signed out at once. What was typed there and not saved yet stays in
-                  that browser.
+                  {browser || 'That browser'} will be signed out immediately. Any unsaved work stays in that browser.
                 </p>
               </AskFirst>
             )}
@@ -61,4 +60,4 @@ export function Sessions({ sessions }: { sessions: readonly Session[] }) {
 }
 
 const usedWords = (days: number): string =>
-  days === 0 ? 'within a day' : days === 1 ? 'a day ago' : `${days} days ago`;
+  days === 0 ? 'less than a day ago' : days === 1 ? 'a day ago' : `${days} days ago`;

@@ -13,7 +13,7 @@ export function SignOutEverywhere() {
   }, [state]);
   return (
     <form action={send} className="flex flex-col items-start gap-3">
-      <p className="text-ink-2">Ends every session on every device, this one too. What you have handed in is kept.</p>
+      <p className="text-ink-2">Signs you out on every device, including this one. Your submitted work is kept.</p>
       <Refusal message={state.kind === 'refused' ? state.message : null} />
       <Button type="submit" aria-disabled={pending || state.kind === 'done'}>
         Sign out everywhere

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { type Theme, themeCookie, themes } from '../../_ui/theme/theme.ts';
 
-const names: Record<Theme, string> = { system: 'As the system', light: 'Light', dark: 'Dark' };
+const names: Record<Theme, string> = { system: 'System', light: 'Light', dark: 'Dark' };
 const yearSeconds = 31_536_000;
 
 export function ThemeChoice({ current }: { current: Theme }) {
@@ -16,7 +16,7 @@ export function ThemeChoice({ current }: { current: Theme }) {
   };
   return (
     <fieldset>
-      <legend className="sr-only">Colours</legend>
+      <legend className="sr-only">Theme</legend>
       <div className="segmented">
         {themes.map((one) => (
           <label key={one}>
@@ -25,7 +25,7 @@ export function ThemeChoice({ current }: { current: Theme }) {
           </label>
         ))}
       </div>
-      <p className="hint">Kept in this browser.</p>
+      <p className="hint">Saved in this browser.</p>
     </fieldset>
   );
 }

@@ -28,14 +28,14 @@ export default async function SignInPage({ searchParams }: Props) {
       )}
       <p className="text-12 text-ink-3">
         {isNew ? (
-          'Nobody has an account here yet. The first one is made through the link that the server printed when it started.'
+          'There are no accounts yet. Create the first one with the link printed when the server started.'
         ) : signUpSetting() === 'open' ? (
           <>
             New here?{' '}
             <Link href={`/sign-up${to === '/' ? '' : `?to=${encodeURIComponent(to)}`}`}>Create an account</Link>
           </>
         ) : (
-          'Accounts are made by whoever runs this installation.'
+          'Sign-up is closed. Ask your instructor for an invitation link.'
         )}
       </p>
     </EnterPage>

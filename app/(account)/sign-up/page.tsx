@@ -23,12 +23,13 @@ export default async function SignUpPage({ searchParams }: Props) {
     <EnterPage>
       <h1>Create an account</h1>
       {decision.kind === 'allowed' ? (
-        <NewAccountForm action={signUp} act="Create the account" to={to} />
+        <NewAccountForm action={signUp} act="Create account" to={to} />
       ) : (
         <p className="note">{decision.message}</p>
       )}
       <p className="text-12 text-ink-3">
-        Have an account? <Link href={`/sign-in${to === '/' ? '' : `?to=${encodeURIComponent(to)}`}`}>Sign in</Link>
+        Already have an account?{' '}
+        <Link href={`/sign-in${to === '/' ? '' : `?to=${encodeURIComponent(to)}`}`}>Sign in</Link>
       </p>
     </EnterPage>
   );

@@ -13,7 +13,7 @@ interface ChangeListProps extends ChangePage {
 }
 
 export function ChangeList({ changes, next, path, withCohort }: ChangeListProps) {
-  if (changes.length === 0) return <p className="mt-6 text-ink-2">Nothing has been changed yet.</p>;
+  if (changes.length === 0) return <p className="mt-6 text-ink-2">No changes yet.</p>;
   return (
     <>
       <table className="ledger mt-5">
@@ -22,7 +22,7 @@ export function ChangeList({ changes, next, path, withCohort }: ChangeListProps)
             <th scope="col">Who</th>
             <th scope="col">What</th>
             <th scope="col" className="max-wide:hidden">
-              About
+              Affects
             </th>
             <th scope="col" className="num">
               When
@@ -33,7 +33,7 @@ export function ChangeList({ changes, next, path, withCohort }: ChangeListProps)
           {changes.map(({ id, at, by, about, cohort, ...change }) => (
             <tr key={id}>
               <th scope="row" className="w-48 py-2 align-top wrap-anywhere max-wide:w-28">
-                {by === null ? 'At the terminal' : <bdi>{visibleText(by)}</bdi>}
+                {by === null ? 'Command line' : <bdi>{visibleText(by)}</bdi>}
               </th>
               <td className="py-2 align-top wrap-anywhere">
                 {visibleText(changeWords(change))}

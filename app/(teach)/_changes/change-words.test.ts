@@ -4,10 +4,10 @@ import { changeWords } from './change-words.ts';
 it('names the kata, the dates and the time that a change is about', () => {
   const dates = { kata: 'raft-election', opens: '2027-02-15T09:00', due: null };
   expect(changeWords({ kind: 'dates-set', detail: dates })).toBe(
-    'Set the dates of Raft leader election: opens 2027-02-15 09:00',
+    'Set the dates for Raft leader election: opens 2027-02-15 09:00',
   );
   expect(changeWords({ kind: 'extra-time-set', detail: { percent: 25, minutes: 10 } })).toBe(
-    'Set extra time for later attempts: 25 % and 10 minutes',
+    'Set extra time for future attempts: 25 % and 10 minutes',
   );
   expect(changeWords({ kind: 'extra-time-set', detail: { percent: 0, minutes: 0 } })).toMatch(/: none$/);
   const granted = { kata: 'logical-clocks', attempt: 'an id', minutes: 1 };
@@ -18,6 +18,6 @@ it('names the kata, the dates and the time that a change is about', () => {
 
 it('still names a kata that an installation no longer has', () => {
   expect(changeWords({ kind: 'dates-removed', detail: { kata: 'two-phase-commit' } })).toBe(
-    'Removed the dates of two-phase-commit',
+    'Removed the dates for two-phase-commit',
   );
 });

@@ -15,13 +15,13 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'account-restored':
       return 'Restored the account';
     case 'operator-made':
-      return 'Made an operator';
+      return 'Granted operator access';
     case 'operator-dismissed':
-      return 'Took back the operator’s rights';
+      return 'Revoked operator access';
     case 'password-link-made':
-      return 'Made a link for a new password';
+      return 'Created a password reset link';
     case 'password-reset':
-      return 'Made a link for a new password at the terminal';
+      return 'Created a password reset link from the command line';
     case 'text-imported':
       return `Stored the report “${incidentTitle(detail.incident)}”, ${counted(detail.words, 'word')}`;
     case 'text-removed':
@@ -29,7 +29,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'cohort-made':
       return `Created the cohort “${detail.name}”`;
     case 'cohort-renamed':
-      return `Renamed it from “${detail.from}” to “${detail.to}”`;
+      return `Renamed the cohort from “${detail.from}” to “${detail.to}”`;
     case 'cohort-archived':
       return 'Archived the cohort';
     case 'cohort-restored':
@@ -41,33 +41,33 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'instructor-left':
       return 'Stepped down as an instructor';
     case 'instructor-dismissed':
-      return 'Dismissed an instructor';
+      return 'Removed an instructor';
     case 'learner-dismissed':
-      return 'Dismissed a learner';
+      return 'Removed a learner';
     case 'roster-imported':
       return `Imported a roster: ${detail.added} added, ${detail.updated} updated, ${detail.unlisted} no longer listed`;
     case 'invitation-corrected':
       return detail.from === detail.to
-        ? `Corrected the name of ${detail.to} on the roster`
-        : `Corrected an address on the roster from ${detail.from} to ${detail.to}`;
+        ? `Corrected the name for ${detail.to} on the roster`
+        : `Corrected an email address on the roster from ${detail.from} to ${detail.to}`;
     case 'invitation-replaced':
-      return `Replaced the personal link of ${detail.email}`;
+      return `Replaced the personal link for ${detail.email}`;
     case 'invitation-removed':
-      return `Removed the invitation of ${detail.email}`;
+      return `Removed the invitation for ${detail.email}`;
     case 'zone-set':
       return `Changed the time zone from ${detail.from} to ${detail.to}`;
     case 'dates-set':
-      return `Set the dates of ${kataTitle(detail.kata)}: ${datesText(detail)}`;
+      return `Set the dates for ${kataTitle(detail.kata)}: ${datesText(detail)}`;
     case 'dates-removed':
-      return `Removed the dates of ${kataTitle(detail.kata)}`;
+      return `Removed the dates for ${kataTitle(detail.kata)}`;
     case 'extra-time-set':
-      return `Set extra time for later attempts: ${extraWords(detail) ?? 'none'}`;
+      return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
     case 'minutes-granted':
       return `Granted ${counted(detail.minutes, 'minute')} in ${kataTitle(detail.kata)}`;
     case 'pass-added':
-      return `Added a pass of ${kataTitle(detail.kata)}, which an older suite had failed`;
+      return `Added a pass for ${kataTitle(detail.kata)} on a submission that an older suite had failed`;
     case 'text-reviewed':
-      return `${detail.outcome === 'accepted' ? 'Accepted' : 'Returned'} a text on ${kataTitle(detail.kata)}`;
+      return `${detail.outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(detail.kata)}`;
   }
 }
 

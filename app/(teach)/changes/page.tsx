@@ -19,7 +19,7 @@ export default async function ChangesPage({ searchParams }: ChangesPageProps) {
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
         <h1>Changes</h1>
-        <p className="mt-1 text-ink-2">What operators and instructors changed, the newest first.</p>
+        <p className="mt-1 text-ink-2">Changes made by operators and instructors, newest first.</p>
         <ChangeList {...page} path="/changes" withCohort />
       </main>
     </>

@@ -21,11 +21,11 @@ export default async function CohortsPage() {
       <main id="main" tabIndex={-1} className="page outline-none">
         <h1>Cohorts</h1>
         <p className="mt-1 max-w-[68ch] text-ink-2">
-          Whoever joins a cohort is reviewed by its instructors, who see what its learners hand in and when.
+          Instructors review the work of everyone in the cohort, and can see what each learner submits and when.
         </p>
         {cohorts.length === 0 ? (
           <p className="mt-8 flex items-center gap-4 text-ink-2">
-            <EmptyRing size={48} /> There is no cohort yet. Name one below, and give its join code to the learners.
+            <EmptyRing size={48} /> No cohorts yet. Create one below, then share its join code with your learners.
           </p>
         ) : (
           <table className="ledger mt-5">
@@ -33,7 +33,7 @@ export default async function CohortsPage() {
               <tr>
                 <th scope="col">Cohort</th>
                 <th scope="col" className="max-wide:hidden">
-                  You
+                  Your role
                 </th>
                 <th scope="col">Join code</th>
                 <th scope="col" className="num">

@@ -30,10 +30,10 @@ export default async function PeoplePage({ searchParams }: Props) {
           <p className="mt-1 text-ochre">
             <b>
               {people.waiting === 1
-                ? 'Somebody waits for a new password.'
-                : `${people.waiting} people wait for a new password.`}
+                ? '1 person has requested a password reset.'
+                : `${people.waiting} people have requested a password reset.`}
             </b>{' '}
-            Make a link and hand it over yourself: nothing is mailed.
+            Create a link and pass it on yourself. This site doesn’t send email.
           </p>
         )}
         <DiskNotice disk={disk} />

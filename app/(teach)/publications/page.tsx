@@ -19,9 +19,10 @@ export default async function PublicationsPage() {
       <main id="main" tabIndex={-1} className="page outline-none">
         <h1>Publications</h1>
         <p className="mt-1 max-w-[68ch] text-ink-2">
-          {stored} of {incidents.length} reports are stored. Quotations of a stored report are checked word for word;
-          those of any other are marked “not checked”. Save a report as the browser shows it, as HTML or plain text in
-          UTF-8, 2 MB at most. Its text is compared with quotations and shown to nobody, you included.
+          {stored} of {incidents.length} reports are stored. Quotations from stored reports are checked word for word;
+          all others are marked “not checked”. To add a report, save the page from your browser as HTML or plain text
+          (UTF-8, up to 2 MB) and upload it. The text is used only to check quotations and is never shown to anyone,
+          including you.
         </p>
         <table className="ledger incidents mt-5 table-fixed">
           <thead>

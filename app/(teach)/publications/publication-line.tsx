@@ -56,7 +56,7 @@ function Stored({ stored }: Pick<PublicationLineProps, 'stored'>) {
         Stored
       </Status>
       <span className="hint">
-        <Moment ms={atMs} /> {by === null ? 'by the command' : <bdi>by {visibleText(by)}</bdi>},{' '}
+        <Moment ms={atMs} /> {by === null ? 'from the command line' : <bdi>by {visibleText(by)}</bdi>},{' '}
         {Math.ceil(bytes / 1024).toLocaleString('en-GB')} KiB
       </span>
     </>
@@ -82,7 +82,7 @@ function FileForm({
     <form ref={form} action={send}>
       <input type="hidden" name="incident" value={incident} />
       <label htmlFor={id} className="sr-only">
-        {replaces ? 'Replace the text of' : 'File of'} {title}
+        {replaces ? 'Replace file for' : 'Upload file for'} {title}
       </label>
       <input
         id={id}
@@ -103,8 +103,8 @@ function RemoveForm({ incident, title, onRemove }: { incident: string; title: st
   return (
     <form action={send}>
       <input type="hidden" name="incident" value={incident} />
-      <Button type="submit" look="ghost" className="-ml-3" disabled={pending} aria-label={`Take away ${title}`}>
-        Take away
+      <Button type="submit" look="ghost" className="-ml-3" disabled={pending} aria-label={`Remove ${title}`}>
+        Remove
       </Button>
       <Answer state={state} pending={pending} />
     </form>
@@ -123,7 +123,7 @@ function useRefreshing(action: Action) {
       } catch {
         return {
           kind: 'refused',
-          message: 'The file did not get through. It may be larger than 2 MB, or the server away.',
+          message: 'Upload failed. The file may be larger than 2 MB, or the server may be unreachable.',
         };
       }
     },
@@ -134,7 +134,7 @@ function useRefreshing(action: Action) {
 function Answer({ state, pending }: { state: PublicationState; pending: boolean }) {
   return (
     <span role="status" className={`hint ${state.kind === 'refused' ? 'text-shu' : ''}`}>
-      {pending ? 'Under way' : state.kind === 'idle' ? '' : state.message}
+      {pending ? 'Working' : state.kind === 'idle' ? '' : state.message}
     </span>
   );
 }

@@ -21,12 +21,12 @@ export default async function ReviewsPage() {
         <div className="mx-auto mt-[12vh] flex max-w-[30rem] items-start gap-5">
           <EmptyRing />
           <div>
-            <h1 className="text-20 tracking-normal">Nothing waits for a review</h1>
+            <h1 className="text-20 tracking-normal">Nothing to review</h1>
             <p className="mt-1 mb-4 text-ink-2">
-              What the learners of your cohorts hand in comes here by itself, oldest first.
+              Written work from your cohorts appears here when it’s submitted, oldest first.
             </p>
             <Link href="/cohorts" className={buttonClass({ look: 'primary' })}>
-              Go to the cohorts
+              Go to cohorts
             </Link>
           </div>
         </div>

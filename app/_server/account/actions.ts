@@ -22,8 +22,8 @@ import { anybody } from './visitor.ts';
 const newAccountSchema = z.object({ name: nameSchema, email: emailSchema, password: newPasswordSchema });
 
 const refusals = {
-  'email-taken': 'This e-mail already has an account. Sign in instead.',
-  removed: 'This e-mail belongs to an account that was removed. Ask the operator to restore it.',
+  'email-taken': 'An account with this email already exists. Sign in instead.',
+  removed: 'This email belongs to a removed account. Ask the operator to restore it.',
 };
 
 const refusedEmail = (kind: keyof typeof refusals): Outcome => ({
@@ -44,7 +44,7 @@ export async function signUp(_state: FormState, data: FormData): Promise<FormSta
         if (taken.kind === 'exceeded')
           return {
             kind: 'refused',
-            message: `Too many accounts were made from your network. Try again in ${inWords(taken.retryInMs)}.`,
+            message: `Too many accounts were created from your network. Try again in ${inWords(taken.retryInMs)}.`,
           };
         const creation = await createAccount(database(), account);
         if (creation.kind === 'created') return { kind: 'done', message: 'Account created.' };
@@ -55,7 +55,7 @@ export async function signUp(_state: FormState, data: FormData): Promise<FormSta
   );
 }
 
-const linkSpent = 'This link has been used or has expired. Start the installation again to get a new one.';
+const linkSpent = 'This link has already been used or has expired. Restart the server to get a new one.';
 
 /** Fields `token`, `name`, `email`, `password`. Makes the first account, which runs the installation. */
 export async function setUp(_state: FormState, data: FormData): Promise<FormState> {
@@ -114,7 +114,7 @@ export async function changePassword(_state: FormState, data: FormData): Promise
         const refusal = await refusalOfOwnPassword(actor.id, current);
         if (refusal !== null) return refusal;
         await beginSession(actor.id, await setPassword(database(), actor.id, password));
-        return { kind: 'done', message: 'Password changed. Every other session has ended.' };
+        return { kind: 'done', message: 'Password changed. You’ve been signed out everywhere else.' };
       },
     },
     data,

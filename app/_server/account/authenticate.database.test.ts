@@ -35,11 +35,11 @@ it('says how many tries are left, the same for an e-mail that nobody has', async
   const { email } = await signedUp();
   const known = await guess(email, 6, 'c');
   expect(known).toEqual(await guess('nobody@example.test', 6, 'c'));
-  expect(known[0]).toBe('E-mail and password do not match. 4 tries left in the next 10 minutes.');
-  expect(known[3]).toBe('E-mail and password do not match. 1 try left in the next 10 minutes.');
-  expect(known[4]).toBe('E-mail and password do not match. That was the last try: the next is possible in 10 minutes.');
+  expect(known[0]).toBe('Incorrect email or password. 4 tries left in the next 10 minutes.');
+  expect(known[3]).toBe('Incorrect email or password. 1 try left in the next 10 minutes.');
+  expect(known[4]).toBe('Incorrect email or password. No tries left. Try again in 10 minutes.');
   expect(known[5]).toBe(
-    'Too many tries for this e-mail from your network. Try again in 10 minutes, or in a browser in which you signed in before.',
+    'Too many tries for this email from your network. Try again in 10 minutes, or use a browser you’ve signed in with before.',
   );
   // Not even the right password, or else guessing would go on.
   expect(await say(email, password, 'c')).toBe(known[5]);

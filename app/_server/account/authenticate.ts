@@ -39,8 +39,8 @@ export async function authenticate(
   if (taken.kind === 'exceeded')
     return refused(
       isKnown
-        ? `Too many tries for this e-mail. Try again in ${inWords(taken.retryInMs)}.`
-        : `Too many tries for this e-mail from your network. Try again in ${inWords(taken.retryInMs)}, or in a browser in which you signed in before.`,
+        ? `Too many tries for this email. Try again in ${inWords(taken.retryInMs)}.`
+        : `Too many tries for this email from your network. Try again in ${inWords(taken.retryInMs)}, or use a browser you’ve signed in with before.`,
     );
   const giveBack = isKnown ? async () => undefined : await slowDown(email, address);
 
@@ -48,9 +48,9 @@ export async function authenticate(
     const { left, resetsInMs } = taken;
     const rest =
       left === 0
-        ? `That was the last try: the next is possible in ${inWords(resetsInMs)}.`
+        ? `No tries left. Try again in ${inWords(resetsInMs)}.`
         : `${left} ${left === 1 ? 'try' : 'tries'} left in the next ${inWords(resetsInMs)}.`;
-    return refused(`E-mail and password do not match. ${rest}`);
+    return refused(`Incorrect email or password. ${rest}`);
   }
   await Promise.all([limiter.forget(key), giveBack()]);
   // Whoever asked for a new password has found the old one.

@@ -42,11 +42,12 @@ export async function changeEmailByForm(_state: FormState, data: FormData): Prom
         if (taken.kind === 'exceeded')
           return { kind: 'refused', message: `Too many changes. Try again in ${inWords(taken.retryInMs)}.` };
         return (await changeEmail(database(), actor.id, email))
-          ? { kind: 'done', message: 'E-mail changed. Sign in with the new one from now on.' }
+          ? { kind: 'done', message: 'Email changed. Use the new address to sign in from now on.' }
           : {
               kind: 'refused',
               field: 'email',
-              message: 'This e-mail already has an account, which may be removed. Give that one another e-mail first.',
+              message:
+                'Another account, possibly a removed one, already uses this email. Change that account’s email first.',
             };
       },
     },

@@ -68,7 +68,7 @@ it('refuses the address of another account in the same words, removed or not, an
     expect(answer).toMatchObject({
       kind: 'refused',
       field: 'email',
-      message: 'This e-mail already has an account, which may be removed. Give that one another e-mail first.',
+      message: 'Another account, possibly a removed one, already uses this email. Change that account’s email first.',
     });
   for (let tries = answers.length; tries < 10; tries += 1) await send(lin, other.email);
   expect(await send(lin, other.email)).toMatchObject({ message: expect.stringMatching(/^Too many changes/) });

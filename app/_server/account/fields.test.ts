@@ -23,14 +23,14 @@ describe('a name', () => {
     ['a private-use character', 'Ada \ue000'],
     ['marks stacked upon marks', 'A\u0301\u0302\u0303\u0304\u0305\u0306\u0307da'],
   ])('may not hold %s', (_what, name) => {
-    expect(problemOf(nameSchema.safeParse(name))).toBe('This name holds characters that cannot be shown.');
+    expect(problemOf(nameSchema.safeParse(name))).toBe('Name contains characters that can’t be displayed.');
   });
 
   it('has 1 to 80 characters, however many code units they take', () => {
     expect(nameSchema.safeParse('𝒜'.repeat(80)).success).toBe(true);
-    expect(problemOf(nameSchema.safeParse('a'.repeat(81)))).toBe('A name has at most 80 characters.');
-    expect(problemOf(nameSchema.safeParse('   '))).toBe('Give a name.');
-    expect(problemOf(nameSchema.safeParse('…'))).toBe('A name needs a letter or a digit.');
+    expect(problemOf(nameSchema.safeParse('a'.repeat(81)))).toBe('Name must be 80 characters or fewer.');
+    expect(problemOf(nameSchema.safeParse('   '))).toBe('Enter a name.');
+    expect(problemOf(nameSchema.safeParse('…'))).toBe('Name must contain a letter or a digit.');
     expect(nameSchema.safeParse('a'.repeat(2_000_000)).success).toBe(false);
   });
 });

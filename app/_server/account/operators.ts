@@ -17,11 +17,11 @@ export async function makeOperator(
   by: string | null,
 ): Promise<OperatorDone> {
   return database.$transaction(async (transaction) => {
-    if (!(await isStillOperator(transaction, by))) return refused('You no longer run this installation.');
+    if (!(await isStillOperator(transaction, by))) return refused('You’re no longer an operator.');
     const account = await transaction.account.findUnique({ where: { id: accountId } });
     const decision = mayBeEntrusted(account);
     if (decision.kind === 'denied') return refused(decision.message);
-    if (account!.operator) return refused('They run this installation already.');
+    if (account!.operator) return refused('They’re already an operator.');
     await transaction.account.update({ where: { id: accountId }, data: { operator: true } });
     await keepChange(transaction, { kind: 'operator-made', detail: {}, by, about: accountId });
     return { kind: 'done' };
@@ -30,12 +30,12 @@ export async function makeOperator(
 
 export async function dismissOperator(database: PrismaClient, accountId: string, by: string): Promise<OperatorDone> {
   return database.$transaction(async (transaction) => {
-    if (!(await isStillOperator(transaction, by))) return refused('You no longer run this installation.');
+    if (!(await isStillOperator(transaction, by))) return refused('You’re no longer an operator.');
     const { count } = await transaction.account.updateMany({
       where: { id: accountId, operator: true },
       data: { operator: false },
     });
-    if (count === 0) return refused('They do not run this installation.');
+    if (count === 0) return refused('They aren’t an operator.');
     await keepChange(transaction, { kind: 'operator-dismissed', detail: {}, by, about: accountId });
     return { kind: 'done' };
   });

@@ -12,7 +12,7 @@ export async function refusalOfOwnPassword(accountId: string, current: string): 
     return { kind: 'refused', message: `Too many tries. Try again in ${inWords(taken.retryInMs)}.` };
   const { passwordHash } = await database().account.findUniqueOrThrow({ where: { id: accountId } });
   if (!(await verifyPassword(passwordHash, current)))
-    return { kind: 'refused', field: 'current', message: 'The current password does not match.' };
+    return { kind: 'refused', field: 'current', message: 'Your current password is incorrect.' };
   await limits.ownPassword.forget(accountId);
   return null;
 }

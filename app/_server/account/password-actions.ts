@@ -27,7 +27,8 @@ export async function requestPasswordByForm(_state: FormState, data: FormData): 
         if (taken.kind === 'exceeded')
           return { kind: 'refused', message: `Too many requests. Try again in ${inWords(taken.retryInMs)}.` };
         await requestPassword(database(), email);
-        const message = 'If this address has an account, the operator now sees your request. Ask them for your link.';
+        const message =
+          'If an account exists for this email, the operator can now see your request. Ask them for your reset link.';
         return { kind: 'done', message };
       },
     },
@@ -39,7 +40,7 @@ export async function requestPasswordByForm(_state: FormState, data: FormData): 
 export async function setPasswordByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ token: z.string().max(200, 'This link is not valid.'), password: newPasswordSchema }),
+      schema: z.object({ token: z.string().max(200, 'This link isn’t valid.'), password: newPasswordSchema }),
       who: anybody,
       may: () => allowed,
       async act({ address }, { token, password }) {

@@ -14,7 +14,7 @@ import { mayDismissOperator, mayMakePasswordLink, mayManageAccounts, mayRemoveAc
 import { restoreAccount } from './restore-account.ts';
 import { requireActor } from './session.ts';
 
-const schema = z.object({ accountId: z.uuid('There is no such account.') });
+const schema = z.object({ accountId: z.uuid('Account not found.') });
 
 const answer = (
   data: FormData,
@@ -37,7 +37,7 @@ export async function makePasswordLinkByForm(_state: FormState, data: FormData):
     const made = await makePasswordLink(database(), accountId, actor.id);
     if (made.kind === 'refused') return made;
     const link = { path: `/password/${made.token}`, expiresAtMs: made.expiresAt.getTime() };
-    return { kind: 'done', message: 'Link made.', link };
+    return { kind: 'done', message: 'Link created.', link };
   });
 }
 
@@ -46,7 +46,7 @@ export async function removeAccount(_state: FormState, data: FormData): Promise<
   return answer(data, mayRemoveAccount, async (actor, accountId) =>
     (await removeAndEndSessions(database(), accountId, actor.id))
       ? { kind: 'done', message: 'Account removed.' }
-      : { kind: 'refused', message: 'This account is removed already, or you no longer run this installation.' },
+      : { kind: 'refused', message: 'This account has already been removed, or you’re no longer an operator.' },
   );
 }
 
@@ -54,20 +54,20 @@ export async function restoreAccountByForm(_state: FormState, data: FormData): P
   return answer(data, mayManageAccounts, async (actor, accountId) =>
     (await restoreAccount(database(), accountId, actor.id))
       ? { kind: 'done', message: 'Account restored.' }
-      : { kind: 'refused', message: 'This account is not removed.' },
+      : { kind: 'refused', message: 'This account hasn’t been removed.' },
   );
 }
 
 export async function makeOperatorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayManageAccounts, async (actor, accountId) => {
     const done = await makeOperator(database(), accountId, actor.id);
-    return done.kind === 'done' ? { kind: 'done', message: 'They run this installation now.' } : done;
+    return done.kind === 'done' ? { kind: 'done', message: 'They’re now an operator.' } : done;
   });
 }
 
 export async function dismissOperatorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayDismissOperator, async (actor, accountId) => {
     const done = await dismissOperator(database(), accountId, actor.id);
-    return done.kind === 'done' ? { kind: 'done', message: 'They no longer run this installation.' } : done;
+    return done.kind === 'done' ? { kind: 'done', message: 'They’re no longer an operator.' } : done;
   });
 }

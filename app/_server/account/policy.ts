@@ -4,38 +4,40 @@ import type { Decision } from '../decision.ts';
 import type { Actor } from './actor.ts';
 
 export const mayManageAccounts = (actor: Actor): Decision =>
-  actor.operator ? allowed : denied('Only an operator may do this.');
+  actor.operator ? allowed : denied('Only an operator can do this.');
 
 /** Whether there is somebody behind an account who could use a new password, or run the installation. */
 export function mayBeEntrusted(account: { removedAt: Date | null; demo: boolean } | null): Decision {
-  if (account === null) return denied('There is no such account.');
-  if (account.removedAt !== null) return denied('This account is removed. Restore it first.');
-  return account.demo ? denied('Nobody is behind this account: it belongs to the demo.') : allowed;
+  if (account === null) return denied('Account not found.');
+  if (account.removedAt !== null) return denied('This account has been removed. Restore it first.');
+  return account.demo ? denied('You can’t do this for a demo account.') : allowed;
 }
 
 /** An operator cannot remove themself, so that an installation never stands without one. */
 export function mayRemoveAccount(actor: Actor, accountId: string): Decision {
   const decision = mayManageAccounts(actor);
   if (decision.kind === 'denied') return decision;
-  return actor.id === accountId ? denied('You cannot remove your own account.') : allowed;
+  return actor.id === accountId ? denied('You can’t remove your own account.') : allowed;
 }
 
 /** Their own password they change in the settings, where the present one is asked for: whoever finds their browser open must not take the account. */
 export function mayMakePasswordLink(actor: Actor, accountId: string): Decision {
   const decision = mayManageAccounts(actor);
   if (decision.kind === 'denied') return decision;
-  return actor.id === accountId ? denied('Change your own password in the settings.') : allowed;
+  return actor.id === accountId ? denied('Change your own password in Settings.') : allowed;
 }
 
 /** Nobody takes it from themself, so that an installation never stands without an operator. */
 export function mayDismissOperator(actor: Actor, accountId: string): Decision {
   const decision = mayManageAccounts(actor);
   if (decision.kind === 'denied') return decision;
-  return actor.id === accountId ? denied('Another operator has to do this for you.') : allowed;
+  return actor.id === accountId ? denied('Ask another operator to do this for you.') : allowed;
 }
 
 /** Open to anybody once the installation has its operator, unless the operator closed it. */
 export function maySignUp(installation: { isNew: boolean; signUp: 'open' | 'closed' }): Decision {
-  if (installation.isNew) return denied('The first account is made through the link that the start printed.');
-  return installation.signUp === 'open' ? allowed : denied('Sign-up is closed on this installation. Ask its operator.');
+  if (installation.isNew) return denied('Create the first account with the link printed when the server started.');
+  return installation.signUp === 'open'
+    ? allowed
+    : denied('Sign-up is closed. Ask your instructor for an invitation link.');
 }

@@ -19,6 +19,6 @@ export async function rememberBrowser(accountId: string): Promise<void> {
 
 function secret(): string {
   const secret = process.env['NEXTAUTH_SECRET'];
-  if (secret === undefined) throw new Error('NEXTAUTH_SECRET is unset.');
+  if (secret === undefined) throw new Error('NEXTAUTH_SECRET is not set.');
   return secret;
 }

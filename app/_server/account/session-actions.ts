@@ -12,12 +12,12 @@ import { endOwnSession } from './sessions.ts';
 export async function endSessionByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ session: z.uuid('There is no such session.') }),
+      schema: z.object({ session: z.uuid('Session not found.') }),
       who: requireActor,
       may: () => allowed,
       async act(actor, { session }) {
         return (await endOwnSession(database(), actor.id, session))
-          ? { kind: 'done', message: 'Signed out there.' }
+          ? { kind: 'done', message: 'Session signed out.' }
           : { kind: 'refused', message: 'This session has already ended.' };
       },
     },

@@ -105,6 +105,6 @@ function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: strin
 
 function secret(): string {
   const { secret } = authOptions();
-  if (secret === undefined) throw new Error('NEXTAUTH_SECRET is unset.');
+  if (secret === undefined) throw new Error('NEXTAUTH_SECRET is not set.');
   return secret;
 }

@@ -33,7 +33,7 @@ export const planFormSchema = z.record(z.string(), z.string()).transform((fields
   if (!cohort.success || !seen.success) refuse('cohort', 'This page is out of date. Reload it, then try again.');
   const typed = fields['zone'] ?? '';
   const named = timeZoneSchema.safeParse(findZone(typed) ?? typed.trim().replaceAll(' ', '_'));
-  if (!named.success) refuse('zone', 'There is no such time zone. Choose one from the list, such as Europe/Lisbon.');
+  if (!named.success) refuse('zone', 'Unknown time zone. Choose one from the list, such as Europe/Lisbon.');
   const katas: Record<string, KataDates> = {};
   for (const { slug, title } of plannedKatas) {
     const dates = { ...noDates };
@@ -41,7 +41,7 @@ export const planFormSchema = z.record(z.string(), z.string()).transform((fields
       const [onDay, atTime] = [fields[`${role}-day:${slug}`] ?? '', fields[`${role}-time:${slug}`] || usualTimes[role]];
       if (onDay === '') continue;
       if (isDay(onDay) && time.test(atTime)) dates[role] = `${onDay}T${atTime}`;
-      else refuse(`${role}-day:${slug}`, `${title}: give a day between 2000 and 2099, and a time such as 23:59.`);
+      else refuse(`${role}-day:${slug}`, `${title}: enter a date between 2000 and 2099, and a time such as 23:59.`);
     }
     if (isOutOfOrder(dates)) refuse(`due-day:${slug}`, `${title} is due before it opens. Change one of the two dates.`);
     katas[slug] = dates;

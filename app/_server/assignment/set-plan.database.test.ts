@@ -33,7 +33,7 @@ describe('an instructor who plans a cohort’s work', () => {
     const mine = { ...withDates(empty, 'raft-election', { due: friday }), zone: 'America/New_York' };
     expect(await setPlan(instructor, { cohort: id, seen: empty, mine })).toEqual({
       kind: 'done',
-      message: 'Saved. Every date keeps its day and hour, now in New York.',
+      message: 'Saved. All dates keep the same day and time, now in New York.',
     });
     expect(await saved()).toEqual(mine);
     const cleared = { ...empty, zone: mine.zone };
@@ -54,7 +54,7 @@ describe('an instructor who plans a cohort’s work', () => {
     await setPlan(instructor, { cohort: id, seen, mine: theirs! });
     expect(await setPlan(instructor, { cohort: id, seen, mine: mine! })).toMatchObject({
       kind: 'refused',
-      message: expect.stringContaining('Somebody else has just changed when Lamport and vector clocks is due.'),
+      message: expect.stringContaining('Someone else just changed when Lamport and vector clocks is due.'),
     });
     expect(await saved()).toEqual(theirs);
     await setPlan(instructor, { cohort: id, seen: theirs!, mine: mine! });

@@ -16,7 +16,7 @@ const refused = (message: string): Outcome => ({ kind: 'refused', message });
 
 /** All of it or nothing. What somebody else changed since `seen` stays, and where both changed the same, they are asked first. */
 export async function setPlan(actor: Actor, { cohort: id, seen, mine }: PlanChange): Promise<Outcome> {
-  if ((await selectManagedCohort(actor, id)) === null) return refused('There is no such cohort.');
+  if ((await selectManagedCohort(actor, id)) === null) return refused('Cohort not found.');
   return database().$transaction(async (transaction) => {
     // One after the other: the second sees what the first has saved.
     await transaction.$queryRaw`select id from "Cohort" where id = ${id}::uuid for update`;
@@ -25,13 +25,13 @@ export async function setPlan(actor: Actor, { cohort: id, seen, mine }: PlanChan
     if (conflicts.length > 0) return refused(conflictWords(conflicts));
     const wrong = Object.keys(plan.katas).find((kata) => isOutOfOrder(plan.katas[kata]!));
     if (wrong !== undefined)
-      return refused(`With what somebody else saved meanwhile, ${titleOf(wrong)} is due before it opens. Change one of the two dates.`); // prettier-ignore
+      return refused(`Someone else just changed the dates, so ${titleOf(wrong)} would be due before it opens. Change one of the two dates.`); // prettier-ignore
     const changed = await write(transaction, { actor, id, current, plan });
-    if (!changed) return { kind: 'done', message: 'Saved. Nothing was different.' };
+    if (!changed) return { kind: 'done', message: 'No changes to save.' };
     const moved = plan.zone !== current.zone;
     return {
       kind: 'done',
-      message: moved ? `Saved. Every date keeps its day and hour, now ${placeOf(plan.zone)}.` : 'Saved.',
+      message: moved ? `Saved. All dates keep the same day and time, now ${placeOf(plan.zone)}.` : 'Saved.',
     };
   });
 }
@@ -41,7 +41,7 @@ const titleOf = (kata: string): string => findKata(kata)?.title ?? kata;
 function conflictWords(conflicts: readonly Conflict[]): string {
   const things = conflicts.map((one) => (one === 'zone' ? 'the time zone' : `when ${titleOf(one.kata)} ${one.role === 'due' ? 'is due' : 'opens'}`)); // prettier-ignore
   const listed = new Intl.ListFormat('en-GB').format(new Set(things));
-  return `Somebody else has just changed ${listed}. Nothing is saved yet: save again to replace theirs with yours.`;
+  return `Someone else just changed ${listed}. Your changes weren’t saved. Save again to overwrite theirs.`;
 }
 
 interface Writing {

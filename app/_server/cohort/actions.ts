@@ -17,7 +17,7 @@ import { appointInstructor, dismissMember, joinCohort, leaveCohort, stepDown } f
 import { mayMakeCohort } from './policy.ts';
 import { timeZoneSchema } from './time-zone.ts';
 
-const cohort = z.uuid('There is no such cohort.');
+const cohort = z.uuid('Cohort not found.');
 const yesOrNo = z.enum(['yes', 'no']);
 
 /** Answers the form of somebody who is signed in: what they may do depends on the cohort. `message`: once it is done. */
@@ -84,14 +84,14 @@ export async function archiveCohortByForm(_state: FormState, data: FormData): Pr
 export async function joinCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ code: z.string().max(100, 'This is no join code.') }),
+      schema: z.object({ code: z.string().max(100, 'This join code isn’t valid.') }),
       who: requireActor,
       may: () => allowed,
       async act(actor, { code }): Promise<Outcome> {
         const refusal = await takeTry(actor);
         if (refusal !== null) return refusal;
         const joined = await joinCohort(actor, code);
-        return joined.kind === 'done' ? { kind: 'done', message: `You have joined ${joined.name}.` } : joined;
+        return joined.kind === 'done' ? { kind: 'done', message: `You’ve joined ${joined.name}.` } : joined;
       },
     },
     data,
@@ -104,17 +104,17 @@ export async function appointInstructorByForm(_state: FormState, data: FormData)
     z.object({ cohort, email: emailSchema }),
     data,
     (actor, { cohort, email }) => appointInstructor(actor, cohort, email),
-    ({ email }) => `${email} now instructs this cohort.`,
+    ({ email }) => `${email} is now an instructor in this cohort.`,
   );
 }
 
 /** Fields `cohort` and `account`: a learner or another instructor. */
 export async function dismissMemberByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(
-    z.object({ cohort, account: z.uuid('There is no such member.') }),
+    z.object({ cohort, account: z.uuid('Member not found.') }),
     data,
     (actor, { cohort, account }) => dismissMember(actor, cohort, account),
-    () => 'Dismissed.',
+    () => 'Removed.',
   );
 }
 
@@ -132,7 +132,7 @@ export async function stepDownByForm(_state: FormState, data: FormData): Promise
 /** Field `cohort`. */
 export async function leaveCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
   const leave = (actor: Actor, { cohort }: { cohort: string }) => leaveCohort(actor, cohort);
-  return answer(z.object({ cohort }), data, leave, () => 'You have left the cohort.');
+  return answer(z.object({ cohort }), data, leave, () => 'You’ve left the cohort.');
 }
 
 /** Fields `cohort` and `shares`, "yes" or "no": whether its instructors may see the learner's work. */
@@ -143,7 +143,7 @@ export async function answerSharingByForm(_state: FormState, data: FormData): Pr
     (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),
     ({ shares }) =>
       shares === 'yes'
-        ? 'Your instructors now see your work.'
-        : 'Nothing changes. You can agree later in the settings.',
+        ? 'Your instructors can now see your work.'
+        : 'Nothing has changed. You can share your work later in Settings.',
   );
 }

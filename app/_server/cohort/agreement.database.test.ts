@@ -50,7 +50,7 @@ it('shows the work of those who agree, and asks them no more', async () => {
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
   await answerSharing(learner, id, true);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'shares', since: agreedAt }]);
-  expect(await answerSharing(learner, id, false)).toEqual(refused('You share your work with this cohort already.'));
+  expect(await answerSharing(learner, id, false)).toEqual(refused('You already share your work with this cohort.'));
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
 });
 
@@ -69,7 +69,7 @@ it('takes joining again for an agreement, as the page to join lists what is shar
   await answerSharing(learner, id, false);
   await leaveCohort(learner, id);
   expect(await selectOptionalQuestion(learner)).toBeNull();
-  expect(await answerSharing(learner, id, true)).toEqual(refused('You are not a learner'));
+  expect(await answerSharing(learner, id, true)).toEqual(refused('You aren’t a learner'));
   expect(await listPlaces(learner)).toEqual([]);
   await joinCohort(learner, code);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'shares' }]);
@@ -90,7 +90,7 @@ it('neither asks nor shows those who came to instruct the cohort', async () => {
   const { id, instructor, learner } = await earlierMember();
   await appointInstructor(instructor, id, learner.email);
   expect(await selectOptionalQuestion(learner)).toBeNull();
-  expect(await answerSharing(learner, id, true)).toEqual(refused('You are not a learner'));
+  expect(await answerSharing(learner, id, true)).toEqual(refused('You aren’t a learner'));
   expect(await seesWorkOf(instructor, learner.id)).toBe(false);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'instructs' }]);
 });

@@ -39,7 +39,7 @@ async function manage<Value>(
   return database().$transaction(async (transaction) => {
     await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
     const cohort = await transaction.cohort.findUnique({ where: { id: cohortId } });
-    return cohort === null ? refused('There is no such cohort.') : change(transaction, cohort);
+    return cohort === null ? refused('Cohort not found.') : change(transaction, cohort);
   });
 }
 

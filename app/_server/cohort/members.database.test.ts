@@ -39,9 +39,9 @@ describe('an instructor', () => {
       kind: 'done',
       appointee: { name: 'Somebody', email: learner.email, since: createdAt, learnsHere: true },
     });
-    expect(await findAppointee(instructor, id, 'nobody@example.test')).toEqual(refused('Nobody here has this address'));
-    expect(await findAppointee(instructor, id, instructor.email)).toEqual(refused('already instructs'));
-    expect(await findAppointee(learner, id, instructor.email)).toEqual(refused('no such cohort'));
+    expect(await findAppointee(instructor, id, 'nobody@example.test')).toEqual(refused('No account uses this email'));
+    expect(await findAppointee(instructor, id, instructor.email)).toEqual(refused('is already an instructor'));
+    expect(await findAppointee(learner, id, instructor.email)).toEqual(refused('Cohort not found'));
   });
 
   it('steps down, unless nobody would be left to review what the learners write', async () => {
@@ -63,15 +63,15 @@ describe('an instructor', () => {
     expect(await dismissMember(instructor, id, learner.id)).toEqual(done);
     expect(await dismissMember(instructor, id, learner.id)).toEqual(refused('no longer in this cohort'));
     expect(await replaceJoinCode(instructor, id)).toEqual(done);
-    expect(await joinCohort(learner, code)).toEqual(refused('opens no cohort'));
+    expect(await joinCohort(learner, code)).toEqual(refused('join code isn’t valid'));
     expect(await joinCohort(learner, await joinCodeOf(id))).toMatchObject(done);
   });
 
   it('dismisses another instructor, but neither themselves nor anybody from a cohort of others', async () => {
     const { id, operator, instructor, learner } = await someClass();
     expect(await dismissMember(instructor, id, instructor.id)).toEqual(refused('step down'));
-    expect(await dismissMember(learner, id, instructor.id)).toEqual(refused('no such cohort'));
-    expect(await dismissMember((await someClass()).instructor, id, learner.id)).toEqual(refused('no such cohort'));
+    expect(await dismissMember(learner, id, instructor.id)).toEqual(refused('Cohort not found'));
+    expect(await dismissMember((await someClass()).instructor, id, learner.id)).toEqual(refused('Cohort not found'));
     expect(await dismissMember(instructor, id, operator.id)).toEqual(done);
   });
 });

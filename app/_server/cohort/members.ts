@@ -18,7 +18,7 @@ export async function joinCohort(actor: Actor, typed: string): Promise<CohortDon
   const role = cohort && (await roleIn(cohort.id, actor.id));
   const decision = mayJoin(cohort && { archived: cohort.archivedAt !== null }, role);
   if (decision.kind === 'denied' || cohort === null)
-    return refused(decision.kind === 'denied' ? decision.message : 'This join code opens no cohort.');
+    return refused(decision.kind === 'denied' ? decision.message : 'This join code isn’t valid.');
   await database().$transaction((transaction) => addLearner(transaction, cohort.id, actor));
   return { kind: 'done', name: cohort.name };
 }
@@ -65,9 +65,9 @@ export async function findAppointee(
   const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
   if (decision.kind === 'denied') return refused(decision.message);
   const account = await database().account.findUnique({ where: { email, removedAt: null } });
-  if (account === null) return refused('Nobody here has this address. Ask them to create an account first.');
+  if (account === null) return refused('No account uses this email. Ask them to create an account first.');
   const role = await roleIn(cohortId, account.id);
-  if (role === 'instructor') return refused(`${account.name} already instructs this cohort.`);
+  if (role === 'instructor') return refused(`${account.name} is already an instructor in this cohort.`);
   const { name, createdAt: since } = account;
   return { kind: 'done', appointee: { name, email, since, learnsHere: role === 'learner' } };
 }
@@ -77,7 +77,7 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
   const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
   if (decision.kind === 'denied') return refused(decision.message);
   const account = await database().account.findUnique({ where: { email, removedAt: null }, select: { id: true } });
-  if (account === null) return refused('Nobody here has this address.');
+  if (account === null) return refused('No account uses this email.');
   await database().$transaction(async (transaction) => {
     await transaction.membership.upsert({
       where: { cohortId_accountId: { cohortId, accountId: account.id } },
@@ -97,7 +97,7 @@ export async function leaveCohort(actor: Actor, cohortId: string): Promise<Cohor
     where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
     data: { leftAt: now() },
   });
-  if (count === 0) return refused('You are not in this cohort.');
+  if (count === 0) return refused('You aren’t in this cohort.');
   await tell(database(), { kind: 'cohort', id: cohortId });
   return { kind: 'done' };
 }

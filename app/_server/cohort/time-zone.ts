@@ -12,4 +12,4 @@ function isTimeZone(name: string): boolean {
   }
 }
 
-export const timeZoneSchema = z.string().max(100, 'There is no such time zone.').refine(isTimeZone, 'There is no such time zone.'); // prettier-ignore
+export const timeZoneSchema = z.string().max(100, 'Unknown time zone.').refine(isTimeZone, 'Unknown time zone.'); // prettier-ignore

@@ -68,7 +68,7 @@ function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'li
     case 'rejected':
       return ending(verdict.message, verdict.line);
     case 'exhausted':
-      return ending(`It used all of its ${verdict.resource}.`);
+      return ending(`The code exceeded its ${verdict.resource} limit.`);
     case 'passed':
     case 'internal-error':
       return ending('');

@@ -37,7 +37,10 @@ describe('extra time in advance', () => {
   it('is granted to each timed attempt as it starts, and live minutes come on top', async () => {
     const learner = await someActor();
     const { instructor, give } = await someCohort(learner);
-    expect(await give(25, 3)).toEqual({ kind: 'done', message: 'Their next attempts get 25 % and 3 minutes more.' });
+    expect(await give(25, 3)).toEqual({
+      kind: 'done',
+      message: 'Their future attempts get an extra 25 % and 3 minutes.',
+    });
     const { id: attempt } = await started(learner, 'timed');
     expect(await clockOf(learner)).toEqual({ deadlineAt: after(deadlineAt, 8 * minuteMs), granted: [8] });
     await withClock(startedAt, () => grant(instructor, { attempt, minutes: 5 }));
@@ -99,6 +102,8 @@ it.each([
 ])('refuses %s percent and %s minutes', (percent, minutes) => {
   // prettier-ignore
   const ids = { cohort: randomUUID(), account: randomUUID() };
-  expect(extraTimeSchema.safeParse({ ...ids, percent, minutes }).error?.issues[0]?.message).toMatch(/^Give between/);
+  expect(extraTimeSchema.safeParse({ ...ids, percent, minutes }).error?.issues[0]?.message).toMatch(
+    /^(Percent|Minutes) must be a whole number from 0 to/,
+  );
   expect(extraTimeSchema.parse({ ...ids, percent: '', minutes: '' })).toMatchObject({ percent: 0, minutes: 0 });
 });

@@ -11,27 +11,28 @@ import { extraWords, minutesMax, percentMax } from './extra-time.ts';
 const upTo = (most: number, message: string) => z.coerce.number(message).int(message).min(0, message).max(most, message); // prettier-ignore
 
 export const extraTimeSchema = z.object({
-  cohort: z.uuid('There is no such cohort.'),
-  account: z.uuid('There is no such learner.'),
-  percent: upTo(percentMax, `Give between 0 and ${percentMax} whole percent.`),
-  minutes: upTo(minutesMax, `Give between 0 and ${minutesMax} whole minutes.`),
+  cohort: z.uuid('Cohort not found.'),
+  account: z.uuid('Learner not found.'),
+  percent: upTo(percentMax, `Percent must be a whole number from 0 to ${percentMax}.`),
+  minutes: upTo(minutesMax, `Minutes must be a whole number from 0 to ${minutesMax}.`),
 });
 
 export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTimeSchema>): Promise<Outcome> {
   const { cohort: cohortId, account: accountId, percent, minutes } = given;
-  if ((await selectManagedCohort(actor, cohortId)) === null) return { kind: 'refused', message: 'There is no such cohort.' }; // prettier-ignore
+  if ((await selectManagedCohort(actor, cohortId)) === null) return { kind: 'refused', message: 'Cohort not found.' }; // prettier-ignore
   return database().$transaction(async (transaction) => {
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId, role: 'learner', leftAt: null },
       data: { extraPercent: percent, extraMinutes: minutes, extraById: actor.id },
     });
-    if (count === 0) return { kind: 'refused', message: 'They no longer learn in this cohort.' };
+    if (count === 0) return { kind: 'refused', message: 'They’re no longer a learner in this cohort.' };
     const detail = { percent, minutes };
     await keepChange(transaction, { kind: 'extra-time-set', detail, by: actor.id, cohort: cohortId, about: accountId });
     const words = extraWords(detail);
     return {
       kind: 'done',
-      message: words === null ? 'Their next attempts have no extra time.' : `Their next attempts get ${words} more.`,
+      message:
+        words === null ? 'Their future attempts get no extra time.' : `Their future attempts get an extra ${words}.`,
     };
   });
 }

@@ -41,7 +41,7 @@ export async function canWrite(): Promise<boolean> {
     const code = codeOf(error);
     if (code === null) throw error;
     if (!unwritable.includes(code)) return true;
-    console.error(`health: nothing can be written: ${messageOf(error)}`);
+    console.error(`health: cannot write to the database: ${messageOf(error)}`);
     return false;
   }
 }

@@ -34,7 +34,7 @@ export async function checkQuotation(given: unknown): Promise<QuotationChecked> 
 export type PublicationState = { kind: 'idle' } | { kind: 'done' | 'refused'; message: string };
 
 const refused = (message: string): PublicationState => ({ kind: 'refused', message });
-const signedOut = refused('You are signed out. Sign in in another tab, then try again here.');
+const signedOut = refused('You’re signed out. Sign in from another tab, then try again here.');
 
 /** Fields `incident` and `file`. Keeps the file's text in the place of what was there. */
 export async function importPublication(_state: PublicationState, data: FormData): Promise<PublicationState> {
@@ -48,7 +48,7 @@ export async function importPublication(_state: PublicationState, data: FormData
   const outcome = await keepText(database(), { incident, file: bytes, by: actor.id, at: now() });
   return outcome.kind === 'refused'
     ? outcome
-    : { kind: 'done', message: `Stored: ${outcome.words.toLocaleString('en-GB')} words.` };
+    : { kind: 'done', message: `Stored ${outcome.words.toLocaleString('en-GB')} words.` };
 }
 
 /** Field `incident`. What was handed in before stays as it was; quotations are not checked from here on. */
@@ -63,5 +63,5 @@ export async function removePublication(_state: PublicationState, data: FormData
     if (count > 0) await keepChange(transaction, { kind: 'text-removed', detail: { incident }, by: actor.id });
     return count > 0;
   });
-  return removed ? { kind: 'done', message: 'Taken away.' } : refused('Nothing is stored of this incident.');
+  return removed ? { kind: 'done', message: 'Removed.' } : refused('No report is stored for this incident.');
 }

@@ -18,7 +18,7 @@ export type Imported = { kind: 'imported'; title: string; words: number } | { ki
 /** Reads the file and keeps its text in the place of an earlier one. A file that is refused changes nothing. */
 export async function keepText(database: PrismaClient, { incident: slug, file, by, at }: Import): Promise<Imported> {
   const incident = findIncident(slug);
-  if (incident === undefined) return { kind: 'refused', message: 'There is no such incident.' };
+  if (incident === undefined) return { kind: 'refused', message: 'Incident not found.' };
   const read = readPublication(file);
   if (read.kind === 'refused') return read;
   const row = { text: new TextEncoder().encode(read.text), importedById: by, importedAt: at };

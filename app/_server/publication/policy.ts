@@ -4,4 +4,4 @@ import { allowed, denied } from '../decision.ts';
 import type { Decision } from '../decision.ts';
 
 export const mayManagePublications = (actor: Actor): Decision =>
-  actor.operator ? allowed : denied('Only an operator may do this.');
+  actor.operator ? allowed : denied('Only an operator can do this.');

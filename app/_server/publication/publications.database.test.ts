@@ -50,5 +50,5 @@ it('lists every incident with when and by whom its text was stored, and never th
 it('is an operator’s matter, and about incidents that there are', async () => {
   await expect(listPublications(await someActor())).rejects.toThrow('Only an operator');
   for (const of of ['no-such-incident', '../x', 'constructor', ''])
-    expect(await keep(filler, null, of)).toEqual({ kind: 'refused', message: 'There is no such incident.' });
+    expect(await keep(filler, null, of)).toEqual({ kind: 'refused', message: 'Incident not found.' });
 });

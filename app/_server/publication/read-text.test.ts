@@ -63,11 +63,11 @@ describe('HTML', () => {
 describe('what is no report', () => {
   it('is refused in words that say what to do', () => {
     expect(refusal(new Uint8Array())).toBe('The file is empty.');
-    expect(refusal(new Uint8Array(publicationLimitBytes + 1).fill(97))).toMatch(/more than 2 MB/);
-    expect(refusal(new Uint8Array([0xff, 0xfe, 0x41, 0x00]))).toMatch(/not UTF-8/);
-    expect(refusal(bytes(`${filler}\u0000`))).toMatch(/not UTF-8/);
+    expect(refusal(new Uint8Array(publicationLimitBytes + 1).fill(97))).toMatch(/larger than 2 MB/);
+    expect(refusal(new Uint8Array([0xff, 0xfe, 0x41, 0x00]))).toMatch(/isn’t UTF-8/);
+    expect(refusal(bytes(`${filler}\u0000`))).toMatch(/isn’t UTF-8/);
     expect(refusal(bytes('<html><body><div id="root"></div><script>let all = 1</script></body></html>'))).toMatch(
-      /0 words that a reader would see/,
+      /0 words of visible text/,
     );
   });
 });

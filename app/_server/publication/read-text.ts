@@ -14,15 +14,16 @@ const refused = (message: string): ReadText => ({ kind: 'refused', message });
 /** Plain text as it is, or of HTML what a reader sees. UTF-8 alone; the messages are for the operator. */
 export function readPublication(bytes: Uint8Array): ReadText {
   if (bytes.byteLength > publicationLimitBytes)
-    return refused('The file has more than 2 MB. Save the page without its pictures, or as text.');
+    return refused('The file is larger than 2 MB. Save the page without images, or as plain text.');
   if (bytes.byteLength === 0) return refused('The file is empty.');
   const decoded = decode(bytes);
-  if (decoded === null) return refused('The file is not UTF-8 text. Save the page as UTF-8, as HTML or plain text.');
+  if (decoded === null)
+    return refused('The file isn’t UTF-8 text. Save the page as HTML or plain text with UTF-8 encoding.');
   const text = looksLikeHtml(decoded) ? visibleTextOf(decoded) : decoded;
   const words = countWords(text);
   if (words < publicationLeastWords)
     return refused(
-      `The file has ${words === 1 ? 'one word' : `${words} words`} that a reader would see: this is not a report. Save the page once the browser shows all of it.`,
+      `The file has ${words === 1 ? 'one word' : `${words} words`} of visible text, which is too short for a report. Let the page load fully, then save it again.`,
     );
   return { kind: 'read', text, words };
 }

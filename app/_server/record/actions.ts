@@ -5,7 +5,7 @@ import { makeRecord, withdrawRecord, type RecordMade, type RecordWithdrawn } fro
 
 const signedOut = {
   kind: 'refused',
-  message: 'You are signed out. Sign in in another tab, then try again here.',
+  message: 'You’re signed out. Sign in from another tab, then try again here.',
 } as const;
 
 /** Makes the record of whoever asks, where there is none that is valid. */

@@ -20,7 +20,7 @@ const refused = (message: string) => ({ kind: 'refused', message }) as const;
 /** Of the standing as it is now: refused unless all five requirements are met. Asked twice at once, it makes one. */
 export async function makeRecord(learner: Actor): Promise<RecordMade> {
   const taken = await limits.records.take(learner.id);
-  if (taken.kind === 'exceeded') return refused(`That was a lot at once. Try again in ${inWords(taken.retryInMs)}.`);
+  if (taken.kind === 'exceeded') return refused(`Too many requests. Try again in ${inWords(taken.retryInMs)}.`);
   const standing = await selectStanding(learner);
   const snapshot = snapshotOf(standing, await selectTextHashes(learner.id, writingsIn(standing)));
   return database().$transaction(async (transaction) => {
@@ -30,7 +30,7 @@ export async function makeRecord(learner: Actor): Promise<RecordMade> {
       select: { token: true },
     });
     if (valid !== null) return { kind: 'already-made', ...valid };
-    if (snapshot === null) return refused('A record can be made once all five requirements are met.');
+    if (snapshot === null) return refused('You can create a record once you’ve met all five requirements.');
     const { token } = await transaction.completionRecord.create({
       data: {
         accountId: learner.id,
@@ -48,12 +48,12 @@ export type RecordWithdrawn = { kind: 'withdrawn' } | { kind: 'refused'; message
 
 /** For good: its link says from now on that it was withdrawn. Withdrawing it twice is withdrawing it once. */
 export async function withdrawRecord(learner: Actor, given: unknown): Promise<RecordWithdrawn> {
-  if (typeof given !== 'string' || given.length > 100) return refused('There is no such record of yours.');
+  if (typeof given !== 'string' || given.length > 100) return refused('Record not found.');
   const own = { token: given, accountId: learner.id };
   const { count } = await database().completionRecord.updateMany({
     where: { ...own, withdrawnAt: null },
     data: { withdrawnAt: now() },
   });
   if (count === 1 || (await database().completionRecord.count({ where: own })) === 1) return { kind: 'withdrawn' };
-  return refused('There is no such record of yours.');
+  return refused('Record not found.');
 }

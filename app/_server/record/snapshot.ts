@@ -129,7 +129,7 @@ const attemptOf = ({ attempt: { id, number, mode } }: AttemptEvidence | Analysis
 
 function writingOf({ id, at, words, review }: WritingRecord, hashes: TextHashes): RecordWriting {
   const hash = hashes.get(id);
-  if (hash === undefined) throw new RangeError(`there is no hash of the writing ${id}`);
+  if (hash === undefined) throw new RangeError(`no hash for written work ${id}`);
   const accepted =
     review.kind === 'accepted'
       ? { at: review.at.toISOString(), by: review.by.kind === 'instructor' ? review.by.name : null }

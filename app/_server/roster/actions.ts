@@ -18,13 +18,13 @@ import type { Read } from './reading/read-roster.ts';
 import { fileBytesMax, legacyEncodings, rowsMax } from './row.ts';
 
 const refused = (message: string) => ({ kind: 'refused' as const, message });
-const signedOut = refused('You are signed out. Sign in in another tab, then try again here.');
-const noCohort = refused('There is no such cohort.');
+const signedOut = refused('You’re signed out. Sign in from another tab, then try again here.');
+const noCohort = refused('Cohort not found.');
 
 const readingSchema = z.object({
   cohort: z.string(),
   what: z.union([
-    z.string().max(fileBytesMax, 'The text is longer than 1 MB.'),
+    z.string().max(fileBytesMax, 'The text is larger than 1 MB.'),
     z.instanceof(File, { message: 'Choose a file.' }),
   ]),
   encoding: z.enum(Object.keys(legacyEncodings) as [keyof typeof legacyEncodings]).optional(),
@@ -41,13 +41,13 @@ export async function readRoster(data: FormData): Promise<Read> {
   return typeof what === 'string' ? readText(what) : readFile(new Uint8Array(await what.arrayBuffer()), encoding);
 }
 
-const field = z.string().max(1000, 'A name or an address is too long.');
+const field = z.string().max(1000, 'A name or email address is too long.');
 const rosterSchema = z.object({
   cohort: z.string(),
   rows: z
     .array(z.object({ row: z.int(), name: field, email: field, namesake: z.boolean().optional() }))
-    .min(1, 'There is nobody to invite.')
-    .max(rowsMax, `A roster has at most ${rowsMax} rows.`),
+    .min(1, 'There’s no one to invite.')
+    .max(rowsMax, `A roster can have at most ${rowsMax} rows.`),
   gone: z.array(z.uuid()),
 });
 
@@ -62,7 +62,7 @@ export async function inviteRoster(given: unknown): Promise<Imported> {
   return importRoster(actor.id, { cohortId: cohort, ...roster });
 }
 
-const invitationSchema = z.object({ invitation: z.uuid('There is no such invitation.') });
+const invitationSchema = z.object({ invitation: z.uuid('Invitation not found.') });
 
 /** Changes one invitation for somebody who manages its cohort. */
 const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
@@ -77,20 +77,20 @@ const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
       async may(actor: Actor, { invitation: id }) {
         const invitation = await selectOptionalInvitation(id);
         const managed = invitation && (await selectManagedCohort(actor, invitation.cohortId));
-        return managed ? allowed : denied('There is no such invitation.');
+        return managed ? allowed : denied('Invitation not found.');
       },
       act: async (actor, input) => change(actor.id, (await selectOptionalInvitation(input.invitation))!, input),
     },
     data,
   );
 
-const joined = (name: string) => refused(`${name} has joined by now.`);
+const joined = (name: string) => refused(`${name} has already joined.`);
 
 /** Field `invitation`. */
 export async function replaceLinkByForm(_state: FormState, data: FormData): Promise<FormState> {
   return changeInvitation(invitationSchema, data, async (by, invitation) =>
     (await replaceLink(by, invitation))
-      ? { kind: 'done', message: `${invitation.name} has a new link. The one before no longer works.` }
+      ? { kind: 'done', message: `${invitation.name} has a new link. The old one no longer works.` }
       : joined(invitation.name),
   );
 }

@@ -25,18 +25,18 @@ export const correctInvitation = (
     const owner = others.find((person) => person.email === email || person.account?.email === email);
     // Whoever joined with the join code and another address than they were invited by is one person from now on.
     const isSame = owner !== undefined && owner.place === 'learner' && owner.invitation === null;
-    if (owner && !isSame) return { kind: 'refused', field: 'email', message: `${owner.name} has this address.` };
+    if (owner && !isSame) return { kind: 'refused', field: 'email', message: `${owner.name} already uses this email.` };
     const name = typed.name.trim() === '' ? invitation.name : nameSchema.parse(typed.name);
     const joined = owner && { accountId: owner.account!.id, joinedAt: new Date(owner.sinceMs) };
     const data = { name, email, ...joined };
     const { count } = await transaction.invitation.updateMany({ where: isOpen(invitation), data });
-    if (count === 0) return { kind: 'refused', message: `${invitation.name} has joined by now.` };
+    if (count === 0) return { kind: 'refused', message: `${invitation.name} has already joined.` };
     const detail = { from: invitation.email, to: email };
     await keepChange(transaction, { kind: 'invitation-corrected', detail, by, cohort: cohortId });
     return {
       kind: 'done',
       message: owner
-        ? `${name} is the one who joined as ${email}.`
-        : `${name} is invited as ${email}. Their link is the same as before.`,
+        ? `Matched ${name} to the learner who joined as ${email}.`
+        : `${name} is invited as ${email}. Their link hasn’t changed.`,
     };
   });

@@ -59,7 +59,7 @@ function firstProblem(rows: readonly RosterRow[], people: readonly Person[]): st
   const instructors = people.filter(({ place }) => place === 'instructor').map(({ account }) => account!.email);
   const problems = findProblems(rows, new Set(instructors));
   const at = problems.findIndex((problem) => problem !== null);
-  return at === -1 ? null : `Nobody was invited. Row ${rows[at]!.row}: ${problems[at]!.message}`;
+  return at === -1 ? null : `No one was invited. Row ${rows[at]!.row}: ${problems[at]!.message}`;
 }
 
 /** All at once: a statement for each of hundreds would be felt. */

@@ -25,11 +25,11 @@ export async function signUpByLink(_state: FormState, data: FormData): Promise<F
       async act({ address }, { token, ...account }): Promise<Outcome> {
         const taken = await limits.signUpByAddress.take(address);
         if (taken.kind === 'exceeded')
-          return refused(`Too many accounts were made from your network. Try again in ${inWords(taken.retryInMs)}.`);
+          return refused(`Too many accounts were created from your network. Try again in ${inWords(taken.retryInMs)}.`);
         const accepted = await signUpInvited(token, account);
         if (accepted.kind !== 'email-taken')
-          return accepted.kind === 'done' ? { kind: 'done', message: 'You have joined.' } : accepted;
-        const message = 'This e-mail already has an account. Choose “I have an account” to join with it.';
+          return accepted.kind === 'done' ? { kind: 'done', message: 'You’ve joined.' } : accepted;
+        const message = 'An account with this email already exists. Choose “I have an account” to join with it.';
         return { kind: 'refused', field: 'email', message };
       },
     },
@@ -49,7 +49,7 @@ export async function joinByLink(_state: FormState, data: FormData): Promise<For
         if (taken.kind === 'exceeded') return refused(`Too many tries. Try again in ${inWords(taken.retryInMs)}.`);
         const accepted = await joinInvited(token, actor);
         if (accepted.kind === 'done') redirect('/');
-        return accepted.kind === 'refused' ? accepted : refused('This e-mail already has an account.');
+        return accepted.kind === 'refused' ? accepted : refused('An account with this email already exists.');
       },
     },
     data,

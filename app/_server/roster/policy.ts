@@ -7,10 +7,12 @@ import type { Decision } from '../decision.ts';
 export function mayAccept(invitation: { used: boolean; archived: boolean } | null, role: Role): Decision {
   if (invitation === null)
     return denied('This link was replaced, removed or mistyped. Ask your instructor for a new one.');
-  if (role === 'learner') return denied('You are in this cohort already.');
-  if (role === 'instructor') return denied('You instruct this cohort. The link is for a learner.');
-  if (invitation.archived) return denied('This cohort is archived, so nobody can join it. Ask its instructor.');
+  if (role === 'learner') return denied('You’re already in this cohort.');
+  if (role === 'instructor') return denied('You’re an instructor in this cohort. This link is for a learner.');
+  if (invitation.archived) return denied('This cohort is archived, so no one can join. Contact your instructor.');
   return invitation.used
-    ? denied('This link has been used. If you joined with it, sign in. If not, ask your instructor for a new one.')
+    ? denied(
+        'This link has already been used. If you joined with it, sign in. If not, ask your instructor for a new one.',
+      )
     : allowed;
 }

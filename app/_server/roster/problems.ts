@@ -25,26 +25,26 @@ export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySe
 
 function addressProblem(address: string): string | null {
   const [local, domain, ...more] = address.split('@');
-  if (address === '') return 'The address is missing.';
-  if (domain === undefined) return 'The address has no @.';
-  if (more.length > 0) return 'The address has more than one @.';
-  if (/\s/.test(address)) return 'The address has a space in it.';
-  if (local === '') return 'Nothing stands before the @.';
-  if (domain === '') return 'Nothing stands after the @.';
-  if (!domain.includes('.')) return 'After the @ a dot is missing.';
+  if (address === '') return 'The email is missing.';
+  if (domain === undefined) return 'The email is missing an @.';
+  if (more.length > 0) return 'The email has more than one @.';
+  if (/\s/.test(address)) return 'The email contains a space.';
+  if (local === '') return 'There’s nothing before the @.';
+  if (domain === '') return 'There’s nothing after the @.';
+  if (!domain.includes('.')) return 'The domain is missing a dot.';
   const [odd] = /[^a-z0-9.!#$%&'*+/=?^_`{|}~@-]/u.exec(address) ?? [];
   if (odd !== undefined)
-    return odd === '\ufffd' ? 'A letter of it could not be read.' : `An address cannot have “${odd}”.`;
+    return odd === '\ufffd' ? 'The email has an unreadable character.' : `The email can’t contain “${odd}”.`;
   return emailSchema.safeParse(address).error?.issues[0]?.message ?? null;
 }
 
 function takenProblem(row: number | undefined, instructs: boolean): string | null {
-  if (row !== undefined) return `Row ${row} has it already.`;
-  return instructs ? 'They instruct this cohort.' : null;
+  if (row !== undefined) return `Same email as row ${row}.`;
+  return instructs ? 'They’re an instructor in this cohort.' : null;
 }
 
 /** A missing name is none: it is made from the address. */
 function nameProblem(name: string): string | null {
-  if (name.includes('\ufffd')) return 'A letter of the name could not be read.';
+  if (name.includes('\ufffd')) return 'The name has an unreadable character.';
   return name.trim() === '' ? null : (nameSchema.safeParse(name).error?.issues[0]?.message ?? null);
 }

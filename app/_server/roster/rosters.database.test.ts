@@ -44,7 +44,7 @@ const byEmail = (email: string): Promise<Actor> => database().account.findUnique
 it('invites everybody with a link of their own, or nobody where one row is bad', async () => {
   const { invite, people, cohortId } = await someCohort();
   const refused = await invite(rowsOf(ada, 'Inês Carvalho <ines.example.test>'));
-  expect(refused).toEqual({ kind: 'refused', message: 'Nobody was invited. Row 2: The address has no @.' });
+  expect(refused).toEqual({ kind: 'refused', message: 'No one was invited. Row 2: The email is missing an @.' });
   expect(await people()).toEqual([]);
   expect(await invite(rowsOf(ada, '<grace.hopper@example.test>'))).toMatchObject({ added: 2, updated: 0, unlisted: 0 });
   const [first, second] = await people();
@@ -93,8 +93,8 @@ it('corrects an address by hand, but gives nobody that of somebody else', async 
   const [link, { invitation }] = [await linkOf('Grace Hopper'), (await people())[1]!];
   const correct = async (email: string) =>
     correctInvitation(operator.id, (await selectOptionalInvitation(invitation!))!, { name: 'Grace Hopper', email });
-  expect(await correct('ada@example.test')).toMatchObject({ message: 'Ada Lovelace has this address.' });
-  expect(await correct('grace.example.test')).toMatchObject({ message: 'The address has no @.' });
+  expect(await correct('ada@example.test')).toMatchObject({ message: 'Ada Lovelace already uses this email.' });
+  expect(await correct('grace.example.test')).toMatchObject({ message: 'The email is missing an @.' });
   expect(await correct(operator.email)).toMatchObject({ kind: 'refused' });
   expect(await correct('Grace@example.test')).toMatchObject({ kind: 'done' });
   expect((await people()).map(({ email }) => email)).toEqual(['ada@example.test', 'grace@example.test']);
@@ -138,7 +138,9 @@ it('makes one learner of a link, with an account that did not exist, though sign
   expect(await people()).toMatchObject([{ name: 'Alan Turing', place: 'learner', code: null }]);
   expect(await database().account.count({ where: { email: { in: ['alan.turing@example.test', 'other@example.test'] } } })).toBe(1); // prettier-ignore
   expect(await countInvitations(cohortId)).toEqual({ invited: 1, joined: 1 });
-  expect(await lookUpInvitation(link, null, '')).toMatchObject({ message: expect.stringContaining('has been used') });
+  expect(await lookUpInvitation(link, null, '')).toMatchObject({
+    message: expect.stringContaining('has already been used'),
+  });
 });
 
 it('keeps the link for later where the e-mail has an account already', async () => {

@@ -24,21 +24,21 @@ export default async function PasswordLinkPage({ params }: Props) {
       <div>
         <h1>Choose a new password</h1>
         <p className="mt-1 wrap-anywhere text-ink-2">
-          For <bdi className="font-medium text-ink">{visibleText(link.name)}</bdi>, <bdi>{link.email}</bdi>. If this is
-          not you, close the page and tell the operator.
+          For <bdi className="font-medium text-ink">{visibleText(link.name)}</bdi>, <bdi>{link.email}</bdi>. If this
+          isn’t you, close this page and tell the operator.
         </p>
       </div>
       {actor !== null && actor.id !== link.accountId && (
         <p className="note note-ochre">
           <span>
-            This browser is signed in as <bdi>{visibleText(actor.name)}</bdi>. Setting the password signs it in as{' '}
+            You’re signed in as <bdi>{visibleText(actor.name)}</bdi>. Setting the password will sign you in as{' '}
             <bdi>{visibleText(link.name)}</bdi> instead.
           </span>
         </p>
       )}
       <NewPasswordForm token={token} email={link.email} />
       <p className="text-12 text-ink-3">
-        Setting it signs you out everywhere else. The link works once, within {untilInWords(link.expiresAt)}.
+        You’ll be signed out everywhere else. This link works once and expires in {untilInWords(link.expiresAt)}.
       </p>
     </EnterPage>
   );

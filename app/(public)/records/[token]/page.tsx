@@ -29,7 +29,7 @@ export default async function RecordPage({ params }: Params) {
         <StatePage>
           <h1 className="text-20 tracking-normal">Too many tries</h1>
           <p className="mt-1 text-ink-2">
-            From your network, links were tried that lead nowhere. Try again in {inWords(shared.retryInMs)}.
+            Too many invalid links were opened from your network. Try again in {inWords(shared.retryInMs)}.
           </p>
         </StatePage>
       );

@@ -32,7 +32,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
             type="email"
             required
             autoComplete="off"
-            placeholder="E-mail of their account"
+            placeholder="Their account email"
             value={email}
             onChange={({ target }) => setEmail(target.value)}
             aria-describedby={`${id}-note`}
@@ -64,12 +64,12 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
         >
           <p>
             <bdi>{found.appointee.email}</bdi> has had an account here since{' '}
-            <Moment ms={found.appointee.since.getTime()} />. Nobody has checked that the address is theirs: make sure
-            that you know this person.
+            <Moment ms={found.appointee.since.getTime()} />. Email addresses aren’t verified, so make sure you know this
+            person.
           </p>
           <p>
-            Instructors see the learners’ work, review it, grant time, and can appoint and dismiss others.
-            {found.appointee.learnsHere && ' They are a learner here now, and would no longer be one.'}
+            Instructors can see and review learners’ work, grant extra time, appoint instructors and remove members.
+            {found.appointee.learnsHere && ' This person will no longer be a learner in this cohort.'}
           </p>
         </Question>
       )}

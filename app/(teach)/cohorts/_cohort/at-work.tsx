@@ -26,7 +26,7 @@ const firstEntries = 8;
 export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[]; serverMs: number }) {
   const nowMs = useServerTime(serverMs);
   const [all, setAll] = useState(false);
-  if (entries.length === 0) return <p className="py-3 text-13 text-ink-3">No learner has an attempt open.</p>;
+  if (entries.length === 0) return <p className="py-3 text-13 text-ink-3">No open attempts.</p>;
   return (
     <>
       <ul className="lines">
@@ -43,7 +43,7 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
                 </span>
               </span>
               {deadlineMs === null ? (
-                <span className="text-12 text-ink-3">no clock</span>
+                <span className="text-12 text-ink-3">untimed</span>
               ) : (
                 <>
                   <TimeLeft leftMs={deadlineMs - nowMs} />

@@ -11,7 +11,7 @@ const showTitles: Record<Show, string> = {
   all: 'All',
   stuck: 'Stuck',
   late: 'Late',
-  'at-work': 'At work',
+  'at-work': 'Working',
   complete: 'Complete',
 };
 
@@ -37,10 +37,10 @@ export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProp
       <Tip
         side="right"
         className="btn btn-ghost btn-square"
-        aria-label="What makes somebody stuck"
+        aria-label="What counts as stuck"
         tip={
           <>
-            Stuck means any of these:
+            A learner is stuck if any of these apply:
             {stuckRules.map((rule) => (
               <span key={rule} className="block">
                 – {rule}
@@ -74,10 +74,10 @@ export function BoardLegend() {
       {(['met', 'in-review', 'partly', 'open'] as const).map((state) => (
         <span key={state}>
           <RequirementGlyph state={state} />
-          {{ met: 'met', 'in-review': 'in review', partly: 'partly', open: 'not met' }[state]}
+          {{ met: 'met', 'in-review': 'in review', partly: 'partly met', open: 'not met' }[state]}
         </span>
       ))}
-      <span>11:04 fastest, in minutes</span>
+      <span>11:04 best time (min:s)</span>
       <span>
         <small>×3</small> tries
       </span>

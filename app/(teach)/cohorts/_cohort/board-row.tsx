@@ -85,7 +85,7 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
           </td>
           <td className="num board-seen" data-stop="seen" tabIndex={-1}>
             {ago === '' ? (
-              <span className="wide:hidden">not begun</span>
+              <span className="wide:hidden">not started</span>
             ) : (
               <>
                 <span className="wide:hidden">seen </span>
@@ -95,7 +95,7 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
             )}
             {work.late.length > 0 && (
               <span className="board-late wide:hidden">
-                , late with {work.late.map((column) => requirementColumns[column]?.title).join(', ')}
+                , late on {work.late.map((column) => requirementColumns[column]?.title).join(', ')}
               </span>
             )}
           </td>

@@ -19,7 +19,7 @@ const learner = (name: string, clocks: Partial<BoardCell> = {}, over: object = {
   work: { cells: [cell(clocks)], met: clocks.state === 'met' ? 1 : 0, seenMs: 1, stuck: [], late: [], ...over },
 });
 
-const stuck = [{ mark: '4 tries, same rule', why: 'Each of the last 4 tries breaks one-leader.' }];
+const stuck = [{ mark: '4 tries, same rule', why: 'Each of the last 4 tries broke one-leader.' }];
 const rows: BoardRow[] = [
   learner('Aiko', { state: 'met', bestMs: 900 }),
   learner('Ben', { tries: 4 }, { stuck, seenMs: 9, late: [0] }),

@@ -57,7 +57,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
     if (row && currentTarget.contains(row) && row.dataset['href']) router.push(row.dataset['href']);
   };
   return (
-    <section className="board" aria-label="Learners against the completion standard">
+    <section className="board" aria-label="Progress towards the completion standard">
       <BoardFilters view={view} counts={countShown(rows)} field={field} onChange={change} />
       <DuesLine dues={dues} />
       <table role="grid" className="ledger ledger-dense" aria-label="Learners">
@@ -86,7 +86,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
       </table>
       {found.length === 0 && (
         <p className="py-6 text-13 text-ink-3" role="status">
-          {view.find.trim() === '' ? 'No learner here now.' : 'No learner of this name here.'}
+          {view.find.trim() === '' ? 'No learners to show.' : 'No learners match that name.'}
         </p>
       )}
       <BoardLegend />

@@ -40,7 +40,7 @@ export function BrokenRules({
             </span>
             <span className="num text-ink-3">
               {triesUntilMended ?? '–'}
-              <span className="sr-only"> tries until mended</span>
+              <span className="sr-only"> tries to fix</span>
             </span>
           </li>
         ))}

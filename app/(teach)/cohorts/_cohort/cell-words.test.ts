@@ -31,7 +31,7 @@ describe('a cell', () => {
 
 it('a cell that is late says so in the place of its tries', () => {
   const half = { state: 'partly', have: 1, need: 2, bestMs: null, tries: 3, pasted: false } as const;
-  expect(cellWords(half, true)).toEqual({ figure: '1 of 2', tries: '', spoken: 'partly, late, 1 of 2, 3 tries' });
+  expect(cellWords(half, true)).toEqual({ figure: '1 of 2', tries: '', spoken: 'partly met, late, 1 of 2, 3 tries' });
 });
 
 it('says roughly when somebody was last seen', () => {

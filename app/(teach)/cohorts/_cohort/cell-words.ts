@@ -5,7 +5,7 @@ import { clockText } from '../../../_ui/attempt/countdown.ts';
 const stateWords: Record<BoardCell['state'], string> = {
   met: 'met',
   'in-review': 'in review',
-  partly: 'partly',
+  partly: 'partly met',
   open: 'not met',
 };
 

@@ -32,14 +32,14 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
           <JoinCode code={showJoinCode(joinCode)} link={`/join/${joinCode}`} />
           <div className="mt-3">
             <AskFirst
-              label="Replace the code"
+              label="Replace code"
               question="Replace the join code?"
-              yes="Replace it"
-              no="Keep it"
+              yes="Replace"
+              no="Cancel"
               action={replaceJoinCodeByForm}
               fields={{ cohort: id }}
             >
-              <p>The old code and its link stop working at once. Everybody who has joined stays.</p>
+              <p>The old code and its link will stop working immediately. Existing members aren’t affected.</p>
             </AskFirst>
           </div>
         </Details>
@@ -51,15 +51,15 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
           <div className="mt-3">
             <AskFirst
               label="Step down"
-              question="Stop instructing this cohort?"
+              question="Step down as an instructor?"
               yes="Step down"
-              no="Stay"
+              no="Cancel"
               action={stepDownByForm}
               fields={{ cohort: id }}
             >
               <p>
-                You no longer review what its learners write, and see the cohort only if you are an operator. Another
-                instructor can appoint you again.
+                You’ll no longer review this cohort’s work, and you’ll lose access to the cohort unless you’re an
+                operator. Another instructor can appoint you again.
               </p>
             </AskFirst>
           </div>
@@ -74,7 +74,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
       <ul className="lines">
         <li>
           <Link href={`/cohorts/${id}/changes`} prefetch={false}>
-            Changes by instructors
+            Change history
           </Link>
         </li>
       </ul>
@@ -84,17 +84,17 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
 
 function Archive({ cohort, archived }: { cohort: string; archived: boolean }) {
   const consequence = archived
-    ? 'Its codes work again, and its instructors see the work of its learners.'
-    : 'Its codes let nobody in, and its instructors see no work of its learners. Nothing is lost: you can restore it at any time.';
+    ? 'The join code and links will work again, and instructors will be able to see learners’ work.'
+    : 'No one will be able to join, and instructors won’t see learners’ work. Nothing is deleted, and you can restore the cohort at any time.';
   return (
     <>
       <p className="mb-2 text-13 text-ink-2">
         {archived
-          ? 'Restore it to go on with the same people.'
-          : 'For when the term is over. Export the results first if you need them.'}
+          ? 'Restore the cohort to continue with the same people.'
+          : 'Archive the cohort when the term is over. Export the results first if you need them.'}
       </p>
       <AskFirst
-        label={archived ? 'Restore the cohort' : 'Archive the cohort'}
+        label={archived ? 'Restore cohort' : 'Archive cohort'}
         question={archived ? 'Restore this cohort?' : 'Archive this cohort?'}
         yes={archived ? 'Restore' : 'Archive'}
         no="Cancel"

@@ -22,7 +22,7 @@ export function CohortHead({ cohort, waiting }: { cohort: CohortDetail; waiting:
             'Archived.'
           ) : (
             <>
-              Join code <span className="font-mono">{showJoinCode(joinCode)}</span> is open.
+              Join code <span className="font-mono">{showJoinCode(joinCode)}</span> is active.
             </>
           )}{' '}
           {/* prettier-ignore */}

@@ -36,15 +36,15 @@ export function CohortWork({ cohort: { id, members }, board, atWork, nowMs }: Co
         <NeedsYou cohort={id} rows={board.rows} />
       </section>
       <section className="cohort-now">
-        <SideHead title="Attempts open now" note="live" />
+        <SideHead title="Open attempts" note="live" />
         <AtWork entries={entries} serverMs={nowMs} />
       </section>
       <section className="cohort-now">
-        <SideHead title="Rules to show in class" note="learners, tries until it held" />
+        <SideHead title="Rules to show in class" note="learners, tries to fix" />
         <BrokenRules cohort={id} rules={board.rules.slice(0, commonRules)} learners={board.rows.length} />
       </section>
       <section>
-        <SideHead title="Time to correct" note="median, one dot per learner" />
+        <SideHead title="Time to pass" note="median, one dot per learner" />
         <TimesStrip times={board.times} />
       </section>
     </>

@@ -11,38 +11,38 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
   return [
     {
       done: true,
-      title: 'Name it, in a time zone',
-      note: `Its dates are in ${visibleText(timeZone.replaceAll('_', ' '))}.`,
+      title: 'Set a name and time zone',
+      note: `Time zone: ${visibleText(timeZone.replaceAll('_', ' '))}.`,
       action: null,
     },
     {
       done: dated > 0,
       title: 'Choose katas and dates',
-      note: dated > 0 ? `${counted(dated, 'kata')} with dates.` : 'Learners see on their home page what is due.',
+      note: dated > 0 ? `${counted(dated, 'kata')} with dates.` : 'Learners see due dates on their home page.',
       action: { label: 'Set dates', href: `${page}/dates` },
     },
     {
       done: tried,
       title: 'Try it as a learner',
       note: tried
-        ? 'You have seen what they will see.'
-        : 'Start a kata yourself. It counts for nothing in this cohort.',
+        ? 'You’ve seen what learners will see.'
+        : 'Start a kata yourself. It doesn’t count towards this cohort’s results.',
       action: { label: 'Try a kata', href: '/katas/logical-clocks' },
     },
     {
       done: invited > 0 || learners > 0,
       title: 'Invite people',
-      note: invited > 0 ? linksNote(invited, joined) : 'Paste a list of people, or give everybody the join code.',
+      note: invited > 0 ? linksNote(invited, joined) : 'Paste a list of people, or give everyone the join code.',
       action: { label: 'Invite people', href: `${page}/people` },
     },
     {
       done: false,
-      title: 'See the first submission arrive',
-      note: `${learners === 0 ? 'Nobody has joined yet' : `${counted(learners, 'learner')} joined`}. Once somebody submits, this list gives way to everybody’s progress.`,
+      title: 'Wait for the first submission',
+      note: `${learners === 0 ? 'No one has joined yet' : `${counted(learners, 'learner')} joined`}. Once someone submits, you’ll see everyone’s progress here.`,
       action: null,
     },
   ];
 }
 
 const linksNote = (invited: number, joined: number): string =>
-  `${invited === 1 ? '1 person has a link' : `${invited} people have links`} of their own. ${joined === 0 ? 'Nobody has' : joined === 1 ? '1 has' : `${joined} have`} joined.`;
+  `${invited === 1 ? '1 person has a personal link' : `${invited} people have personal links`}. ${joined === 0 ? 'No one has' : joined === 1 ? '1 has' : `${joined} have`} joined.`;

@@ -21,7 +21,7 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
     setRefusal(null);
     const answer = await grantMinutes({ attempt, minutes: Number(minutes) }).catch(() => ({
       kind: 'refused' as const,
-      message: 'The server could not be reached. Try again.',
+      message: 'Couldn’t reach the server. Try again.',
     }));
     setSending(false);
     if (answer.kind === 'refused') return setRefusal(answer.message);
@@ -37,7 +37,7 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
         <Modal label={{ id }} onClose={() => setAsking(false)} className="w-[26rem]">
           <form onSubmit={(event) => void send(event)} className="p-5">
             <h2 id={id} className="wrap-anywhere">
-              Minutes for <bdi>{visibleText(name)}</bdi>
+              Grant minutes to <bdi>{visibleText(name)}</bdi>
             </h2>
             <label className="field mt-3">
               <span className="field-label">Minutes to add</span>
@@ -53,7 +53,7 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
                 onChange={({ target }) => setMinutes(target.value)}
               />
             </label>
-            <p className="hint">They are added to this attempt, and its record names who gave them.</p>
+            <p className="hint">The minutes apply to this attempt only. Its record will show that you granted them.</p>
             {refusal && (
               <p role="alert" className="note note-ochre mt-3">
                 {refusal}
@@ -61,9 +61,9 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
             )}
             <p className="mt-4 flex gap-2">
               <Button type="submit" look="primary" disabled={sending}>
-                Add them
+                Add minutes
               </Button>
-              <Button onClick={() => setAsking(false)}>Not now</Button>
+              <Button onClick={() => setAsking(false)}>Cancel</Button>
             </p>
           </form>
         </Modal>

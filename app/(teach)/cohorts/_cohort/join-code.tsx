@@ -32,14 +32,14 @@ export function JoinCode({ code, link }: { code: string; link: string }) {
       </p>
       <p className="mt-3 flex flex-wrap items-center gap-2">
         <Button onClick={() => void copy('code')()}>
-          <Copy {...smallIcon} /> Copy the code
+          <Copy {...smallIcon} /> Copy code
         </Button>
         <Button onClick={() => void copy('link')()}>
-          <Copy {...smallIcon} /> Copy the link
+          <Copy {...smallIcon} /> Copy link
         </Button>
         <span role="status" className="text-12 text-ink-2">
           {copied === 'refused' ? (
-            'This browser did not let it be copied.'
+            'Your browser blocked copying.'
           ) : copied ? (
             <span className="status text-held">
               <Check {...smallIcon} /> Copied

@@ -17,7 +17,7 @@ export function MakeCohort() {
   return (
     <form action={send} className="max-w-[28rem]">
       <label htmlFor={id} className="field-label">
-        Name of a new cohort
+        New cohort name
       </label>
       <div className="flex gap-2">
         <input type="hidden" name="timeZone" ref={fillInZone} />

@@ -68,14 +68,14 @@ function Dismiss({ cohort, member: { id, name, email, role }, onDone }: DismissP
   return (
     <AskFirst
       quiet
-      label="Dismiss"
-      name={`Dismiss ${name}`}
+      label="Remove"
+      name={`Remove ${name}`}
       question={
         <>
-          Dismiss <bdi>{visibleText(name)}</bdi>?
+          Remove <bdi>{visibleText(name)}</bdi>?
         </>
       }
-      yes="Dismiss"
+      yes="Remove"
       no="Cancel"
       action={dismissMemberByForm}
       fields={{ cohort, account: id }}
@@ -87,13 +87,13 @@ function Dismiss({ cohort, member: { id, name, email, role }, onDone }: DismissP
       {role === 'learner' ? (
         <>
           <p>
-            They keep their account and all their work. You keep seeing the texts they submitted until now, and nothing
-            else.
+            They keep their account and all their work. You’ll still see the written work they’ve already submitted, but
+            nothing else.
           </p>
-          <p>They can join again with the join code. Replace it if they should not.</p>
+          <p>They can rejoin with the join code. To prevent that, replace the code.</p>
         </>
       ) : (
-        <p>They no longer see the cohort or its learners’ work. Their reviews stay.</p>
+        <p>They’ll lose access to the cohort and its learners’ work. Their reviews are kept.</p>
       )}
     </AskFirst>
   );

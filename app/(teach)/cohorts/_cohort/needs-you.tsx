@@ -11,7 +11,7 @@ export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly Boar
     .flatMap(({ id, name, atWork, work }) => (work?.stuck[0] ? [{ id, name, atWork, work, why: work.stuck[0].why }] : []))
     // Learners who are at work now can be helped now.
     .toSorted((one, other) => Number(other.atWork) - Number(one.atWork) || (other.work.seenMs ?? 0) - (one.work.seenMs ?? 0)); // prettier-ignore
-  if (stuck.length === 0) return <p className="py-3 text-13 text-ink-3">Nobody is stuck.</p>;
+  if (stuck.length === 0) return <p className="py-3 text-13 text-ink-3">No one is stuck.</p>;
   return (
     <ul className="lines">
       {stuck.slice(0, shownLearners).map(({ id, name, why }) => (
@@ -25,7 +25,7 @@ export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly Boar
       {stuck.length > shownLearners && (
         <li>
           {/* Loads the page anew, which reads its filter from the address. */}
-          <a href={`/cohorts/${cohort}?show=stuck`}>All {stuck.length}</a>
+          <a href={`/cohorts/${cohort}?show=stuck`}>Show all {stuck.length}</a>
         </li>
       )}
     </ul>

@@ -7,7 +7,7 @@ export function NoBoard() {
       <EmptyRing />
       <div>
         <h2>This cohort is archived</h2>
-        <p className="mt-1 text-ink-2">Restore it to see the work of its learners.</p>
+        <p className="mt-1 text-ink-2">Restore it to see learners’ work.</p>
       </div>
     </section>
   );

@@ -20,7 +20,7 @@ export function RenameCohort({ cohort, name }: { cohort: string; name: string })
     <form action={send}>
       <input type="hidden" name="cohort" value={cohort} />
       <label htmlFor={id} className="field-label">
-        Name of the cohort
+        Cohort name
       </label>
       <div className="flex gap-2">
         <input

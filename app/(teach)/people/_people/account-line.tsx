@@ -84,13 +84,13 @@ function PasswordState({ account: { askedMs, linkMadeMs } }: { account: ListedAc
   if (linkMadeMs !== null && linkMadeMs >= (askedMs ?? 0))
     return (
       <span className="text-ink-3">
-        link made <Moment ms={linkMadeMs} />
+        link created <Moment ms={linkMadeMs} />
       </span>
     );
   return (
     askedMs !== null && (
       <b className="text-ochre">
-        asked <Moment ms={askedMs} />
+        requested <Moment ms={askedMs} />
       </b>
     )
   );

@@ -9,7 +9,7 @@ export function AccountTable({ rows, own }: { rows: readonly PersonRow[]; own: s
         <tr>
           <th scope="col">Name</th>
           <th scope="col" className="max-wide:hidden">
-            E-mail
+            Email
           </th>
           <th scope="col" className="max-wide:hidden">
             Role
@@ -18,7 +18,7 @@ export function AccountTable({ rows, own }: { rows: readonly PersonRow[]; own: s
             Submissions
           </th>
           <th scope="col" className="num max-wide:hidden">
-            Since
+            Joined
           </th>
           <th scope="col">
             <span className="sr-only">Password and account</span>

@@ -38,14 +38,14 @@ export function FindField({ find, found }: { find: string; found: number }) {
         className="input max-w-96"
         aria-label="Find an account"
         aria-keyshortcuts="/"
-        placeholder="Name or address"
+        placeholder="Name or email"
         autoComplete="off"
         maxLength={100}
         value={typed}
         onChange={({ target }) => setTyped(target.value)}
       />
       <span role="status" className="text-13 text-ink-2">
-        {find !== '' && (found === 0 ? 'Nobody here has this in their name or address.' : `${found} found`)}
+        {find !== '' && (found === 0 ? 'No accounts match that name or email.' : `${found} found`)}
       </span>
     </search>
   );

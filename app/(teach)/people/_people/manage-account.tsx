@@ -18,25 +18,25 @@ import type { ListedAccount } from './account-line.tsx';
 const deeds = {
   'make-operator': {
     action: makeOperatorByForm,
-    act: 'Make an operator',
-    follows: 'An operator runs this installation as you do: everybody’s account, every cohort, every publication.',
+    act: 'Grant operator access',
+    follows: 'Operators have the same access as you: they manage every account, cohort and publication.',
   },
   'dismiss-operator': {
     action: dismissOperatorByForm,
-    act: 'Take back the operator’s rights',
-    follows: 'They keep their account and the cohorts that they instruct, but no longer run this installation.',
+    act: 'Revoke operator access',
+    follows: 'They keep their account and the cohorts they teach, but can no longer manage the site.',
   },
   remove: {
     action: removeAccount,
-    act: 'Remove the account',
+    act: 'Remove account',
     follows:
-      'Removing the account signs them out everywhere at once. What they submitted is kept. Texts that they were writing outside an attempt are deleted, and their record of completion is withdrawn. You can restore the account later.',
+      'Removing the account immediately signs them out everywhere. Their submitted work is kept. Drafts of written work outside an attempt are deleted, and their record of completion is withdrawn. You can restore the account later.',
   },
   restore: {
     action: restoreAccountByForm,
-    act: 'Restore the account',
+    act: 'Restore account',
     follows:
-      'Once it is restored, they sign in with their old password and find what they submitted. Their record of completion stays withdrawn; they can make a new one.',
+      'They’ll be able to sign in with their old password and see their submitted work. Their record of completion stays withdrawn, but they can create a new one.',
   },
 } as const;
 
@@ -69,7 +69,7 @@ export function ManageAccount({ account, onClose }: { account: ListedAccount; on
         <p className="mt-1 wrap-anywhere text-ink-2">
           <bdi>{email}</bdi>
           <br />
-          {role}, since <Moment ms={sinceMs} />
+          {role}, joined <Moment ms={sinceMs} />
           {removedMs !== null && (
             <>
               , removed <Moment ms={removedMs} />
@@ -93,7 +93,7 @@ export function ManageAccount({ account, onClose }: { account: ListedAccount; on
         ))}
         <p className="mt-4 border-t border-line pt-4">
           <Button data-first-focus look="ghost" className="-ml-3" onClick={onClose}>
-            Change nothing
+            Cancel
           </Button>
         </p>
       </div>

@@ -66,8 +66,8 @@ export function MadeLink({ link: { state, address, expiresAtMs, copied } }: { li
               <span className="mr-2 font-mono select-all">{address}</span>{' '}
               <span className="text-ink-3">
                 {copied === 'yes' && <b className="text-held">Copied. </b>}
-                {copied === 'refused' && 'This browser did not let it be copied: select it. '}
-                Works once, until {untilLabel(new Date(expiresAtMs), new Date())}; the old password is still good.
+                {copied === 'refused' && 'Your browser blocked copying. Copy the link manually. '}
+                Works once and expires {untilLabel(new Date(expiresAtMs), new Date())}. The old password still works.
               </span>
             </>
           )}

@@ -14,7 +14,7 @@ function partsOf(text: WrittenText): Part[] {
     case 'analysis':
       return [
         ...questions.map(({ question }, index) => ({ heading: question, text: text.analysis.answers[index] ?? '' })),
-        { heading: 'The line that is quoted', text: text.analysis.quotation },
+        { heading: 'Quotation', text: text.analysis.quotation },
       ];
     case 'argument':
       return [{ heading: 'Argument', text: text.argument }];

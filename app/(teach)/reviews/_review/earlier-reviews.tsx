@@ -33,11 +33,11 @@ export function EarlierReviews({ reviews, rubric, marks }: EarlierReviewsProps) 
               small
             >
               {review.outcome === 'accepted' ? 'Accepted' : 'Returned'}
-              {review.of === 'earlier' && ' the version before'}
+              {review.of === 'earlier' && ' (previous version)'}
             </Status>
             <span className="block text-12 text-ink-3">
               <bdi>{visibleText(review.by)}</bdi>
-              {review.selfAssessed && ', by their own assessment'}, <Moment ms={review.at.getTime()} />
+              {review.selfAssessed && ', self-assessed'}, <Moment ms={review.at.getTime()} />
             </span>
             {review.reasons.trim() !== '' && (
               <p className="mt-1 text-13 wrap-anywhere whitespace-pre-line" dir="auto">
@@ -64,7 +64,7 @@ function Difference({ rubric: { lines }, theirs, mine }: { rubric: Rubric; their
   const differ = both.filter(({ id }) => theirs[id] !== mine[id]).length;
   return (
     <p className="mt-1 text-13 text-ink-2">
-      You differ on {differ} of {counted(both.length, 'line')} marked by both.
+      You disagree on {differ} of {counted(both.length, 'line')} you both marked.
     </p>
   );
 }

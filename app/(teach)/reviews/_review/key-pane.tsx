@@ -33,7 +33,7 @@ export function KeyPane({ behind, writing, rubric, reviews, marked, children, ..
           </span>
         )}
       </div>
-      <div className="pane-body" tabIndex={0} role="region" aria-label="The key, and what others said">
+      <div className="pane-body" tabIndex={0} role="region" aria-label="Key and earlier reviews">
         <WhyNot writing={writing} />
         <RubricMarks rubric={rubric} {...marking} />
         <EarlierReviews reviews={reviews} rubric={rubric} marks={marking.marks} />
@@ -50,12 +50,12 @@ function WhyNot({ writing: { followedBy, state, may } }: { writing: WritingDetai
     <p className="note mb-4">
       {followedBy ? (
         <span>
-          There is a later version. <Link href={`/reviews/${followedBy}`}>Review that one</Link>.
+          There’s a newer version. <Link href={`/reviews/${followedBy}`}>Review that one</Link>.
         </span>
       ) : state.kind === 'incomplete' ? (
-        'The deadline took this away unfinished: it is kept and not reviewed.'
+        'Time ran out before this was finished. It’s saved, but won’t be reviewed.'
       ) : (
-        'This is not yours to review.'
+        'You can’t review this work.'
       )}
     </p>
   );

@@ -24,7 +24,7 @@ export function Queue({ waiting, current }: { waiting: readonly QueueEntry[]; cu
               <span className="text-12 whitespace-nowrap text-ink-3">{age}</span>
             </span>
             <span className="block text-12 text-ink-2">
-              {again && 'Handed in again: '}
+              {again && 'Resubmitted: '}
               {name}
             </span>
           </Link>

@@ -54,7 +54,7 @@ export function RemarkField({ line, about, text, current, readOnly, onBegin, onC
         onBlur={() => text.trim() === '' && onDrop()}
         onKeyDown={(event) => event.key === 'Escape' && event.currentTarget.blur()}
       />
-      <span className="text-12 text-ink-3">You, draft</span>
+      <span className="text-12 text-ink-3">You (draft)</span>
     </div>
   );
 }

@@ -28,8 +28,8 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
       <div className="p-5">
         <h2 id={id}>Return with reasons</h2>
         <p className="mt-2 text-ink-2" id={`${id}-told`}>
-          The writer reads this{remarks > 0 && ` and your ${counted(remarks, 'remark')}`}, not the key nor your marks,
-          and can hand in again.
+          The author will see these reasons{remarks > 0 && ` and your ${counted(remarks, 'remark')}`}, but not the key
+          or your marks. They can then resubmit.
         </p>
         <textarea
           data-first-focus
@@ -50,9 +50,9 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
         )}
         <p className="mt-4 flex flex-wrap gap-2">
           <Button look="primary" disabled={sending} onClick={onReturn}>
-            {sending ? 'Returning' : 'Return it'} <kbd>Ctrl ↵</kbd>
+            {sending ? 'Returning' : 'Return work'} <kbd>Ctrl ↵</kbd>
           </Button>
-          <Button onClick={onClose}>Not yet</Button>
+          <Button onClick={onClose}>Cancel</Button>
         </p>
       </div>
     </Modal>

@@ -42,7 +42,7 @@ interface ReviewDeskProps {
   changes: ReactNode;
 }
 
-const over = 'This review is over: it was sent elsewhere, or the writer has handed in a later version.';
+const over = 'This review is closed. It was completed elsewhere, or the author has submitted a newer version.';
 
 const panes = { queue: 'Queue', text: 'Text', key: 'Key and rubric' } as const;
 type Pane = keyof typeof panes;
@@ -108,7 +108,7 @@ export function ReviewDesk(props: ReviewDeskProps) {
         <span className="wide:hidden">Return</span> <kbd className="max-wide:hidden">R</kbd>
       </Button>
       <Button look="primary" disabled={!open} onClick={() => void send('accepted')}>
-        {sending ? 'Recording' : 'Accept and next'} <kbd className="max-wide:hidden">A</kbd>
+        {sending ? 'Saving' : 'Accept and next'} <kbd className="max-wide:hidden">A</kbd>
       </Button>
     </>
   );
@@ -144,7 +144,7 @@ export function ReviewDesk(props: ReviewDeskProps) {
             <h2 className="grow">Waiting</h2>
             <span className="text-12 text-ink-3">oldest first</span>
           </div>
-          <div className="pane-body p-0" tabIndex={0} role="region" aria-label="What waits">
+          <div className="pane-body p-0" tabIndex={0} role="region" aria-label="Awaiting review">
             <Queue waiting={waiting} current={writing.id} />
           </div>
           <p className="pane-foot max-wide:hidden">

@@ -30,12 +30,12 @@ export function TextPane({ behind, writing, name, quoted, changes, current, besi
         </h2>
         <span className="grow text-12 text-ink-3">
           {name}; {counted(writing.words, 'word')}
-          {writing.used && `, ${usedText(writing.used)}`}, handed in <Moment ms={writing.createdAt.getTime()} />
+          {writing.used && `, ${usedText(writing.used)}`}, submitted <Moment ms={writing.createdAt.getTime()} />
         </span>
         {changes !== null && (
-          <span className="segmented segmented-small" role="group" aria-label="What is shown">
+          <span className="segmented segmented-small" role="group" aria-label="View">
             <button type="button" aria-pressed={shown === 'whole'} onClick={() => setShown('whole')}>
-              As handed in
+              As submitted
             </button>
             <button type="button" aria-pressed={shown === 'changes'} onClick={() => setShown('changes')}>
               What changed
@@ -43,7 +43,7 @@ export function TextPane({ behind, writing, name, quoted, changes, current, besi
           </span>
         )}
       </div>
-      <div className="pane-body" tabIndex={0} role="region" aria-label="What was handed in">
+      <div className="pane-body" tabIndex={0} role="region" aria-label="Submitted work">
         {shown === 'whole' ? (
           <WritingText text={writing.text} quoted={quoted} remarks={remarks} current={current} beside={beside} />
         ) : (

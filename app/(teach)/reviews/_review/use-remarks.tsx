@@ -47,7 +47,7 @@ export function useRemarks({ rubric, draft, readOnly, write, current, onCurrent 
     begin,
     mark: (line: string, mark: Mark) => write((before) => ({ ...before, marks: { ...before.marks, [line]: mark } })),
     /** Beside an answer, or below the whole. */
-    beside: (line: string) => fieldOf(line, line === '' ? 'the whole' : `answer ${numberOf(line)}`),
+    beside: (line: string) => fieldOf(line, line === '' ? 'the whole text' : `answer ${numberOf(line)}`),
     /** Below a line of the key, where the text has no answers to stand beside. */
     below: (line: string) => fieldOf(line, `line ${numberOf(line)}`),
   };

@@ -1,18 +1,18 @@
 /** Files that people take for a CSV, by what they are, with the way to one. */
 
-const copyInstead = 'Or copy the columns there and paste them here.';
+const copyInstead = 'Or copy the columns and paste them here.';
 const save = (program: string, what: string, how: string) => `This is ${what}. In ${program}, ${how}. ${copyInstead}`;
 
 const messages = {
-  xlsx: save('Excel', 'an Excel workbook', 'choose File, Save as, CSV UTF-8, and import that file'),
-  xls: save('Excel', 'an old Excel workbook', 'choose File, Save as, CSV, and import that file'),
-  ods: save('LibreOffice', 'an OpenDocument spreadsheet', 'choose File, Save as, Text CSV, and import that file'),
-  numbers: save('Numbers', 'a Numbers spreadsheet', 'choose File, Export to, CSV, and import that file'),
-  document: `This is a text document. Copy the people in it and paste them here.`,
-  pdf: `This is a PDF. Copy the people in it and paste them here, or ask for the list as CSV.`,
-  page: `This is a web page, though its name may end in .xls. Open it in a spreadsheet, save it as CSV, and import that file. ${copyInstead}`,
-  archive: 'This is a ZIP archive. Unpack it and import the CSV in it.',
-  other: `This file holds no text. Save the roster as CSV and import that file.`,
+  xlsx: save('Excel', 'an Excel workbook', 'choose File > Save As > CSV UTF-8, then import that file'),
+  xls: save('Excel', 'an old Excel workbook', 'choose File > Save As > CSV, then import that file'),
+  ods: save('LibreOffice', 'an OpenDocument spreadsheet', 'choose File > Save As > Text CSV, then import that file'),
+  numbers: save('Numbers', 'a Numbers spreadsheet', 'choose File > Export To > CSV, then import that file'),
+  document: `This is a text document. Copy the names and email addresses and paste them here.`,
+  pdf: `This is a PDF. Copy the names and email addresses and paste them here, or ask for the list as CSV.`,
+  page: `This is a web page, even if its name ends in .xls. Open it in a spreadsheet app, save it as CSV, and import that file. ${copyInstead}`,
+  archive: 'This is a ZIP archive. Unzip it and import the CSV file inside.',
+  other: `This isn’t a text file. Save the roster as CSV and import that file.`,
 };
 
 /** Null where it may be text. */

@@ -237,8 +237,8 @@ it.each([
 });
 
 it('says what is missing or too much', () => {
-  expect(how(readText(' \n'))).toBe('There is nobody in it.');
-  expect(how(readText('name,town\nAda,London'))).toContain('No e-mail address was found.');
-  expect(how(readText('ada@example.test\n'.repeat(2001)))).toContain('A roster has at most 2000.');
+  expect(how(readText(' \n'))).toBe('The list is empty.');
+  expect(how(readText('name,town\nAda,London'))).toContain('No email addresses found.');
+  expect(how(readText('ada@example.test\n'.repeat(2001)))).toContain('A roster can have at most 2000.');
   expect(how(readFile(new Uint8Array(1_000_001)))).toContain('larger than 1 MB');
 });

@@ -14,12 +14,12 @@ const bullet = /^ *(?:[-*•–—☐☑✓]|\[[ x]?\]|\d{1,4}[.)]) +(?=[^ ;,|\t
 
 const refused = (message: string): Read => ({ kind: 'refused', message });
 
-const tooMany = (rows: number) => `These are ${rows} rows. A roster has at most ${rowsMax}.`;
+const tooMany = (rows: number) => `This list has ${rows} rows. A roster can have at most ${rowsMax}.`;
 
 /** `encoding`: for a file that is not Unicode, where somebody saw that its letters came out wrong. */
 export function readFile(bytes: Uint8Array, encoding?: LegacyEncoding): Read {
   if (bytes.length > fileBytesMax)
-    return refused('The file is larger than 1 MB. Save the columns of names and addresses alone.');
+    return refused('The file is larger than 1 MB. Keep only the name and email columns, then try again.');
   const foreign = foreignFile(bytes);
   if (foreign !== null) return refused(foreign);
   const { text, guessed } = decode(bytes, encoding);
@@ -33,13 +33,13 @@ export function readText(given: string, guessed: LegacyEncoding | null = null): 
     .replace(/^\ufeff/, '')
     .replaceAll(bullet, '');
   const lines = text.match(/^.*\S/gm)?.length ?? 0;
-  if (lines === 0) return refused('There is nobody in it.');
+  if (lines === 0) return refused('The list is empty.');
   // Far more than cells of several lines account for: reading them all would keep everybody else waiting.
   if (lines > 5 * rowsMax) return refused(tooMany(lines));
   const table = readTable(pairLines(text));
   const { rows } = table;
   if (!rows.some(({ email }) => email.includes('@')))
-    return refused('No e-mail address was found. A roster needs one for each person.');
+    return refused('No email addresses found. A roster needs one for each person.');
   if (rows.length > rowsMax) return refused(tooMany(rows.length));
   const how = [howSeparated(table), ...(guessed ? [`Read as ${legacyEncodings[guessed]} text.`] : [])];
   return { kind: 'read', reading: { rows, how: how.join(' '), guessed } };

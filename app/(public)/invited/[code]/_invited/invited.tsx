@@ -33,7 +33,7 @@ export function Invited({ link: { cohort, instructors, name, email }, code, acto
           )}
           .{' '}
           <a href="#join" className="wide:hidden">
-            Go to the form
+            Skip to the form
           </a>
         </p>
         <WhatJoiningMeans />
@@ -52,7 +52,7 @@ export function Invited({ link: { cohort, instructors, name, email }, code, acto
         ) : (
           <>
             <h2>Create your account</h2>
-            <NewAccountForm action={signUpByLink} act="Join the cohort" to="/" token={code} known={{ name, email }} />
+            <NewAccountForm action={signUpByLink} act="Join cohort" to="/" token={code} known={{ name, email }} />
             <p className="text-13">
               <Link href={signInPath(`/invited/${code}`)}>I have an account</Link>
             </p>

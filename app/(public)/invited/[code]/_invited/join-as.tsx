@@ -18,7 +18,7 @@ export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Pe
     <>
       <h2>Join with your account</h2>
       <p className="wrap-anywhere">
-        You are signed in as{' '}
+        You’re signed in as{' '}
         <b>
           <bdi>{signedIn.name}</bdi>
         </b>
@@ -27,8 +27,8 @@ export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Pe
       {signedIn.email !== invited.email && (
         <p className="note note-ochre wrap-anywhere">
           <span>
-            This link belongs to <bdi>{invited.name}</bdi>, <bdi>{invited.email}</bdi>. It works once, so join with it
-            only if that is you.
+            This link belongs to <bdi>{invited.name}</bdi>, <bdi>{invited.email}</bdi>. It works once, so use it only if
+            that’s you.
           </span>
         </p>
       )}
@@ -40,10 +40,10 @@ export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Pe
           </p>
         )}
         <Button type="submit" look="primary" size="big" aria-disabled={pending}>
-          {pending ? 'Joining' : 'Join the cohort'}
+          {pending ? 'Joining' : 'Join cohort'}
         </Button>
         <Button look="ghost" onClick={() => void signOut(`/invited/${code}`)}>
-          Sign in as somebody else
+          Sign in as someone else
         </Button>
       </form>
     </>

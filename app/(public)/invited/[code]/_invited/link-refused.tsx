@@ -10,7 +10,7 @@ export function LinkRefused({ message, signedIn }: { message: string; signedIn: 
         {message}
       </p>
       <Link href={signedIn ? '/' : '/sign-in'} className={buttonClass()}>
-        {signedIn ? 'Go to the katas' : 'Sign in'}
+        {signedIn ? 'Go to katas' : 'Sign in'}
       </Link>
     </div>
   );

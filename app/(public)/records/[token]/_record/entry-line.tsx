@@ -19,8 +19,8 @@ export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCh
       {check !== 'holds' && (
         <p className="text-ochre">
           {check === 'differs'
-            ? 'In the records, this is no longer as it was.'
-            : 'This is not in the records of this installation.'}
+            ? 'This entry no longer matches this site’s records.'
+            : 'This entry isn’t in this site’s records.'}
         </p>
       )}
     </li>
@@ -36,17 +36,17 @@ function factsOf(entry: RecordEntry): string {
     }
     case 'analysis': {
       const { incident, attempt, usedMs, writing } = entry;
-      return `${incidentName(incident)}, attempt ${attempt.number}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)}, handed in ${dayOf(writing.at)}${acceptedWords(writing)}`;
+      return `${incidentName(incident)}, attempt ${attempt.number}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)}, submitted ${dayOf(writing.at)}${acceptedWords(writing)}`;
     }
     case 'explanation':
-      return `${titleOf(entry.kata)}, ${entry.writing.words} words, handed in ${dayOf(entry.writing.at)}${acceptedWords(entry.writing)}`;
+      return `${titleOf(entry.kata)}, ${entry.writing.words} words, submitted ${dayOf(entry.writing.at)}${acceptedWords(entry.writing)}`;
   }
 }
 
 /** A fact beside the time, and no judgement of it. */
 function arrivalFact(pastedPercent: number | null): string {
   if (pastedPercent === null) return '';
-  return isPasted(pastedPercent) ? `, ${pastedPercent}\u00A0% of the code arrived at once` : ', code typed';
+  return isPasted(pastedPercent) ? `, ${pastedPercent}\u00A0% of the code inserted in bulk` : ', code typed';
 }
 
 function acceptedWords({ accepted }: RecordWriting): string {

@@ -1,2 +1,2 @@
 /** How an attempt was made, within a sentence. */
-export const modeWords = { practice: 'in practice', timed: 'timed', 'from-memory': 'from memory' } as const;
+export const modeWords = { practice: 'practice', timed: 'timed', 'from-memory': 'from memory' } as const;

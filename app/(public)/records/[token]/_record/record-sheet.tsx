@@ -26,15 +26,15 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
           <bdi>{visibleText(name)}</bdi>
         </h1>
         <p className="prose prose-close mt-2">
-          met all five requirements of the completion standard, as the records stood on {day.format(issuedAt)}. Code was
-          judged by thousands of seeded, faulty executions; prose was judged by the person named.
+          met all five requirements of the completion standard as of {day.format(issuedAt)}. Code was tested in
+          thousands of seeded executions with injected faults. Written work was reviewed by the person named.
         </p>
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
           <Glyph {...smallIcon} />
           <span>
             {holds
-              ? `These entries are in this installation’s records as of ${minute.format(checkedAt)} UTC.`
-              : `Not all of these entries are in this installation’s records as they were, as of ${minute.format(checkedAt)} UTC. Those that are not say so.`}
+              ? `These entries match this site’s records as of ${minute.format(checkedAt)} UTC.`
+              : `Some entries don’t match this site’s records as of ${minute.format(checkedAt)} UTC. They are marked below.`}
           </span>
         </p>
         <ol className="record-requirements">
@@ -59,8 +59,8 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
           ))}
         </ol>
         <p className="mt-5 text-12 text-ink-3">
-          Times are UTC. Suite: content hash of the judge’s tests. Trace: hash of every event of the executions judged.
-          Text: SHA-256 of what was written. Whoever has the link to this page can open it and have it compared anew.
+          Times are UTC. Suite: content hash of the judge’s tests. Trace: hash of every event in the judged executions.
+          Text: SHA-256 of the written work. Anyone with the link can open this page to verify the record again.
         </p>
       </main>
     </>

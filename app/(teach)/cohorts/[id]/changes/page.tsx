@@ -13,7 +13,7 @@ interface CohortChangesPageProps {
   searchParams: Promise<{ after?: string }>;
 }
 
-export const metadata: Metadata = { title: 'Changes in a cohort' };
+export const metadata: Metadata = { title: 'Cohort changes' };
 
 export default async function CohortChangesPage({ params, searchParams }: CohortChangesPageProps) {
   const [actor, { id }, { after }] = [await requireTeacher(), await params, await searchParams];
@@ -29,7 +29,7 @@ export default async function CohortChangesPage({ params, searchParams }: Cohort
           </Link>
         </p>
         <h1>Changes</h1>
-        <p className="mt-1 text-ink-2">What instructors and operators changed in this cohort, the newest first.</p>
+        <p className="mt-1 text-ink-2">Changes made to this cohort by instructors and operators, newest first.</p>
         <ChangeList {...found.page} path={`/cohorts/${id}/changes`} withCohort={false} />
       </main>
     </>

@@ -28,14 +28,14 @@ export default async function CohortConceptsPage({ params }: { params: Promise<{
         </p>
         <h1 className="mt-1">Concepts missed</h1>
         <p className="mt-1 max-w-[68ch] text-ink-2">
-          From the spotting drill, in which a learner reads a short story of an outage and names the concept it shows.
+          Results from the spotting drill, where learners read a short outage story and name the concept behind it.
         </p>
         {missed.length === 0 ? (
           <p className="mt-8 flex items-center gap-4 text-ink-2">
             <EmptyRing size={48} />
             {cohort.archived
-              ? 'This cohort is archived. Restore it to see the work of its learners.'
-              : 'No learner who shares their work has answered a story yet.'}
+              ? 'This cohort is archived. Restore it to see learners’ work.'
+              : 'No answers yet from learners who share their work.'}
           </p>
         ) : (
           <div className="mt-5 max-w-[60rem]">

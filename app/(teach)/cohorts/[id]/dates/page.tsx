@@ -37,8 +37,8 @@ export default async function DatesPage({ params, searchParams }: DatesPageProps
         <h1 className="mt-1">Dates</h1>
         <p className="mt-1 max-w-[68ch] text-ink-2">
           {cohort.archived
-            ? 'This cohort is archived: its learners see no dates until you restore it.'
-            : 'Learners see them beside each kata. A date locks nothing: they can start earlier and submit later.'}
+            ? 'This cohort is archived. Learners won’t see these dates until you restore it.'
+            : 'Learners see these dates next to each kata. Dates aren’t enforced: learners can start early and submit late.'}
         </p>
         <DatesForm
           cohort={cohort.id}

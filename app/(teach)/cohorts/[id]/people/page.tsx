@@ -37,7 +37,7 @@ export default async function PeoplePage({ params }: { params: Promise<{ id: str
         <h1 className="mt-1">People</h1>
         <p className="mt-1 mb-4 max-w-[68ch] text-ink-2">
           {learners.length > 0 && `${joined} of ${learners.length} have joined. `}
-          The site sends no mail: everybody gets a link of their own, which you hand out.{' '}
+          This site doesn’t send email. Everyone gets a personal link for you to send them.{' '}
           {learners.length > 0 && !cohort.archived && (
             <a href="#add" className="wide:hidden">
               Add people
@@ -45,7 +45,9 @@ export default async function PeoplePage({ params }: { params: Promise<{ id: str
           )}
         </p>
         {cohort.archived ? (
-          <p className="note">This cohort is archived, so its links let nobody in. Restore it to invite people.</p>
+          <p className="note">
+            This cohort is archived, so its invitation links don’t work. Restore it to invite people.
+          </p>
         ) : (
           <PeopleDesk
             cohort={cohort.id}
@@ -54,7 +56,7 @@ export default async function PeoplePage({ params }: { params: Promise<{ id: str
             links={learners.length > 0 && <LinksTable cohort={cohort.id} people={JSON.stringify(learners)} />}
             aside={
               <section className="mt-8">
-                <h2 className="mb-2">Or one code for everybody</h2>
+                <h2 className="mb-2">Or share one join code</h2>
                 <JoinCode code={showJoinCode(cohort.joinCode!)} link={`/join/${cohort.joinCode}`} />
               </section>
             }

@@ -67,7 +67,7 @@ export function DatesForm({ cohort, katas, saved, odd, clocks }: DatesFormProps)
         <p role="status" className="min-w-0 flex-1 text-13">
           {refused && <span className="text-shu">{refused.message}</span>}
           {state.kind === 'done' && !edits.dirty && <Held small>{state.message}</Held>}
-          {state.kind !== 'refused' && edits.dirty && !busy && <span className="text-ink-3">Not saved yet.</span>}
+          {state.kind !== 'refused' && edits.dirty && !busy && <span className="text-ink-3">Unsaved changes.</span>}
         </p>
       </div>
     </form>

@@ -36,13 +36,13 @@ export function KataDates({ kata, edits, saved, odd, refused, today }: KataDates
   const notes = dateRoles.flatMap((role) => {
     const wall = wallOf(saved, role, slug);
     const contested = isContested(`${role}-day:${slug}`) || isContested(`${role}-time:${slug}`);
-    const verb = role === 'due' ? 'due' : 'opens';
-    if (contested) return `Somebody else has saved ${wall === null ? `no date (${verb})` : `${verb} ${wallWords(wall, today)}`} meanwhile. Saving replaces it.`; // prettier-ignore
+    const which = role === 'due' ? 'due' : 'opening';
+    if (contested) return `Someone else ${wall === null ? `cleared the ${which} date` : `changed the ${which} date to ${wallWords(wall, today)}`}. Saving will overwrite their change.`; // prettier-ignore
     const strange = odd.find((one) => one.kata === slug && one.role === role);
     if (strange === undefined || wall !== { opens, due }[role]) return [];
     return strange.kind === 'twice'
-      ? `${timeOf(wall!)} comes twice that day: the ${role === 'due' ? 'second' : 'first'} one counts.`
-      : `The clocks skip ${timeOf(wall!)} that day: ${timeOf(strange.shown)} counts instead.`;
+      ? `${timeOf(wall!)} occurs twice that day. The ${role === 'due' ? 'second' : 'first'} one is used.`
+      : `The clocks skip ${timeOf(wall!)} that day, so ${timeOf(strange.shown)} is used instead.`;
   });
   return (
     <li className="dates-row" data-kata={slug}>
@@ -59,7 +59,7 @@ export function KataDates({ kata, edits, saved, odd, refused, today }: KataDates
       <Button
         look="ghost"
         size="square"
-        aria-label={`Clear the dates of ${title}`}
+        aria-label={`Clear dates for ${title}`}
         title="Clear"
         className="dates-clear"
         disabled={opens === null && due === null}
@@ -68,7 +68,7 @@ export function KataDates({ kata, edits, saved, odd, refused, today }: KataDates
         <X {...smallIcon} />
       </Button>
       <div id={`${id}-notes`} className="dates-notes" role="status">
-        {outOfOrder && <p className="text-shu">It is due before it opens. Change one of the two dates.</p>}
+        {outOfOrder && <p className="text-shu">This kata is due before it opens. Change one of the two dates.</p>}
         {notes.map((note) => (
           <p key={note}>{note}</p>
         ))}

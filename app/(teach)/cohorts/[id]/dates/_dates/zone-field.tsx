@@ -56,13 +56,13 @@ export function ZoneField({ value, clocks, refused, onChange }: ZoneFieldProps) 
         {listed && withOwnFirst(own).map((name) => <option key={name} value={zoneWords(name)} label={timeIn(name)} />)}
       </datalist>
       <p id={`${id}-hint`} className="hint">
-        Every date below is in this zone.
+        All dates below use this time zone.
         {clock?.change &&
-          ` Its clocks go ${clock.change.direction} on ${dayWords(clock.change.wall, clock.wall)}; dates keep their hour.`}
+          ` The clocks go ${clock.change.direction} on ${dayWords(clock.change.wall, clock.wall)}; dates keep their local time.`}
       </p>
       {own !== null && value === 'UTC' && (
         <Button className="mt-2" onClick={() => choose(zoneWords(own))}>
-          Use {zoneWords(own)}, as on this device
+          Use {zoneWords(own)} (this device)
         </Button>
       )}
     </div>

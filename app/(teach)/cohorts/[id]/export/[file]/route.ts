@@ -11,7 +11,7 @@ interface Context {
 export async function GET(_request: Request, { params }: Context): Promise<Response> {
   const [{ id, file }, actor] = await Promise.all([params, currentActor()]);
   const found = actor && (await selectOptionalExport(actor, id, file));
-  if (!found) return new Response('There is no such file.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
+  if (!found) return new Response('File not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
   return new Response(found.body, {
     headers: {
       'Content-Type': found.type,

@@ -43,8 +43,8 @@ function ask(change: LinkChange, person: Person): Asked {
   switch (change) {
     case 'correct':
       return {
-        question: 'Correct name or address',
-        yes: 'Correct',
+        question: 'Edit name or email',
+        yes: 'Save',
         action: correctInvitationByForm,
         children: <CorrectFields person={person} />,
       };
@@ -56,26 +56,26 @@ function ask(change: LinkChange, person: Person): Asked {
             action: replaceLinkByForm,
             children:
               person.place === 'left' ? (
-                <p>They get a new link. What they submitted before stays with the cohort.</p>
+                <p>They’ll get a new link. Their earlier submissions stay with the cohort.</p>
               ) : (
                 <p>
-                  They get a new link. <bdi>{visibleText(person.account!.email)}</bdi>, who joined with the one before,
-                  stays in the cohort.
+                  They’ll get a new link. <bdi>{visibleText(person.account!.email)}</bdi>, who joined with the previous
+                  link, stays in the cohort.
                 </p>
               ),
           }
         : {
-            question: <>Replace the link of {name}?</>,
+            question: <>Replace the link for {name}?</>,
             yes: 'Replace',
             action: replaceLinkByForm,
-            children: <p>The link that they have now stops working at once. Hand out the new one.</p>,
+            children: <p>Their current link will stop working immediately. You’ll need to send them the new one.</p>,
           };
     case 'remove':
       return {
-        question: <>Remove the invitation of {name}?</>,
+        question: <>Remove the invitation for {name}?</>,
         yes: 'Remove',
         action: removeInvitationByForm,
-        children: <p>Their link stops working at once. You can invite them again at any time.</p>,
+        children: <p>Their link will stop working immediately. You can invite them again at any time.</p>,
       };
   }
 }
@@ -98,7 +98,7 @@ function CorrectFields({ person }: { person: Person }) {
         />
       </label>
       <label>
-        <span className="field-label">E-mail</span>
+        <span className="field-label">Email</span>
         <input
           data-first-focus
           className="input"

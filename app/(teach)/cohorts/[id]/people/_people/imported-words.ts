@@ -14,6 +14,6 @@ export function importedWords({
     ...(updated > 0 ? [`${people(updated)} updated`] : []),
     ...(unlisted > 0 ? [`${people(unlisted)} no longer on the list`] : []),
   ];
-  if (parts.length === 0) return 'Nothing has changed: everybody was on the list already.';
-  return `${parts.join(', ')}.${added > 0 ? ' Copy their links and hand them out.' : ''}`;
+  if (parts.length === 0) return 'No changes. Everyone was already on the list.';
+  return `${parts.join(', ')}.${added > 0 ? ' Copy their links and send them out.' : ''}`;
 }

@@ -26,7 +26,7 @@ export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
   return (
     <div className="rounded-2 border border-dashed border-line-strong p-4">
       <label htmlFor={id} className="field-label">
-        One person per line, with name and e-mail
+        One person per line, with name and email
       </label>
       <textarea
         id={id}
@@ -43,7 +43,7 @@ export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
       />
       <p id={`${id}-note`} role="status" className={refusal ? 'mt-1 text-13 text-shu' : 'hint'}>
         {refusal ??
-          'Paste from a spreadsheet or a mail program, or drop a CSV file here. You check the list before anybody is invited.'}
+          'Paste from a spreadsheet or an email, or drop a CSV file here. You’ll see a preview before anyone is invited.'}
       </p>
       <p className="mt-3 flex flex-wrap gap-2">
         <Button
@@ -51,10 +51,10 @@ export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
           aria-disabled={busy || typed.trim() === ''}
           onClick={read}
         >
-          {busy ? 'Reading' : 'Check the list'}
+          {busy ? 'Reading' : 'Preview list'}
         </Button>
         <Button onClick={() => file.current?.click()} aria-disabled={busy}>
-          <Upload {...icon} /> Choose a CSV file
+          <Upload {...icon} /> Choose CSV file
         </Button>
         <input
           ref={file}

@@ -55,21 +55,21 @@ export function LinkRow({ person, onAsk }: LinkRowProps) {
             <CopyButton
               look="ghost"
               text={() => linkOf(window.location.origin, code)}
-              label={`Copy the link of ${shownName}`}
+              label={`Copy link for ${shownName}`}
             >
               Copy
             </CopyButton>
           )}
           {open && (
-            <Disclosure label={`More about ${shownName}`} button={<Ellipsis {...icon} />}>
+            <Disclosure label={`More actions for ${shownName}`} button={<Ellipsis {...icon} />}>
               <button type="button" className={panelItem} onClick={() => onAsk('correct')}>
-                Correct name or address
+                Edit name or email
               </button>
               <button type="button" className={panelItem} onClick={() => onAsk('replace')}>
-                {code === null ? 'Invite them again' : 'Replace the link'}
+                {code === null ? 'Invite again' : 'Replace link'}
               </button>
               <button type="button" className={panelItem} onClick={() => onAsk('remove')}>
-                Remove the invitation
+                Remove invitation
               </button>
             </Disclosure>
           )}

@@ -68,9 +68,9 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
         <thead className="max-wide:sr-only">
           <tr>
             <th scope="col">Name</th>
-            <th scope="col">E-mail</th>
+            <th scope="col">Email</th>
             <th scope="col" className="w-52">
-              Link, works once
+              Single-use link
             </th>
             <th scope="col" className="w-32">
               <span className="sr-only">Actions</span>
@@ -88,7 +88,7 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
         </tbody>
       </table>
       {asked && <ChangeLink {...asked} onClose={() => setAsked(null)} onDone={(message) => setOutcome({ message })} />}
-      {found.length === 0 && <p className="py-3 text-13 text-ink-2">Nobody of this name or address is invited.</p>}
+      {found.length === 0 && <p className="py-3 text-13 text-ink-2">No invitations match that name or email.</p>}
       {found.length > shown.length && (
         <Button look="ghost" className="mt-2 -ml-3" onClick={() => setAll(true)}>
           Show {found.length - shown.length} more

@@ -19,7 +19,7 @@ export function MendList({ rows, problems, onChange }: MendListProps) {
     onChange(rows.map((row, index) => (index === at ? { ...row, ...next } : row)));
   return (
     <>
-      <ul aria-label="Rows to mend" className="border-b border-line">
+      <ul aria-label="Rows to fix" className="border-b border-line">
         {rows.map((row, index) => (
           <MendLine
             key={row.row}
@@ -34,7 +34,7 @@ export function MendList({ rows, problems, onChange }: MendListProps) {
           <Button
             onClick={() => onChange(rows.map((row, index) => (problems[index] ? { ...row, leftOut: true } : row)))}
           >
-            Leave out all {bad}
+            Skip all {bad}
           </Button>
         </p>
       )}
@@ -76,7 +76,7 @@ function MendLine({ row: { row, name, email, leftOut }, problem, onChange }: Men
       />
       <input
         {...field('email')}
-        aria-label={`E-mail in row ${row}`}
+        aria-label={`Email in row ${row}`}
         type="text"
         inputMode="email"
         autoCapitalize="none"
@@ -85,7 +85,7 @@ function MendLine({ row: { row, name, email, leftOut }, problem, onChange }: Men
       />
       <span id={note} className="text-13 max-wide:col-start-2">
         {leftOut ? (
-          <span className="text-ink-3">Left out</span>
+          <span className="text-ink-3">Skipped</span>
         ) : problem ? (
           <span className="text-shu">{problem.message}</span>
         ) : (
@@ -94,10 +94,10 @@ function MendLine({ row: { row, name, email, leftOut }, problem, onChange }: Men
       </span>
       <Button
         look="ghost"
-        aria-label={`${leftOut ? 'Put back' : 'Leave out'} row ${row}`}
+        aria-label={`${leftOut ? 'Include' : 'Skip'} row ${row}`}
         onClick={() => onChange({ leftOut: !leftOut })}
       >
-        {leftOut ? 'Put back' : 'Leave out'}
+        {leftOut ? 'Include' : 'Skip'}
       </Button>
     </li>
   );

@@ -28,7 +28,7 @@ export function MissingPeople({
   return (
     <fieldset className="mt-6">
       <legend className="text-14 font-semibold">
-        {missing.length === 1 ? '1 person' : `${missing.length} people`} invited before{' '}
+        {missing.length === 1 ? '1 person' : `${missing.length} people`} invited earlier{' '}
         {missing.length === 1 ? 'is' : 'are'} not on this list
       </legend>
       <ul className="mt-1 mb-2 flex flex-wrap gap-x-4 text-13 text-ink-2">
@@ -39,8 +39,8 @@ export function MissingPeople({
         ))}
         {more > 0 && <li className="text-ink-3">and {more} more</li>}
       </ul>
-      {choice(true, 'This is the whole list. Mark them as no longer on it; they keep their place and their link.')}
-      {choice(false, 'This list only adds people. Change nothing for them.')}
+      {choice(true, 'This is the full list. Mark them as no longer listed. They keep their place and their link.')}
+      {choice(false, 'This list only adds people. Leave everyone else unchanged.')}
     </fieldset>
   );
 }

@@ -11,10 +11,11 @@ export function MovedPeople({ moved, namesakes, onChange }: MovedPeopleProps) {
   return (
     <fieldset className="mt-4 mb-6">
       <legend className="text-14 font-semibold">
-        {moved.length === 1 ? '1 person has' : `${moved.length} people have`} another address than before
+        {moved.length === 1 ? '1 person has' : `${moved.length} people have`} a new email address
       </legend>
       <p className="mt-1 text-13 text-ink-2">
-        Their invitation stays the same. Uncheck those who only share a name: they are invited as new people.
+        Their invitation stays the same. If it’s a different person with the same name, untick them to invite them
+        separately.
       </p>
       {moved.map(({ row: { row, name, email }, person }) => (
         <label key={row} className="mt-2 flex items-start gap-2 text-13 wrap-anywhere max-wide:py-2">
@@ -30,7 +31,7 @@ export function MovedPeople({ moved, namesakes, onChange }: MovedPeopleProps) {
             <b>
               <bdi>{visibleText(name)}</bdi>
             </b>
-            , <bdi>{visibleText(email)}</bdi>, before <bdi>{visibleText(person.email)}</bdi>
+            , <bdi>{visibleText(email)}</bdi>, previously <bdi>{visibleText(person.email)}</bdi>
           </span>
         </label>
       ))}

@@ -25,7 +25,7 @@ interface PeopleDeskProps {
   aside: ReactNode;
 }
 
-const unreachable = 'The site could not be reached. Nothing is lost: try again in a moment.';
+const unreachable = 'Couldn’t reach the server. Nothing was lost. Try again in a moment.';
 
 export function PeopleDesk({ cohort, account, people: json, links, aside }: PeopleDeskProps) {
   const people = useMemo(() => JSON.parse(json) as Person[], [json]);
@@ -58,7 +58,7 @@ export function PeopleDesk({ cohort, account, people: json, links, aside }: Peop
     async (what: File | string, encoding?: LegacyEncoding) => {
       const isFile = typeof what !== 'string';
       if (isFile && what.size > fileBytesMax)
-        return setRefusal('The file is larger than 1 MB. Save the columns of names and addresses alone.');
+        return setRefusal('The file is larger than 1 MB. Keep only the name and email columns, then try again.');
       const data = new FormData();
       data.set('cohort', cohort);
       data.set('what', what);

@@ -43,9 +43,9 @@ export function Preview({ sheet, review, busy, refusal, onChange, onEncoding, on
   return (
     <section ref={box} className="max-w-[64rem]" aria-labelledby="preview" onKeyDown={onKeyDown}>
       <div className="side-head">
-        <h2 id="preview">Check the list</h2>
+        <h2 id="preview">Preview</h2>
         <span role="status" className="text-12 text-ink-3">
-          {rows.length} ready{bad > 0 && `, ${bad === 1 ? '1 row' : `${bad} rows`} to mend`}
+          {rows.length} ready{bad > 0 && `, ${bad === 1 ? '1 row' : `${bad} rows`} to fix`}
         </span>
       </div>
       <div className="my-3 text-13 text-ink-2">
@@ -79,8 +79,8 @@ export function Preview({ sheet, review, busy, refusal, onChange, onEncoding, on
         <p role="status" className={`flex-1 ${refusal ? 'text-shu' : 'text-ink-2'}`}>
           {refusal ??
             (bad > 0
-              ? `Mend or leave out ${bad === 1 ? '1 row' : `${bad} rows`} first.`
-              : 'Everybody new gets a link, which you hand out yourself.')}
+              ? `Fix or skip ${bad === 1 ? '1 row' : `${bad} rows`} first.`
+              : 'Each new person gets a link for you to send them.')}
         </p>
         <Button
           look="primary"
@@ -105,7 +105,7 @@ function EncodingChoice({
 }) {
   return (
     <label className="mt-2 flex flex-wrap items-center gap-2">
-      Do letters look wrong? Read it as
+      Characters look wrong? Read the file as
       <span className="select">
         <select value={chosen} onChange={({ target }) => onChoose(target.value as LegacyEncoding)}>
           {Object.entries(legacyEncodings).map(([encoding, name]) => (

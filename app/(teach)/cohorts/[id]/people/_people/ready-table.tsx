@@ -11,11 +11,11 @@ const shownAtFirst = 15;
 
 const words: Record<RowState, string> = {
   new: 'new',
-  moved: 'new address',
+  moved: 'new email',
   renamed: 'new name',
-  invited: 'invited already',
-  here: 'in the cohort already',
-  left: 'has left the cohort',
+  invited: 'already invited',
+  here: 'already in the cohort',
+  left: 'left the cohort',
 };
 
 export function ReadyTable({ states }: Pick<Review, 'states'>) {
@@ -31,7 +31,7 @@ export function ReadyTable({ states }: Pick<Review, 'states'>) {
             </th>
             <th scope="col">Name</th>
             <th scope="col" className="max-wide:hidden">
-              E-mail
+              Email
             </th>
             <th scope="col" className="num w-44 max-wide:w-24">
               Status

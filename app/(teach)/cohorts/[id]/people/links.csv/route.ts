@@ -7,7 +7,7 @@ export const dynamic = 'force-dynamic';
 export async function GET({ headers }: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const [{ id }, actor] = await Promise.all([params, currentActor()]);
   const file = actor && (await selectOptionalLinks(actor, id, headers));
-  if (!file) return new Response('There is no such file.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
+  if (!file) return new Response('File not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
   return new Response(file, {
     headers: {
       'Content-Type': 'text/csv; charset=utf-8',

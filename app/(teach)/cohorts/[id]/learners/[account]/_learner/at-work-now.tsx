@@ -54,17 +54,17 @@ export function AtWorkNow({ sittings, name, grants, saves, serverMs }: AtWorkNow
     };
   }, [router, serverMs]);
   return (
-    <section aria-label="At work now" className="grid gap-2 print:hidden">
+    <section aria-label="Working now" className="grid gap-2 print:hidden">
       {sittings.map(({ attempt, title, mode, number, startedMs, deadlineMs, savedMs, granted }) => (
         <div key={attempt} className="at-work" data-attempt={attempt}>
           {deadlineMs !== null && <TimeBar {...{ startedMs, deadlineMs, nowMs }} />}
           <p className="grow">
-            <b>At work on {title}</b>{' '}
+            <b>Working on {title}</b>{' '}
             <span className="text-ink-2">
               {modeNames[mode].toLowerCase()}
               {number !== null && (
                 <>
-                  , {ordinal(number)} attempt, since <Moment ms={startedMs} />
+                  , {ordinal(number)} attempt, started <Moment ms={startedMs} />
                 </>
               )}
             </span>
@@ -79,7 +79,7 @@ export function AtWorkNow({ sittings, name, grants, saves, serverMs }: AtWorkNow
           {saves && savedMs === null && <span className="text-13 text-ink-3">nothing saved yet</span>}
           {granted.length > 0 && <span className="tag tag-ai">{grantedText(granted)}</span>}
           {deadlineMs === null ? (
-            <span className="text-13 text-ink-3">no clock</span>
+            <span className="text-13 text-ink-3">untimed</span>
           ) : (
             <>
               <TimeLeft {...{ startedMs, deadlineMs, nowMs }} />

@@ -49,7 +49,7 @@ export function AttemptsSection({ attempts, query, base, now }: AttemptsSectionP
         )}
       </div>
       {chosen.length === 0 ? (
-        <p className="py-3 text-13 text-ink-3">No attempt yet.</p>
+        <p className="py-3 text-13 text-ink-3">No attempts yet.</p>
       ) : (
         // One scale for all of them, whichever are shown.
         <AttemptsTable lines={lines} scale={scaleOf(attempts.map((attempt) => lineOf(attempt, now)))} />
@@ -57,7 +57,7 @@ export function AttemptsSection({ attempts, query, base, now }: AttemptsSectionP
       {chosen.length > 0 && (
         <p className="mt-2 flex flex-wrap gap-x-4 text-12 text-ink-3">
           <Key mark="failed">submission failed</Key>
-          <Key mark="passed">passed, or accepted</Key>
+          <Key mark="passed">passed or accepted</Key>
           <Key mark="limit">time limit</Key>
         </p>
       )}

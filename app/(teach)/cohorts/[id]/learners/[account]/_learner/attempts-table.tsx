@@ -24,10 +24,10 @@ export function AttemptsTable({ lines, scale }: AttemptsTableProps) {
         className="ledger ledger-dense sittings"
         style={{ '--tick': place(scale.ticks[1] ?? 60) } as CSSProperties}
       >
-        <caption className="sr-only">Attempts, newest first, on one scale of minutes</caption>
+        <caption className="sr-only">Attempts, newest first, on a shared time scale in minutes</caption>
         <thead>
           <tr>
-            <th scope="col">Begun</th>
+            <th scope="col">Started</th>
             <th scope="col">Kata</th>
             <th scope="col" className="line-cell">
               <span className="sr-only">Submissions</span>

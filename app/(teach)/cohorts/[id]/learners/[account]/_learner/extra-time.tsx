@@ -40,7 +40,7 @@ function Fields({ saved }: { saved: LearnerPlace['extra'] }) {
   const extra = { percent: Number(percent), minutes: Number(minutes) };
   return (
     <>
-      <p>Every timed attempt that they start from now on is longer than the kata’s limit by:</p>
+      <p>For every timed attempt they start from now on, extend the kata’s time limit by:</p>
       <div className="flex gap-4">
         <label className="field">
           <span className="field-label">Percent of the limit</span>
@@ -90,8 +90,8 @@ function Fields({ saved }: { saved: LearnerPlace['extra'] }) {
         ))}
       </ul>
       <p className="text-13">
-        An attempt that is open now keeps its time: grant it minutes instead. In several cohorts the larger extra time
-        counts.
+        This doesn’t extend an attempt that’s already open: use “Grant minutes” for that. A learner in several cohorts
+        gets the largest allowance.
       </p>
     </>
   );

@@ -39,7 +39,7 @@ export function HelpPanel({ attempts, hintTitles }: HelpPanelProps) {
           </span>
         )}
       </div>
-      {helps.length === 0 && <p className="py-2 text-13 text-ink-3">No hint opened, no time granted.</p>}
+      {helps.length === 0 && <p className="py-2 text-13 text-ink-3">No hints used or extra time granted.</p>}
       <ul className="lines">
         {helps.slice(0, shownMax).map(({ attempt, kata, number, at, what }) => (
           <li key={`${attempt} ${what} ${at.getTime()}`}>

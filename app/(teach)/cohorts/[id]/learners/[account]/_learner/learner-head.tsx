@@ -25,20 +25,20 @@ export function LearnerHead({ place, cohortHref, stuck }: LearnerHeadProps) {
         <bdi>{visibleText(name)}</bdi>
       </h1>
       <p className="mt-0.5 text-ink-2">
-        {cohortHref ? <Link href={cohortHref}>{cohortName}</Link> : cohortName}, since{' '}
+        {cohortHref ? <Link href={cohortHref}>{cohortName}</Link> : cohortName}, joined{' '}
         <Moment ms={joinedAt.getTime()} />.{' '}
         {shares && (
           <span className="whitespace-nowrap print:hidden">
             <Eye {...smallIcon} className="mr-1 ml-2 inline align-[-2px] max-wide:ml-0" />
-            {own ? 'Your instructors see this page.' : 'The learner sees this page, too.'}
+            {own ? 'Your instructors can see this page.' : 'The learner can also see this page.'}
           </span>
         )}
       </p>
       <p role="status" className="text-13 text-ink-2">
-        {extra !== null && `Timed attempts here are longer by ${extra}.`}
+        {extra !== null && `Timed attempts are extended by ${extra}.`}
       </p>
       {stuck.length > 0 && (
-        <ul className="mt-2 grid gap-1 text-13" aria-label="Why they need somebody now">
+        <ul className="mt-2 grid gap-1 text-13" aria-label="Why they need help">
           {stuck.map(({ mark, why }) => (
             <li key={mark} className="flex flex-wrap items-baseline gap-x-2">
               <span className="tag tag-ochre font-medium">{mark}</span>

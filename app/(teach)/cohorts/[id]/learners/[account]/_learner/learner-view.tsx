@@ -67,7 +67,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         {!work && place.reads && texts}
       </div>
       {work && (
-        <aside className="learner-side" aria-label="Standing, texts and help">
+        <aside className="learner-side" aria-label="Standing, written work and help">
           <StandingPanel standing={work.standing} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />

@@ -12,15 +12,15 @@ export function NotShared({ place: { name, own, cohort } }: { place: LearnerPlac
         <b>Not shared.</b>{' '}
         {own ? (
           <>
-            Instructors of <bdi>{visibleText(cohort.name)}</bdi> see
+            Instructors of <bdi>{visibleText(cohort.name)}</bdi> can see
           </>
         ) : (
           <>
-            <bdi>{visibleText(name)}</bdi> joined before instructors saw more than texts, and has not agreed to share
-            more. You see
+            <bdi>{visibleText(name)}</bdi> joined when instructors could see only written work, and hasn’t agreed to
+            share more. You can see
           </>
         )}{' '}
-        what is handed in as prose, and an attempt while it is open.
+        submitted written work and any attempt that’s currently open.
       </p>
     </div>
   );

@@ -103,7 +103,7 @@ function submissionMark({ id, usedMs, outcome, rules, pastedPercent }: SheetSubm
 const reviewed: Record<WritingRecord['review']['kind'], string> = {
   accepted: 'accepted',
   returned: 'returned',
-  waiting: 'waits for its review',
+  waiting: 'awaiting review',
   incomplete: 'not finished in time',
 };
 
@@ -112,5 +112,5 @@ const writingMark = ({ id, usedMs, review }: WritingRecord): LineMark => ({
   afterMs: usedMs ?? 0,
   href: `/writings/${id}`,
   kind: review.kind === 'accepted' ? 'passed' : 'undecided',
-  name: `Handed in after ${spanText(usedMs ?? 0)}: ${reviewed[review.kind]}`,
+  name: `Submitted after ${spanText(usedMs ?? 0)}: ${reviewed[review.kind]}`,
 });

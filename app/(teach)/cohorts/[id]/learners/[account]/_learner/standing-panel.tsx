@@ -68,7 +68,7 @@ const keyOf = (evidence: Evidence): string =>
 
 function EvidenceLine({ evidence }: { evidence: Evidence }) {
   const reason = reasonWords(evidence);
-  const aside = reason ? `, ${reason}` : evidence.counting.kind === 'waits' ? ', waits for its review' : '';
+  const aside = reason ? `, ${reason}` : evidence.counting.kind === 'waits' ? ', awaiting review' : '';
   switch (evidence.kind) {
     case 'attempt': {
       const { attempt, submission } = evidence;

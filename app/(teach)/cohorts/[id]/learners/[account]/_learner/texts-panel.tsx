@@ -16,9 +16,9 @@ export function TextsPanel({ writings }: { writings: readonly WritingRecord[] })
   return (
     <section aria-labelledby="texts">
       <h2 id="texts" className="side-head">
-        Texts and reviews
+        Written work and reviews
       </h2>
-      {writings.length === 0 && <p className="py-2 text-13 text-ink-3">Nothing handed in yet.</p>}
+      {writings.length === 0 && <p className="py-2 text-13 text-ink-3">Nothing submitted yet.</p>}
       <TextLines writings={writings.slice(0, shownMax)} />
       {older.length > 0 && (
         <details className="sheet-details text-13">
@@ -60,10 +60,10 @@ function reviewWords(review: WritingRecord['review']): string {
     case 'incomplete':
       return 'Not finished in time';
     case 'waiting':
-      return review.for === 'instructor' ? 'Waits for a review' : 'Waits for the writer’s own assessment';
+      return review.for === 'instructor' ? 'Awaiting review' : 'Awaiting self-assessment';
     case 'accepted':
     case 'returned': {
-      const by = review.by.kind === 'writer' ? 'the writer' : visibleText(review.by.name);
+      const by = review.by.kind === 'writer' ? 'the author' : visibleText(review.by.name);
       return `${reviewStatus[review.kind].word} by ${by}`;
     }
   }

@@ -24,7 +24,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
       {line !== null && <Excerpt line={line} lines={excerptOf(source, line)} broke={rule !== null} />}
       <p className="mt-3 print:hidden">
         <Link className={buttonClass()} href={`/submissions/${submission}`}>
-          Open its source and verdict
+          View code and verdict
         </Link>
       </p>
     </>
@@ -45,7 +45,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           )}
         </h2>
         <span className="text-12 text-ink-3">
-          {rule ? 'broken in' : 'ended like this in'} {shareWords(alike, judged)} of {title}
+          {rule ? 'broken in' : 'same result in'} {shareWords(alike, judged)} for {title}
         </span>
       </div>
       <div className="trouble">
@@ -53,7 +53,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           <TroubleFigure
             message={shown.kind === 'violation' ? shown.violation.message : null}
             counterexample={counterexample}
-            name={rule ? `Counterexample of ${rule}` : 'The execution up to it'}
+            name={rule ? `Counterexample for ${rule}` : 'Execution up to the failure'}
             rule={rule ?? undefined}
           >
             {code}
@@ -75,9 +75,9 @@ function Excerpt({ line, lines, broke }: { line: number; lines: readonly Excerpt
   return (
     <figure className="mt-3">
       <figcaption className="text-12 text-ink-3">
-        {broke ? `The code was at line ${line} when it broke the rule` : `It ended at line ${line}`}
+        {broke ? `The code broke the rule at line ${line}` : `The code stopped at line ${line}`}
       </figcaption>
-      <pre className="excerpt" tabIndex={0} role="region" aria-label={`The code around line ${line}`}>
+      <pre className="excerpt" tabIndex={0} role="region" aria-label={`Code around line ${line}`}>
         {lines.map(({ number, text, marked }) => (
           <code key={number} data-marked={marked || undefined}>
             <span aria-hidden="true">{number}</span>

@@ -56,18 +56,18 @@ export default async function RulePage({ params }: RulePageProps) {
                 {shortest ? (
                   <Shortest violation={shortest} />
                 ) : (
-                  <p className="text-ink-2">This rule is about the code itself: no execution shows how it breaks.</p>
+                  <p className="text-ink-2">This rule checks the source code, so there’s no execution to show.</p>
                 )}
               </div>
             </section>
             <div className="flex flex-col gap-8">
               <section>
-                <h2 className="side-head">Who breaks it now</h2>
+                <h2 className="side-head">Still breaking this rule</h2>
                 <Breakers breakers={breakers} cohort={cohort.id} />
               </section>
               <section>
                 <div className="side-head">
-                  <h2>Tries until mended</h2>
+                  <h2>Tries to fix</h2>
                   <span className="text-13 text-ink-3">one dot per learner</span>
                 </div>
                 <TriesChart learners={breakers} median={median} />

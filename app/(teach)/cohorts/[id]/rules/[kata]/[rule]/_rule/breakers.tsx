@@ -6,7 +6,8 @@ import { visibleText } from '../../../../../../../_ui/verdict/visible-text.ts';
 
 export function Breakers({ breakers, cohort }: { breakers: readonly Breaker[]; cohort: string }) {
   const still = breakers.filter(({ mended }) => !mended).toSorted((one, other) => other.tries - one.tries);
-  if (still.length === 0) return <p className="py-3 text-13 text-ink-3">Everybody who broke it has mended it.</p>;
+  if (still.length === 0)
+    return <p className="py-3 text-13 text-ink-3">Everyone who broke this rule has since fixed it.</p>;
   return (
     <div className="scroll-area">
       <table className="ledger">

@@ -11,8 +11,8 @@ export const NobodyBrokeIt = (props: CohortRule & { learners: number }) => (
 );
 
 function reasonFor({ cohort, kata, rule, learners }: CohortRule & { learners: number }): string {
-  if (cohort.archived) return 'This cohort is archived. Restore it to see the work of its learners.';
-  if (rule.bonus) return 'This rule is a bonus: it fails no submission, so nobody is counted here.';
-  if (learners === 0) return `No learner who shares their work has submitted ${kata.title} yet.`;
-  return `Nobody has broken this rule. ${counted(learners, 'learner')} submitted ${kata.title}.`;
+  if (cohort.archived) return 'This cohort is archived. Restore it to see learners’ work.';
+  if (rule.bonus) return 'This is a bonus rule. Breaking it doesn’t fail a submission, so no one is counted here.';
+  if (learners === 0) return `No submissions for ${kata.title} yet from learners who share their work.`;
+  return `No one has broken this rule. ${counted(learners, 'learner')} submitted ${kata.title}.`;
 }

@@ -17,15 +17,15 @@ export function RuleFigures({ broke, of, mended, median }: RuleFiguresProps) {
         </dd>
       </div>
       <div>
-        <dt>Mended</dt>
+        <dt>Fixed</dt>
         <dd>{mended}</dd>
       </div>
       <div>
-        <dt>Not yet</dt>
+        <dt>Not fixed</dt>
         <dd>{broke - mended}</dd>
       </div>
       <div>
-        <dt>Tries until mended</dt>
+        <dt>Tries to fix</dt>
         <dd>
           {median === null ? '–' : median} {median !== null && <span className="unit">median</span>}
         </dd>

@@ -27,7 +27,7 @@ export function RuleHead({ cohort, kata, rule, children }: CohortRule & { childr
         Source: <WithCode>{rule.source}</WithCode>
       </p>
       <p className="rule-class">
-        {children} <span className="text-13 text-ink-3">Without a name, without anybody’s code.</span>
+        {children} <span className="text-13 text-ink-3">No names or code are shown.</span>
       </p>
     </header>
   );

@@ -14,7 +14,7 @@ export function Shortest({ violation }: { violation: Violation }) {
       <p className="explain">
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
-      <Execution name={`Counterexample of ${invariant}`} {...{ counterexample, telling, active, setActive }} />
+      <Execution name={`Counterexample for ${invariant}`} {...{ counterexample, telling, active, setActive }} />
     </>
   );
 }

@@ -35,7 +35,7 @@ export function StagePicture({ frame, told, zoom }: { frame: Frame; told: Told; 
   }, [box, latest, width, drawn]);
   const sofar = { ...trace, events: trace.events.slice(0, frame.kind === 'event' ? frame.shown : undefined) };
   return (
-    <div ref={box} className="stage-picture" tabIndex={0} role="region" aria-label="The execution">
+    <div ref={box} className="stage-picture" tabIndex={0} role="region" aria-label="Execution">
       <svg
         className="st st-mini"
         viewBox={`0 0 ${layout.width} ${layout.height + legendHeight}`}

@@ -51,7 +51,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
         <p className="invariant grow">{rule.id}</p>
         <p className="text-ink-3 max-wide:hidden">{kata}</p>
         <Button look="ghost" onClick={leave}>
-          Leave <kbd>Esc</kbd>
+          Exit <kbd>Esc</kbd>
         </Button>
       </header>
       <div className={`stage-body ${told ? '' : 'stage-body-words'}`}>

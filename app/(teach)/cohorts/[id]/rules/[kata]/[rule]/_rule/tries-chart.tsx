@@ -26,8 +26,8 @@ export function TriesChart({ learners, median }: { learners: readonly LearnerDot
         ))}
       </svg>
       <p className="flex flex-wrap gap-x-4 text-12 text-ink-3">
-        <Key name="pass">mended</Key>
-        <Key name="miss">not yet</Key>
+        <Key name="pass">fixed</Key>
+        <Key name="miss">not fixed</Key>
         {median !== null && <span>line: median</span>}
       </p>
     </>

@@ -36,5 +36,5 @@ test('the dots of 600 learners neither touch nor leave the chart', () => {
 });
 
 test('the chart says the same in words', () => {
-  expect(triesInWords(learners(1, 1, 4, -3))).toBe('Mended after 1 try by 2 learners, after 4 tries by 1 learner. Not yet after 3 tries by 1 learner.'); // prettier-ignore
+  expect(triesInWords(learners(1, 1, 4, -3))).toBe('Fixed after 1 try by 2 learners, after 4 tries by 1 learner. Not fixed after 3 tries by 1 learner.'); // prettier-ignore
 });

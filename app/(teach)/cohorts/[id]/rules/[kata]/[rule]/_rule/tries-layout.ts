@@ -1,4 +1,4 @@
-/** Where the dots of “tries until mended” stand: a column for each number of tries, a dot for each learner. Pure; px. */
+/** Where the dots of “tries to fix” stand: a column for each number of tries, a dot for each learner. Pure; px. */
 
 export interface LearnerDot {
   /** Submissions that broke the rule, one at least. */
@@ -56,7 +56,7 @@ const rows = (step: number): number => Math.floor((triesChart.floor - triesChart
 const abreast = (step: number, apart: number): number => Math.max(1, Math.floor((apart * 0.85) / step));
 const round = (value: number): number => Math.round(value * 10) / 10;
 
-/** The same in words: "Mended after 1 try by 2 learners, after 4 tries by 1. Not yet after 3 tries by 1." */
+/** The same in words: "Fixed after 1 try by 2 learners, after 4 tries by 1. Not fixed after 3 tries by 1." */
 export function triesInWords(learners: readonly LearnerDot[]): string {
   const sentence = (begin: string, mended: boolean): string => {
     const tries = learners.filter((one) => one.mended === mended).map((one) => one.tries);
@@ -68,5 +68,5 @@ export function triesInWords(learners: readonly LearnerDot[]): string {
       });
     return counts.length === 0 ? '' : `${begin} ${counts.join(', ')}.`;
   };
-  return [sentence('Mended', true), sentence('Not yet', false)].filter(Boolean).join(' ');
+  return [sentence('Fixed', true), sentence('Not fixed', false)].filter(Boolean).join(' ');
 }

@@ -6,7 +6,7 @@ import { selectOptionalRule, selectOptionalShortest } from '../../../../../../..
 import { requireTeacher } from '../../../../../../../_server/review/teaching.ts';
 import { Stage } from '../_rule/stage.tsx';
 
-export const metadata: Metadata = { title: 'In class' };
+export const metadata: Metadata = { title: 'Class view' };
 
 export default async function ClassPage({ params }: { params: Promise<{ id: string; kata: string; rule: string }> }) {
   const actor = await requireTeacher();
