@@ -115,7 +115,7 @@ await runCommand(async () => {
   console.log(
     values.json
       ? JSON.stringify(figures)
-      : `Slowest of ${rounds} verdicts: ${worst(figures.idleMs)} with an idle judge, ${worst(figures.floodedMs)} behind ${loops} endless loops.`,
+      : `Slowest of ${rounds} verdicts: ${worst(figures.idleMs)} with an idle judge, ${worst(figures.floodedMs)} behind ${loops} infinite loops.`,
   );
 });
 process.exit(0); // The migration engine leaves a timer of ten seconds behind.

@@ -177,13 +177,13 @@ function npm(doing, args, done) {
     say('  … ' + seconds());
   }, 10000);
   child.on('error', function (error) {
-    fail('npm cannot be run (' + error.code + '); install Node.js with npm, 18 or newer.');
+    fail('cannot run npm (' + error.code + '); install Node.js 18 or newer, with npm.');
   });
   child.on('close', function (code) {
     clearInterval(ticking);
     if (told) process.exit(signalExitCode(told));
     if (code !== 0) {
-      var end = 'quorum-dojo: npm ' + args.join(' ') + ' failed after ' + seconds() + '; its own words are above.\n';
+      var end = 'quorum-dojo: npm ' + args.join(' ') + ' failed after ' + seconds() + '; see its output above.\n';
       // A pipe takes 64 KiB at a time, and an exit drops the rest: that must wait until all is written.
       process.stderr.write(Buffer.concat(output.concat(Buffer.from(end))), function () {
         process.exit(1);
@@ -259,14 +259,14 @@ function install(locked, done) {
   if (!whole) fs.rmSync(modules, { recursive: true, force: true });
   var args = ['install', '--no-save', '--ignore-scripts', '--include=dev', '--include=optional'];
   fetchPinnedNode(locked, function () {
-    npm('Installing the packages of the lockfile (once, about a minute)', args, done);
+    npm('Installing packages from the lockfile (one-off, about a minute)', args, done);
   });
 }
 
 function completeInstall(locked, done) {
   if (areScriptsDone(locked)) return done();
   var args = ['rebuild', '--ignore-scripts=false'].concat(packagesWithScripts());
-  npm('Completing Node.js ' + locked['node_modules/node'].version + ' and PostgreSQL', args, function () {
+  npm('Setting up Node.js ' + locked['node_modules/node'].version + ' and PostgreSQL', args, function () {
     fs.writeFileSync(stamp, scriptsStamp(locked));
     fs.rmSync(early, { recursive: true, force: true });
     if (!areScriptsDone(locked)) fail('the installed Node.js ' + pinnedNode + ' does not run on this machine.');
@@ -296,10 +296,10 @@ function handOver() {
 }
 
 if (Number(process.versions.node.split('.')[0]) < leastNode)
-  fail('Node.js ' + leastNode + ' or newer is needed to begin; this is ' + process.versions.node + '.');
+  fail('Node.js ' + leastNode + ' or newer is required; found ' + process.versions.node + '.');
 var locked = readPackages(path.join(root, 'package-lock.json'));
-if (!locked) fail('package-lock.json cannot be read: clone the repository again.');
-if (!agree(locked[''])) fail('package.json and package-lock.json disagree; run npm install and commit both.');
+if (!locked) fail('cannot read package-lock.json; clone the repository again.');
+if (!agree(locked[''])) fail('package.json and package-lock.json are out of sync; run npm install and commit both.');
 listenForStops();
 install(locked, function () {
   completeInstall(locked, handOver);

@@ -23,7 +23,7 @@ it('prints all that a failed npm said, and its own line last, though a pipe take
     });
     const printed = await text(bootstrap.stderr);
     expect(printed.includes(words)).toBe(true);
-    expect(printed).toMatch(/quorum-dojo: npm install .* failed after \d+ s; its own words are above\.\n$/);
+    expect(printed).toMatch(/quorum-dojo: npm install .* failed after \d+ s; see its output above\.\n$/);
   } finally {
     rmSync(root, { recursive: true, force: true });
   }

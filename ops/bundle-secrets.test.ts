@@ -22,7 +22,7 @@ describe('the search of browser bundles', () => {
   it('finds a secret however the bundle is folded, and refuses to search nothing', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bundle-'));
     try {
-      expect(() => findLeaks(folder, ['secret'])).toThrow('Nothing was built');
+      expect(() => findLeaks(folder, ['secret'])).toThrow('No build output');
       mkdirSync(join(folder, 'chunks'));
       writeFileSync(join(folder, 'chunks/a.js'), 'x("a sentence that only the suite knows")');
       writeFileSync(join(folder, 'b.js'), 'x("public")');

@@ -31,14 +31,14 @@ export function canaries(root: string): string[] {
   const secrets = files.filter((file) => secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8'));
   const found = [...new Set(secrets.flatMap(longStrings))].filter((canary) => !told.includes(canary));
   if (found.length < 20)
-    throw new Error(`Only ${found.length} canaries in suites, solutions, mutants and keys: too few to tell.`);
+    throw new Error(`Only ${found.length} canaries in suites, solutions, mutants and keys: too few to detect a leak.`);
   return found;
 }
 
 /** Every canary in every file below `folder`. */
 export function findLeaks(folder: string, secrets: readonly string[]): Leak[] {
   const files = filesBelow(folder, '.').filter((file) => /\.(js|mjs|css|json|map|html|txt)$/.test(file));
-  if (files.length === 0) throw new Error(`Nothing was built in ${folder}.`);
+  if (files.length === 0) throw new Error(`No build output in ${folder}.`);
   return files.flatMap((file) => {
     const text = readFileSync(join(folder, file), 'utf8');
     return secrets.filter((canary) => text.includes(canary)).map((canary) => ({ file, canary }));

@@ -24,7 +24,7 @@ const runs = (file: string): boolean => {
 export function findChromium(env: Record<string, string | undefined> = process.env): string | undefined {
   if (env.CHROMIUM_PATH) {
     if (runs(env.CHROMIUM_PATH)) return env.CHROMIUM_PATH;
-    throw new OperatorError(`CHROMIUM_PATH names ${env.CHROMIUM_PATH}, which cannot be run.`);
+    throw new OperatorError(`CHROMIUM_PATH points to ${env.CHROMIUM_PATH}, which cannot be run.`);
   }
   const folders = [...(env.PATH ?? '').split(delimiter), '/usr/bin', '/usr/local/bin', '/snap/bin'];
   return [...names.flatMap((name) => folders.map((folder) => join(folder, name))), ...applications].find(runs);
@@ -40,7 +40,7 @@ export function requireChromium(log: (line: string) => void): string {
     const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
     return spawnSync(program!, [...before, ...args], { env, stdio: ['ignore', 'ignore', 'ignore'] }).status === 0;
   };
-  log('Installing Chromium from Debian, for the browser tests …');
+  log('Installing Chromium from Debian for the browser tests …');
   if (aptGet('update', '-q')) aptGet('install', '-qy', '--no-install-recommends', 'chromium-headless-shell');
   const installed = findChromium();
   if (installed) return installed;

@@ -13,7 +13,7 @@ export function openDataDirectory(path: string): void {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new OperatorError(
-      `the data directory ${path} cannot be used by the user ${userInfo().username} (${code}); set DATA_DIR to another.`,
+      `user ${userInfo().username} cannot use the data directory ${path} (${code}); set DATA_DIR to a different directory.`,
     );
   }
 }
@@ -27,7 +27,7 @@ export function keepSecret(dataDir: string, name: string): string {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }
   const secret = readFileSync(file, 'utf8').trim();
-  if (secret === '') throw new OperatorError(`${file} is empty: put its content back from a backup.`);
+  if (secret === '') throw new OperatorError(`${file} is empty; restore it from a backup.`);
   return secret;
 }
 

@@ -22,7 +22,7 @@ await runCommand(async () => {
   const installation = await startInstallation({ settings, mode: 'development', parts, log });
   const { createSetUpLink } = await import('./set-up-link.ts');
   const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());
-  log(`\n${settings.publicUrl}${link ? `\nThe first account: ${link}` : ''}\n${installation.databaseUrl}\n`);
+  log(`\n${settings.publicUrl}${link ? `\nCreate the first account: ${link}` : ''}\n${installation.databaseUrl}\n`);
   await Promise.race([untilAborted(stopping), installation.failed]);
   await installation.stop();
   process.exit(0);

@@ -18,9 +18,9 @@ import { stopSignal } from './stop-signal.ts';
 async function main(): Promise<void> {
   const [incident, path, ...rest] = process.argv.slice(2);
   if (rest.length > 0 || (incident !== undefined && path === undefined))
-    throw new OperatorError('say npm run import-text -- INCIDENT FILE, or leave both out for a list of incidents.');
+    throw new OperatorError('usage: npm run import-text -- INCIDENT FILE. Without arguments it lists the incidents.');
   if (incident !== undefined && findIncident(incident) === undefined)
-    throw new OperatorError(`there is no incident ${incident}; npm run import-text lists them.`);
+    throw new OperatorError(`unknown incident ${incident}; list the incidents with npm run import-text.`);
   const file = path === undefined ? undefined : await read(path);
   const settings = readSettings();
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
@@ -40,7 +40,7 @@ async function main(): Promise<void> {
 async function keep(database: PrismaClient, incident: string, file: Uint8Array, path: string): Promise<void> {
   const outcome = await keepText(database, { incident, file, by: null, at: new Date() });
   if (outcome.kind === 'refused') throw new OperatorError(`${path}: ${outcome.message}`);
-  console.log(`Stored ${outcome.words} words of “${outcome.title}”. Quotations of it are checked from now on.`);
+  console.log(`Stored ${outcome.words} words of “${outcome.title}”. Quotations from this report will now be checked.`);
 }
 
 async function list(database: PrismaClient): Promise<void> {
@@ -55,11 +55,11 @@ async function list(database: PrismaClient): Promise<void> {
 async function read(path: string): Promise<Uint8Array> {
   try {
     const { size } = await stat(path);
-    if (size > publicationLimitBytes) throw new OperatorError(`${path} has more than 2 MB.`);
+    if (size > publicationLimitBytes) throw new OperatorError(`${path} is larger than 2 MB.`);
     return await readFile(path);
   } catch (error) {
     if (error instanceof OperatorError) throw error;
-    throw new OperatorError(`${path} cannot be read (${(error as NodeJS.ErrnoException).code}).`);
+    throw new OperatorError(`cannot read ${path} (${(error as NodeJS.ErrnoException).code}).`);
   }
 }
 

@@ -87,9 +87,9 @@ async function requirePort({ host, port }: Settings): Promise<void> {
   if ('port' in tried) return;
   const reasons: Record<string, string> = {
     EADDRINUSE: `port ${port} on ${host} is in use by another program; stop it, or set PORT.`,
-    EACCES: `port ${port} may not be used by this user; set PORT to 1024 or more.`,
-    EADDRNOTAVAIL: `this machine has no address ${host}; set HOST to one it has.`,
-    ENOTFOUND: `HOST ${host} is no address of this machine.`,
+    EACCES: `this user is not allowed to listen on port ${port}; set PORT to 1024 or higher.`,
+    EADDRNOTAVAIL: `this machine has no address ${host}; set HOST to one of its addresses.`,
+    ENOTFOUND: `cannot resolve HOST ${host}; set it to one of this machine’s addresses.`,
   };
   throw new OperatorError(reasons[tried.code] ?? `cannot listen on ${host}:${port} (${tried.code}).`);
 }

@@ -26,19 +26,19 @@ const deeds: Record<string, Deed> = {
   async 'reset-password'(database, { id, name, email }, site) {
     const made = await makePasswordLink(database, id, null);
     if (made.kind === 'refused') throw new OperatorError(`${email}: ${made.message}`);
-    return `${name} sets a new password here, once and within 24 hours. The old password works until then.\n${site}/password/${made.token}`;
+    return `Password reset link for ${name} (works once, expires in 24 hours). The old password works until the link is used.\n${site}/password/${made.token}`;
   },
   async 'make-operator'(database, { id, name, email, operator, removedAt }) {
-    if (operator && removedAt === null) return `${name} runs this installation already.`;
+    if (operator && removedAt === null) return `${name} is already an operator.`;
     const done = await makeOperator(database, id, null);
     if (done.kind === 'refused') throw new OperatorError(`${email}: ${done.message}`);
-    return `${name} runs this installation now.`;
+    return `${name} is now an operator.`;
   },
   async restore(database, { id, name }) {
     const restored = await restoreAccount(database, id, null);
     return restored
-      ? `${name} can sign in again, with their old password. Their record of completion stays withdrawn.`
-      : `${name} is not removed.`;
+      ? `${name} can sign in again with their old password. Their record of completion stays withdrawn.`
+      : `${name} has not been removed; nothing to restore.`;
   },
 };
 
@@ -47,11 +47,13 @@ async function main(): Promise<void> {
   const deed = Object.hasOwn(deeds, command) ? deeds[command] : undefined;
   if (rest.length > 0 || (deed ? address === undefined : command !== 'list' || address !== undefined))
     throw new OperatorError(
-      `say npm run operator -- list, or one of ${Object.keys(deeds).join(', ')} with the address of an account.`,
+      `usage: npm run operator -- list, or npm run operator -- ${Object.keys(deeds).join('|')} ADDRESS`,
     );
   const settings = readSettings();
   if (settings.databaseUrl === undefined && readNote(settings.dataDir, 'postgres-password') === undefined)
-    throw new OperatorError(`there is no installation in ${settings.dataDir}. Set DATA_DIR as it is set for the site.`);
+    throw new OperatorError(
+      `no installation found in ${settings.dataDir}. Set DATA_DIR to the directory the site uses.`,
+    );
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
   // Imported late: it needs the generated client.
   const { createPrisma } = await import('../prisma/client.ts');
@@ -72,8 +74,9 @@ async function selectAccount(database: PrismaClient, typed: string): Promise<Acc
   if (account !== null) return account;
   const everybody = await database.account.findMany({ select: { email: true } });
   const close = closeAddresses(email, everybody.map((one) => one.email)); // prettier-ignore
-  const advice = close.length > 0 ? `did you mean ${close.join(' or ')}?` : 'npm run operator -- list shows everybody.';
-  throw new OperatorError(`nobody here has the address ${email}; ${advice}`);
+  const advice =
+    close.length > 0 ? `did you mean ${close.join(' or ')}?` : 'npm run operator -- list shows all accounts.';
+  throw new OperatorError(`no account found for ${email}; ${advice}`);
 }
 
 /** As the environment says, or else as the last start was told: whoever is locked out need not remember its settings. */
@@ -88,7 +91,7 @@ async function list(database: PrismaClient): Promise<void> {
     orderBy: [{ operator: 'desc' }, { email: 'asc' }],
     include: { memberships: { where: { leftAt: null }, select: { role: true } } },
   });
-  if (accounts.length === 0) console.log('Nobody has an account yet.');
+  if (accounts.length === 0) console.log('No accounts yet.');
   const width = Math.max(0, ...accounts.map(({ email }) => email.length));
   for (const account of accounts) {
     const role = account.removedAt === null ? roleWords(account) : 'Removed';

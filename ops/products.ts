@@ -31,7 +31,7 @@ export const prismaClient: Product = {
 
 /** What the site may say of the rules without importing a suite. */
 export const ruleWords: Product = {
-  doing: 'Collecting what the rules say',
+  doing: 'Collecting rule descriptions',
   stamp: 'content/generated/.inputs',
   inputs: ['content', 'grader/check', 'grader/kit', 'ops/write-rules.ts'],
   module: 'ops/write-rules.ts',

@@ -62,12 +62,12 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   // What was stopped has not shown everything yet.
   if (apply && !signal.aborted) for (const { id } of report.gains) if (await addPass(database, id)) added += 1;
   if (json) console.log(JSON.stringify({ ...report, added }, null, 2));
-  else if (added > 0) console.log(`Added ${passesOf(added)}, as of when the work was handed in.`);
-  else if (report.gains.length > 0) console.log('Nothing was changed. To add them: npm run regrade -- --apply');
+  else if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
+  else if (report.gains.length > 0) console.log('Nothing was changed. To add these passes: npm run regrade -- --apply');
 }
 
 function readFlags(): Flags {
-  const usage = `say npm run regrade -- [--apply] [--json] [--kata ${judgedKatas.join('|')}] [--since YYYY-MM-DD].`;
+  const usage = `usage: npm run regrade -- [--apply] [--json] [--kata ${judgedKatas.join('|')}] [--since YYYY-MM-DD]`;
   try {
     const { values } = parseArgs({
       options: {
@@ -94,7 +94,7 @@ const isDay = (text: string, day: Date): boolean =>
 /** A site that runs has migrated its database to its own version, which may be an older one. */
 async function requireTable(database: PrismaClient): Promise<void> {
   const [row] = await database.$queryRaw<{ there: boolean }[]>`select to_regclass('"Regrade"') is not null as there`;
-  if (!row!.there) throw new OperatorError('the site runs an older version. Restart it with this one first.');
+  if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');
 }
 
 await runCommand(main);

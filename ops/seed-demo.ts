@@ -38,7 +38,8 @@ async function main(): Promise<void> {
 }
 
 function readFlags(): Flags {
-  const usage = 'say npm run seed:demo -- [--learners N] [--submissions N] [--beside], or -- --remove.';
+  const usage =
+    'usage: npm run seed:demo -- [--learners N] [--submissions N] [--beside], or npm run seed:demo -- --remove';
   try {
     const { values } = parseArgs({
       options: {
@@ -66,16 +67,18 @@ function readFlags(): Flags {
 async function remove(database: PrismaClient): Promise<void> {
   const { removeDemo } = await import('./demo/remove.ts');
   const accounts = await removeDemo(database);
-  console.log(accounts === 0 ? 'There is no demo here.' : `Removed the demo: ${accounts} accounts and all they did.`);
+  console.log(
+    accounts === 0 ? 'No demo data to remove.' : `Removed the demo: ${accounts} accounts and all their work.`,
+  );
 }
 
 async function seed(database: PrismaClient, flags: Flags, publicUrl: string): Promise<void> {
   if ((await database.account.count({ where: { demo: true } })) > 0)
-    throw new OperatorError('there is a demo already. npm run seed:demo -- --remove takes it away.');
+    throw new OperatorError('demo data already exists. To remove it: npm run seed:demo -- --remove');
   const people = await database.account.count();
   if (people > 0 && !flags.beside)
     throw new OperatorError(
-      `${people === 1 ? 'somebody has an account' : `${people} people have accounts`} here. This would add 2 cohorts and ${flags.learners} learners beside them, marked as demo; if that is what you want, say npm run seed:demo -- --beside.`,
+      `this installation already has ${people === 1 ? '1 account' : `${people} accounts`}. To add 2 cohorts and ${flags.learners} learners anyway, marked as demo data: npm run seed:demo -- --beside`,
     );
   // Imported late, as the judge takes a second to load.
   const [{ judgeApproaches }, { seedDemo }] = await Promise.all([
@@ -89,10 +92,10 @@ async function seed(database: PrismaClient, flags: Flags, publicUrl: string): Pr
   console.log(`Added 2 cohorts with ${flags.learners} learners and ${submissions.toLocaleString('en-GB')} submissions.
 Sign in at ${publicUrl}/sign-in as their instructor:
 
-  E-mail    ${instructorEmail}
+  Email     ${instructorEmail}
   Password  ${password}
 
-npm run seed:demo -- --remove takes all of it away again.`);
+To remove the demo: npm run seed:demo -- --remove`);
 }
 
 await runCommand(main);

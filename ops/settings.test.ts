@@ -41,16 +41,16 @@ describe('settings', () => {
   });
 
   it.each([
-    [{ PORT: '0' }, 'PORT must be 1 to 65535.'],
+    [{ PORT: '0' }, 'PORT must be between 1 and 65535.'],
     [{ PORT: 'eighty' }, 'PORT must be a number.'],
-    [{ PORT: '80.5' }, 'PORT must be whole.'],
-    [{ PUBLIC_URL: 'dojo.example.org' }, 'PUBLIC_URL must be an http:// or https:// address.'],
-    [{ PUBLIC_URL: 'javascript:alert(1)' }, 'PUBLIC_URL must be an http:// or https:// address.'],
-    [{ DATABASE_URL: 'mysql://db/dojo', AUTH_SECRET: secret }, 'DATABASE_URL must be a postgresql:// address.'],
+    [{ PORT: '80.5' }, 'PORT must be a whole number.'],
+    [{ PUBLIC_URL: 'dojo.example.org' }, 'PUBLIC_URL must be an http:// or https:// URL.'],
+    [{ PUBLIC_URL: 'javascript:alert(1)' }, 'PUBLIC_URL must be an http:// or https:// URL.'],
+    [{ DATABASE_URL: 'mysql://db/dojo', AUTH_SECRET: secret }, 'DATABASE_URL must be a postgresql:// URL.'],
     [{ SIGN_UP: 'maybe' }, 'SIGN_UP must be open or closed.'],
     [{ TRUST_PROXY: 'yes' }, 'TRUST_PROXY must be 0 or 1.'],
-    [{ AUTH_SECRET: 'short' }, 'AUTH_SECRET must be 32 characters or more.'],
-    [{ JUDGE_CHILDREN: '0' }, 'JUDGE_CHILDREN must be 1 to 64.'],
+    [{ AUTH_SECRET: 'short' }, 'AUTH_SECRET must be at least 32 characters.'],
+    [{ JUDGE_CHILDREN: '0' }, 'JUDGE_CHILDREN must be between 1 and 64.'],
   ])('refuse %j in one line that names the variable', (env, message) => {
     expect(refusal(env)).toBe(message);
   });
@@ -61,7 +61,7 @@ describe('settings', () => {
   });
 
   it('ask for a secret that all machines share where the database is shared', () => {
-    expect(refusal({ DATABASE_URL: 'postgresql://db/dojo' })).toMatch(/^AUTH_SECRET must be set where DATABASE_URL is/);
+    expect(refusal({ DATABASE_URL: 'postgresql://db/dojo' })).toMatch(/^AUTH_SECRET must be set when DATABASE_URL is/);
     expect(readSettings({ DATABASE_URL: 'postgresql://db/dojo', AUTH_SECRET: secret }).databaseUrl).toBe(
       'postgresql://db/dojo',
     );

@@ -29,14 +29,14 @@ const isPostgresUrl = (text: string): boolean => /^postgres(ql)?:$/.test(URL.par
 
 const environment = z.object({
   HOST: z.string().default('127.0.0.1'),
-  PORT: z.coerce.number('must be a number').int('must be whole').min(1, 'must be 1 to 65535').max(65_535, 'must be 1 to 65535').default(3000), // prettier-ignore
-  PUBLIC_URL: z.string().refine(isHttpUrl, 'must be an http:// or https:// address').optional(),
-  DATABASE_URL: z.string().refine(isPostgresUrl, 'must be a postgresql:// address').optional(),
+  PORT: z.coerce.number('must be a number').int('must be a whole number').min(1, 'must be between 1 and 65535').max(65_535, 'must be between 1 and 65535').default(3000), // prettier-ignore
+  PUBLIC_URL: z.string().refine(isHttpUrl, 'must be an http:// or https:// URL').optional(),
+  DATABASE_URL: z.string().refine(isPostgresUrl, 'must be a postgresql:// URL').optional(),
   DATA_DIR: z.string().default('.data'),
   SIGN_UP: z.enum(['open', 'closed'], 'must be open or closed').default('open'),
   TRUST_PROXY: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
-  AUTH_SECRET: z.string().min(32, 'must be 32 characters or more').optional(),
-  JUDGE_CHILDREN: z.coerce.number('must be a number').int('must be whole').min(1, 'must be 1 to 64').max(64, 'must be 1 to 64').default(() => Math.min(availableParallelism(), 64)), // prettier-ignore
+  AUTH_SECRET: z.string().min(32, 'must be at least 32 characters').optional(),
+  JUDGE_CHILDREN: z.coerce.number('must be a number').int('must be a whole number').min(1, 'must be between 1 and 64').max(64, 'must be between 1 and 64').default(() => Math.min(availableParallelism(), 64)), // prettier-ignore
 });
 
 /**
@@ -52,7 +52,7 @@ export function readSettings(env: Record<string, string | undefined> = process.e
   }
   const value = parsed.data;
   if (value.DATABASE_URL !== undefined && value.AUTH_SECRET === undefined)
-    throw new OperatorError('AUTH_SECRET must be set where DATABASE_URL is, to the same value on every machine.');
+    throw new OperatorError('AUTH_SECRET must be set when DATABASE_URL is set. Use the same value on every machine.');
   return {
     host: value.HOST,
     port: value.PORT,
@@ -69,7 +69,7 @@ export function readSettings(env: Record<string, string | undefined> = process.e
 /** An https address needs a proxy in front of the site. Unless that is trusted, all people come from its address and share every limit by address. */
 export const proxyWarning = ({ publicUrl, trustProxy }: Pick<Settings, 'publicUrl' | 'trustProxy'>): string | null =>
   publicUrl.startsWith('https:') && !trustProxy
-    ? 'PUBLIC_URL is https, but TRUST_PROXY is 0: all visitors count as one address, so a stranger who guesses keeps others\nfrom signing in with a new browser, and may use up the limit on new accounts. Set TRUST_PROXY=1 if your proxy writes X-Forwarded-For.'
+    ? 'PUBLIC_URL is https, but TRUST_PROXY is 0, so all visitors appear to share one IP address. Someone guessing passwords can block others\nfrom signing in on a new browser, and one visitor can use up the sign-up limit. Set TRUST_PROXY=1 if your proxy sets X-Forwarded-For.'
     : null;
 
 /**

@@ -19,7 +19,7 @@ async function main(): Promise<void> {
   const settings = readSettings();
   if (parts.length === 1 && settings.databaseUrl === undefined)
     throw new OperatorError(
-      `DATABASE_URL must be set to start the ${parts[0]} alone; npm start brings a database along.`,
+      `DATABASE_URL must be set to run the ${parts[0]} process on its own; use npm start for the built-in database.`,
     );
   await requireReachable(settings, parts);
   await ensureGenerated(log, stopping);
@@ -32,7 +32,7 @@ async function main(): Promise<void> {
     // Imported late: it needs the generated client.
     const { createSetUpLink } = await import('./set-up-link.ts');
     const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());
-    if (link) log(`\nNobody has an account yet. Make the first one here, within 30 minutes:\n${link}`);
+    if (link) log(`\nNo accounts yet. Create the first one with this link (expires in 30 minutes):\n${link}`);
   }
   log('\nCtrl-C stops everything.\n');
 
@@ -47,7 +47,7 @@ async function main(): Promise<void> {
 function partsOf(name: string | undefined): readonly ('web' | 'worker')[] {
   if (name === undefined) return ['web', 'worker'];
   if (name === 'web' || name === 'worker') return [name];
-  throw new OperatorError(`unknown part ${name}: say web or worker, or leave it out.`);
+  throw new OperatorError(`unknown part ${name}: use web or worker, or omit it to start both.`);
 }
 
 await runCommand(main);

@@ -53,11 +53,11 @@ export function supervise({ name, arguments: args, env, log, onStart }: Supervis
       child.once('exit', (code, signal) => {
         resolve();
         const how = signal ?? `exit code ${code}`;
-        ready.reject(new Error(`${name} ended before it was ready (${how})`));
+        ready.reject(new Error(`${name} exited before it was ready (${how})`));
         if (stopping) return;
         attempt = performance.now() - began > longLifeMs ? 0 : attempt;
         const waitMs = backoffMs(attempt++);
-        log(`${name} ended (${how}); starting it again in ${waitMs / 1000} s.`);
+        log(`${name} exited (${how}); restarting in ${waitMs / 1000} s.`);
         pause = setTimeout(start, waitMs);
       });
     });

@@ -66,10 +66,10 @@ async function build(): Promise<void> {
   const leaks = findLeaks(join(root, distDir, 'static'), canaries(root));
   if (leaks.length > 0)
     throw new StepFailure(
-      'secrets of the judge are in browser bundles',
+      'judge secrets found in browser bundles',
       leaks.map(({ file, canary }) => `${file}: ${canary}`).join('\n'),
     );
-  log('No secret of the judge is in a browser bundle.');
+  log('No judge secrets found in browser bundles.');
 }
 
 /** Adds what a report says; a step that failed before it could count a failure is one. */
@@ -109,7 +109,7 @@ await runCommand(async () => {
   } else total.failed += 1;
 
   for (const { message, output } of failures) log(`\n✗ ${message}:\n${output}`);
-  for (const { test, reason } of flaky) log(`\nPassed only at the second try: ${test}\n  ${reason}`);
+  for (const { test, reason } of flaky) log(`\nPassed only on retry: ${test}\n  ${reason}`);
   log(`\n${total.passed} passed, ${total.failed} failed`);
   await exitWith(total.failed > 0 || total.passed === 0 ? 1 : 0);
 });

@@ -33,7 +33,7 @@ async function rulesOf(kata: string): Promise<RuleWords[]> {
   const bonuses = [...words.keys()].filter((id) => !required.includes(id));
   return [...required, ...bonuses].map((id) => {
     const rule = words.get(id);
-    if (!rule) throw new Error(`${kata}: no module of the suite exports what ${id} says.`);
+    if (!rule) throw new Error(`${kata}: no module in the suite exports a description for rule ${id}.`);
     return { ...rule, bonus: bonuses.includes(id) };
   });
 }

@@ -15,7 +15,7 @@ export async function stopOrphan(directory: string): Promise<void> {
     await sleep(100);
     if (runningServer(directory) !== pid) return;
   }
-  throw new Error(`PostgreSQL, process ${pid}, still runs on ${directory} and does not end.`);
+  throw new Error(`PostgreSQL (process ${pid}) is still running in ${directory} and will not stop.`);
 }
 
 /** The process named in postmaster.pid, if it is alive and truly a server of this directory: process numbers are used again. */

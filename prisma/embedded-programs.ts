@@ -56,7 +56,7 @@ export function findPrograms(directory: string): Programs {
   const complaint = works(native);
   if (complaint !== undefined)
     throw new OperatorError(
-      `the built-in PostgreSQL does not run on this machine (${complaint.trim()}); set DATABASE_URL to use another.`,
+      `the built-in PostgreSQL does not run on this machine (${complaint.trim()}); set DATABASE_URL to use your own server.`,
     );
   return {
     postgres: join(native, 'bin/postgres'),
@@ -74,7 +74,7 @@ function findPackage(): { native: string; version: string } {
     root = dirname(dirname(fileURLToPath(import.meta.resolve(name))));
   } catch {
     throw new OperatorError(
-      `there is no built-in PostgreSQL for ${process.platform} on ${process.arch}; set DATABASE_URL to use another.`,
+      `there is no built-in PostgreSQL for ${process.platform} on ${process.arch}; set DATABASE_URL to use your own server.`,
     );
   }
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
@@ -90,7 +90,7 @@ function serverUser(directory: string): User {
   const account = lookUp('quorum-dojo') ?? lookUp('postgres') ?? create('quorum-dojo');
   if (account) return account;
   throw new OperatorError(
-    'PostgreSQL does not run as root, and no account could be made for it; run as another user, or set DATABASE_URL.',
+    'PostgreSQL cannot run as root, and creating a system user for it failed; run as another user, or set DATABASE_URL.',
   );
 }
 

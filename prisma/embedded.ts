@@ -57,7 +57,7 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedP
   const port = await choosePort(options.port);
   const server = spawnServer(programs, options.directory, port);
   const ended = new Promise<string>((resolve) => {
-    server.once('exit', (code, signal) => resolve(`PostgreSQL ended (${signal ?? `exit code ${code}`})`));
+    server.once('exit', (code, signal) => resolve(`PostgreSQL exited (${signal ?? `exit code ${code}`})`));
   });
   await untilReady(server, ended);
   return {

@@ -53,7 +53,7 @@ async function connect(databaseUrl: string): Promise<pg.Client> {
   } catch (error) {
     const { host, pathname } = new URL(databaseUrl);
     const reason = String(error instanceof AggregateError ? error.errors[0] : error).replace(/^\w*Error: /, '');
-    throw new OperatorError(`the database at ${host}${pathname} cannot be reached: ${reason}.`);
+    throw new OperatorError(`cannot connect to the database at ${host}${pathname}: ${reason}.`);
   }
 }
 
@@ -63,17 +63,21 @@ async function main(): Promise<void> {
     case undefined: {
       const databaseUrl = process.env.DATABASE_URL;
       if (!databaseUrl)
-        throw new OperatorError('DATABASE_URL must be set to migrate a database; `npm start` migrates its own.');
+        throw new OperatorError(
+          'DATABASE_URL must be set to migrate a database; `npm start` migrates the built-in one.',
+        );
       const applied = await applyMigrations(databaseUrl);
-      console.log(applied.length > 0 ? `Applied ${applied.join(', ')}.` : 'Nothing to apply.');
+      console.log(applied.length > 0 ? `Applied ${applied.join(', ')}.` : 'No migrations to apply.');
       return;
     }
     case 'new': {
       if (!label) throw new OperatorError('give the migration a name: npm run db:migration -- NAME');
       const sql = await pendingSql();
-      if (sql === '') console.log('schema.prisma and the migrations agree: nothing to write.');
+      if (sql === '') console.log('schema.prisma and the migrations are in sync; nothing to write.');
       else
-        console.log(`Wrote prisma/migrations/${await writeMigration(label, sql, new Date())}. Read it before it runs.`);
+        console.log(
+          `Wrote prisma/migrations/${await writeMigration(label, sql, new Date())}. Review it before applying it.`,
+        );
       return;
     }
     case 'check': {
@@ -85,7 +89,7 @@ async function main(): Promise<void> {
       return;
     }
     default:
-      throw new OperatorError(`unknown command ${command}: leave it out, or say new or check.`);
+      throw new OperatorError(`unknown command ${command}: use new or check, or omit it to apply migrations.`);
   }
 }
 

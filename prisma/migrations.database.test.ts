@@ -39,7 +39,7 @@ describe('the migrations', () => {
     expect(rows.length).toBeGreaterThan(0);
     expect(rows.every((row: { finished_at: Date | null }) => row.finished_at !== null)).toBe(true);
     const { stdout } = await run(process.execPath, [migrate], { env: { ...process.env, DATABASE_URL: databaseUrl } });
-    expect(stdout).toBe('Nothing to apply.\n');
+    expect(stdout).toBe('No migrations to apply.\n');
   });
 
   it('bring every queue along', async () => {
@@ -96,7 +96,7 @@ describe('the migrations', () => {
     const failure = (await run(process.execPath, [migrate], { env: { ...process.env, DATABASE_URL: unreachable } }).catch((error: unknown) => error)) as { code: number; stderr: string }; // prettier-ignore
     expect(failure.code).toBe(1);
     expect(failure.stderr).toBe(
-      'quorum-dojo: the database at 127.0.0.1:1/dojo cannot be reached: connect ECONNREFUSED 127.0.0.1:1.\n',
+      'quorum-dojo: cannot connect to the database at 127.0.0.1:1/dojo: connect ECONNREFUSED 127.0.0.1:1.\n',
     );
   });
 });

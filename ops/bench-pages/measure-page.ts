@@ -28,7 +28,7 @@ export async function measurePage(url: string, { cookie, countsFile }: Visitor):
     const startedAt = performance.now();
     // Some pages lead on to what is first to be done there: whoever opens them waits for both.
     const response = await fetch(url, { headers: { cookie } });
-    if (response.url.includes('/sign-in')) throw new Error(`${url} takes the instructor for a stranger.`);
+    if (response.url.includes('/sign-in')) throw new Error(`${url} redirected the instructor to sign-in.`);
     const { byteLength } = await response.arrayBuffer();
     return { ms: performance.now() - startedAt, bytes: byteLength, status: response.status };
   };
@@ -38,7 +38,7 @@ export async function measurePage(url: string, { cookie, countsFile }: Visitor):
   };
   const { status, bytes } = await ask();
   if (status === 404) return null;
-  if (status !== 200) throw new Error(`${url} answered ${status}.`);
+  if (status !== 200) throw new Error(`${url} returned ${status}.`);
   for (let index = 1; index < warmUps; index += 1) await ask();
   const before = await readCounts();
   const times: number[] = [];

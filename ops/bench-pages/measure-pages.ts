@@ -25,7 +25,7 @@ interface Site extends MeasuredSite {
 }
 
 export async function measurePages(log: (line: string) => void): Promise<PageFigures[]> {
-  log('Judging the programs of the demo …');
+  log('Judging the demo programs …');
   const approaches = await judgeApproaches(() => undefined);
   return withSite(log, async (site) => {
     const measureWith = async (size: Size): Promise<Map<string, Measured | null>> => {

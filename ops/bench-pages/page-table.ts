@@ -1,12 +1,12 @@
 /** The figures as a table: one line a page. */
 import type { PageFigures } from './measure-pages.ts';
 
-const head = ['page', 'ms', 'of it database', 'queries', 'with 40 learners', 'kB'];
+const head = ['page', 'ms', 'database ms', 'queries', 'with 40 learners', 'kB'];
 
 export function pageTable(figures: readonly PageFigures[]): string {
   const rows = figures.map(({ page, small, large }) =>
     large === null
-      ? [page, 'not there yet', '', '', '', '']
+      ? [page, 'not found', '', '', '', '']
       : [
           page,
           ...[large.ms, large.databaseMs].map((ms) => ms.toFixed(0)),

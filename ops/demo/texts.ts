@@ -21,7 +21,7 @@ export const explanations: Readonly<Record<string, Texts>> = {
   'logical-clocks': sentences(
     [
       'Each process counts its events and sends its count with every message, and the receiver continues from the larger count plus one, so a cause always has a smaller number than its effect.',
-      'Every event adds one to a local counter, every message carries that counter, and a receiver takes the maximum of the two before it adds its own one, which keeps effects after their causes.',
+      'Every event adds one to a local counter, every message carries that counter, and a receiver takes the maximum of the two before adding one, which keeps effects after their causes.',
     ],
     'All processes agree on the same time, so their events can simply be sorted by it.',
     'No clock is synchronised here. Say what a process counts, and what it does with the count in a message.',
@@ -56,13 +56,13 @@ export const paymentArguments: Texts = {
   good: [
     {
       argument: `A client retries until it gets an answer, so a request can arrive any number of times, and a lost answer says nothing about the charge.
-The handler inserts the client’s key before it does anything else. The insert is atomic: one request goes on, the others get a 409.
+The handler inserts the client’s key before it does anything else. The insert is atomic: one request proceeds, the others get a 409.
 
 The charge carries a key derived from the client’s, which makes it safe to repeat after a time-out or a crash. If the process dies after the
 claim, a later request takes the claim over. If it dies after the charge or before the answer is stored, the repeated charge returns the first
-one. A final answer is stored and replayed; a repeat with another body is refused.
+one. A final answer is stored and replayed; a repeat with a different body is rejected.
 
-All of this holds for the 24 hours for which the store and the processor remember keys.`,
+All of this holds for the 24 hours that the store and the processor remember keys.`,
     },
   ],
   weak: {
@@ -71,14 +71,14 @@ answer is returned. If it is not, the card is charged and the key is saved with 
 network is slow and the request is sent again.`,
   },
   reason:
-    'Go through a crash after each step. What does the retry find when the charge went through and nothing was saved?',
+    'Walk through a crash after each step. What does the retry find when the charge went through and nothing was saved?',
 };
 
 type GoodAnalysis = typeof goodGithubAnalysis;
 
 const vagueAnswer = `The detector was at fault, because it reacted to something that was not the real problem. With better monitoring the team would
 have known earlier what was going on, and the outage would have been shorter. This is why companies should invest in good alerts and test them
-regularly, so that everybody knows what to do when one of them rings at night.`;
+regularly, so that everyone knows what to do when one of them fires at night.`;
 
 const analysis = (good: GoodAnalysis, reason: string): Texts => ({
   good: [good],

@@ -23,13 +23,13 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
   const suites = new Map<string, string>();
   for (const kata of katas) {
     const suite = await suiteOfToday(judge, kata);
-    if (suite === null) log(`The judge itself fails on ${kata}, which is left out.`);
+    if (suite === null) log(`Skipping ${kata}: the judge hit an internal error.`);
     else suites.set(kata, suite);
   }
   const left = await listLeft(database, { suites, since });
   const unjudged: string[] = [];
   let judged = 0;
-  const telling = setInterval(() => log(`Judged ${judged} of ${left.length}. Learners’ own work goes first.`), tellMs); // prettier-ignore
+  const telling = setInterval(() => log(`Judged ${judged} of ${left.length}. Learners’ new work takes priority.`), tellMs); // prettier-ignore
   try {
     await judgeAgain(left, { database, judge, signal }, (id, outcome) => {
       judged += 1;

@@ -19,25 +19,25 @@ it('an operator reads who gains a pass, in what, and what the old verdict had sa
     reportText({ ...nothing, judged: 12, gains: [failure, { ...failure, kata: 'logical-clocks', said: '' }] }),
   ).toBe(
     `Ada Lovelace <ada@example.test>
-  raft-election, handed in on 2026-03-01 at 10:05 UTC
-    then  failed: leader-elected
-    now   passed (against the clock and in time)
-  logical-clocks, handed in on 2026-03-01 at 10:05 UTC
-    then  failed
-    now   passed (against the clock and in time)
+  raft-election, submitted on 2026-03-01 at 10:05 UTC
+    was   failed: leader-elected
+    now   passed (timed, within the time limit)
+  logical-clocks, submitted on 2026-03-01 at 10:05 UTC
+    was   failed
+    now   passed (timed, within the time limit)
 
-Judged 12 submissions again. 2 passes for 1 learner.`,
+Rejudged 12 submissions. 2 passes for 1 learner.`,
   );
 });
 
 it('what a learner’s program threw stays on its line of the terminal', () => {
   const said = `\u001b[2J\nAdded 9 passes.${'!'.repeat(1000)}`;
   const lines = reportText({ ...nothing, gains: [{ ...failure, said }] }).split('\n');
-  expect(lines[2]).toMatch(/^ {4}then {2}failed: Added 9 passes\.!+…$/);
+  expect(lines[2]).toMatch(/^ {4}was {3}failed: Added 9 passes\.!+…$/);
 });
 
 it('a failure of the judge and an early end are told', () => {
   const text = reportText({ ...nothing, judged: 1, left: 1, unjudged: ['01a2'] });
-  expect(text).toContain('The judge itself failed on 1');
+  expect(text).toContain('The judge hit an internal error on 1 submission');
   expect(text).toContain('Stopped with 1 submission left.');
 });

@@ -14,9 +14,9 @@ export interface Report {
 }
 
 const worthWords: Record<Worth, string> = {
-  counts: 'against the clock and in time',
-  'is-kept': 'in practice or overtime: kept, not counted',
-  'is-earlier': 'earlier than the pass that this attempt has',
+  counts: 'timed, within the time limit',
+  'is-kept': 'practice or overtime: recorded, but does not count',
+  'is-earlier': 'earlier than this attempt’s existing pass',
 };
 
 export function reportText({ judged, left, unjudged, gains }: Report): string {
@@ -25,15 +25,15 @@ export function reportText({ judged, left, unjudged, gains }: Report): string {
     ...learners.flatMap((own) => [
       `${shown(own[0]!.name)} <${shown(own[0]!.email)}>`,
       ...own.flatMap(({ kata, at, outcome, said, worth }) => [
-        `  ${kata}, handed in on ${at.toISOString().slice(0, 16).replace('T', ' at ')} UTC`,
-        `    then  ${outcome}${said ? `: ${shown(said)}` : ''}`,
+        `  ${kata}, submitted on ${at.toISOString().slice(0, 16).replace('T', ' at ')} UTC`,
+        `    was   ${outcome}${said ? `: ${shown(said)}` : ''}`,
         `    now   passed (${worthWords[worth]})`,
       ]),
       '',
     ]),
-    `Judged ${counted(judged, 'submission')} again. ${gains.length === 0 ? 'Nobody gains a pass.' : `${passesOf(gains.length)} for ${counted(learners.length, 'learner')}.`}`,
-    ...(unjudged.length > 0 ? [`The judge itself failed on ${unjudged.length}, which the next run tries again: ${unjudged.join(', ')}`] : []), // prettier-ignore
-    ...(left > 0 ? [`Stopped with ${counted(left, 'submission')} left. The next run goes on from there.`] : []),
+    `Rejudged ${counted(judged, 'submission')}. ${gains.length === 0 ? 'No new passes.' : `${passesOf(gains.length)} for ${counted(learners.length, 'learner')}.`}`,
+    ...(unjudged.length > 0 ? [`The judge hit an internal error on ${counted(unjudged.length, 'submission')}, which the next run will retry: ${unjudged.join(', ')}`] : []), // prettier-ignore
+    ...(left > 0 ? [`Stopped with ${counted(left, 'submission')} left. Run the command again to continue.`] : []),
   ].join('\n');
 }
 
