@@ -118,7 +118,7 @@ export default {
     may(sim, contract),
     may(check, contract),
     may(kit, contract, sim, check),
-    may(suite, contract, sim, check, kit),
+    may(suite, contract, sim, check, kit, '^content/(katas|examples)/[^/]+/api[.]d[.]ts$'),
     // A static check runs outside the isolate: it may parse, and counts lines as the editor does.
     packages('^content/katas/[^/]+/suite/static/', 'libpg-query'),
     { from: { path: '^content/katas/[^/]+/suite/static/' }, to: { path: '^content/line-(count|limit)[.]ts$' } },
