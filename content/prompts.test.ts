@@ -1,0 +1,13 @@
+import { describe, expect, test } from 'vitest';
+import { catalogue } from './catalogue.ts';
+import { countWords } from './prose.ts';
+import { readKataTexts } from './read-kata.ts';
+
+const wordsPerMinute = 200;
+
+describe.each(catalogue.filter(({ status }) => status === 'open'))('the prompt of $slug', ({ slug, limitMinutes }) => {
+  test('takes less than a quarter of the time limit to read', async () => {
+    const { prompt } = await readKataTexts(slug);
+    expect(countWords(prompt) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
+  });
+});
