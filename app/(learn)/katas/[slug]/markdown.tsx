@@ -2,17 +2,31 @@
 import ReactMarkdown, { type Components } from 'react-markdown';
 import rehypeHighlight from 'rehype-highlight';
 import remarkGfm from 'remark-gfm';
+import { PromptContents } from './prompt-contents.tsx';
+import { rehypeContents } from './prompt-sections.ts';
 
 const components: Components = {
   h1: ({ children }) => <h2 className="prompt-title">{children}</h2>,
-  h2: ({ children }) => <h3>{children}</h3>,
+  h2: ({ children, id, tabIndex }) => (
+    <h3 id={id} tabIndex={tabIndex}>
+      {children}
+    </h3>
+  ),
   h3: ({ children }) => <h4>{children}</h4>,
+  nav: ({ children }) => <PromptContents>{children}</PromptContents>,
   pre: ({ children }) => <pre tabIndex={0}>{children}</pre>,
 };
 
-export function Markdown({ text }: { text: string }) {
+interface MarkdownProps {
+  text: string;
+  /** Adds a table of contents. Use it once per page, because it gives the headings ids. */
+  withContents?: boolean;
+}
+
+export function Markdown({ text, withContents = false }: MarkdownProps) {
+  const plugins = withContents ? [rehypeHighlight, rehypeContents] : [rehypeHighlight];
   return (
-    <ReactMarkdown remarkPlugins={[remarkGfm]} rehypePlugins={[rehypeHighlight]} components={components}>
+    <ReactMarkdown remarkPlugins={[remarkGfm]} rehypePlugins={plugins} components={components}>
       {text}
     </ReactMarkdown>
   );

@@ -64,7 +64,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
       api={shown?.api ?? ''}
       texts={
         shown && {
-          prompt: <Markdown text={shown.prompt} />,
+          prompt: <Markdown text={shown.prompt} withContents />,
           contract: <Markdown text={`~~~~ts\n${shown.api}\n~~~~`} />,
           hints: shown.hints.map((hint, index) => <Markdown key={index} text={hint} />),
         }

@@ -38,7 +38,7 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
         <div className="pane-head">
           <h2>Prompt</h2>
         </div>
-        <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="What is hidden, and why">
+        <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="About from-memory attempts">
           <HiddenPrompt />
         </div>
         {foot}
@@ -48,7 +48,8 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
     <>
       {contentChanged && (
         <p className="note note-ochre mb-4">
-          The prompt has changed since you started. Your attempt goes on as it was; what is judged is today’s suite.
+          The prompt has changed since you started. Your attempt continues, but submissions are judged by the current
+          rules.
         </p>
       )}
       <div className="prose prose-close">{shown.prompt}</div>

@@ -58,7 +58,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       countsAlready={countsAlready(howFar(incident.slug, writings, null))}
       stored={stored}
       facts={<IncidentFacts incident={incident} />}
-      prompt={<Markdown text={texts.prompt} />}
+      prompt={<Markdown text={texts.prompt} withContents />}
       hints={texts.hints.map((hint, index) => (
         <Markdown key={index} text={hint} />
       ))}
