@@ -5,39 +5,39 @@ export const argumentKey: Rubric = {
   lines: [
     {
       id: 'delivery',
-      text: 'Delivery is at least once: the client retries, and an answer that never came says nothing about whether it was charged.',
+      text: 'Delivery is at least once: the client retries, and a missing answer doesn’t tell it whether it was charged.',
       lookFor: ['no claim that delivery is exactly once', 'the ambiguity of a lost reply'],
     },
     {
       id: 'claim',
-      text: 'Of any number of concurrent requests with one key a single one passes the claim, because the store decides, not the handler.',
+      text: 'Only one of several concurrent requests with the same key wins the claim, because the store decides, not the handler.',
       lookFor: ['the unique key and the atomic insert', 'what the losers are told'],
     },
     {
       id: 'downstream',
-      text: 'The charge itself is deduplicated downstream by a key derived from the client’s, so that repeating it after a time-out or crash is safe.',
-      lookFor: ['the same derived key on every try', 'which request body it belongs to'],
+      text: 'The charge itself is deduplicated downstream by a key derived from the client’s, so repeating it after a timeout or crash is safe.',
+      lookFor: ['the same derived key on every retry', 'which request body it belongs to'],
     },
     {
       id: 'replay',
-      text: 'A final outcome is terminal and is replayed to repeats; a repeat with another body is refused.',
+      text: 'A final outcome never changes and is replayed on retries; a retry with a different body is refused.',
       lookFor: ['completed never goes back to in progress', 'the fingerprint of the body'],
     },
     {
       id: 'crash',
-      text: 'It goes through a crash at each step (after the claim, after the charge, before the answer is stored) and says what a retry finds.',
-      lookFor: ['each of the three points', 'who may take over a claim, and how the old owner learns of it'],
+      text: 'It walks through a crash at each step (after the claim, after the charge, before the answer is stored) and says what a retry finds.',
+      lookFor: ['each of the three points', 'who may take over a claim, and how the old owner finds out'],
     },
     {
       id: 'limits',
-      text: 'It names what the argument rests on: the store’s atomicity, the processor’s memory of keys, and the time for which keys are kept.',
+      text: 'It names its assumptions: the store’s atomicity, the processor’s memory of keys, and how long keys are kept.',
       lookFor: ['24 hours', 'what happens after that'],
     },
   ],
   model: '',
   traps: [
-    '“Exactly once”, without saying of what: delivery is not, the effect is.',
+    '“Exactly once”, without saying what: the effect happens once, but delivery may not.',
     'Transactions around a call to another system.',
-    'Only the happy path and the duplicate are argued; the crash is not.',
+    'Covering the happy path and duplicates, but not crashes.',
   ],
 };

@@ -39,12 +39,12 @@ const listed = new Intl.ListFormat('en', { type: 'conjunction' });
 
 /** What is said of a field that is longer than it may be; `unit` in the plural. */
 export const tooLong = (field: string, size: number, limit: number, unit = 'characters'): string =>
-  `${field} has ${figure.format(size)} ${unit}; ${figure.format(limit)} is the most.`;
+  `${field} has ${figure.format(size)} ${unit}; the limit is ${figure.format(limit)}.`;
 
 export const incidentFinding = (incident: string): Finding =>
   incident === ''
     ? { check: 'incident', state: 'missing', blocks: true, message: 'Choose an incident.' }
-    : { check: 'incident', state: 'held', blocks: false, message: 'An incident is chosen.' };
+    : { check: 'incident', state: 'held', blocks: false, message: 'Incident chosen.' };
 
 /** `words`: of each answer. */
 export function answersFinding(words: readonly number[]): Finding {
@@ -54,14 +54,14 @@ export function answersFinding(words: readonly number[]): Finding {
   if (open.length === 0) return { ...about, state: 'held', blocks: false, message: 'All six questions are answered.' };
   const numbers = listed.format(open.map(String));
   const which = open.length === 1 ? `Question ${numbers} needs an answer` : `Questions ${numbers} need answers`;
-  const message = `${which} of ${leastWordsPerAnswer} words or more: a no needs its reason.`;
+  const message = `${which} of at least ${leastWordsPerAnswer} words. Even a no needs a reason.`;
   return { ...about, state: 'missing', blocks: true, message };
 }
 
 /** `words`: of all answers. */
 export function wordsFinding(words: number): Finding {
   const { least, most } = totalWords;
-  const soFar = `${counted(words, 'word')} of ${least} to ${figure.format(most)}`;
+  const soFar = `${counted(words, 'word')} (${least} to ${figure.format(most)} required)`;
   const about = { check: 'words', words } as const;
   if (words < least)
     return { ...about, state: 'too-few', blocks: true, message: `${soFar}: ${figure.format(least - words)} to go.` };
@@ -79,8 +79,8 @@ export function quotationFinding(words: number): Finding {
   const has = `The quotation has ${counted(words, 'word')}`;
   if (words < least) return { ...about, state: 'too-short', blocks: true, message: `${has}: quote ${least} or more.` };
   if (words > most)
-    return { ...about, state: 'too-long', blocks: true, message: `${has}: one line has ${most} at most.` };
-  return { ...about, state: 'held', blocks: false, message: 'A line is quoted.' };
+    return { ...about, state: 'too-long', blocks: true, message: `${has}: shorten it to ${most} or fewer.` };
+  return { ...about, state: 'held', blocks: false, message: 'Quotation added.' };
 }
 
 /** How a quotation stands to the report. `not-checked`: the operator has imported none. */
@@ -89,7 +89,7 @@ export type Verbatim = 'held' | 'not-found' | 'not-checked';
 const verbatimMessages: Record<Verbatim, string> = {
   held: 'Found word for word in the report.',
   'not-found':
-    'Not found in the report as it is stored here. You can hand in: the reviewer will look at the quotation. It usually helps to quote one stretch, without gaps.',
+    'Not found in the stored report. Try quoting one unbroken passage. You can still submit: the reviewer will check the quotation.',
   'not-checked': 'Not checked: the report is not stored here.',
 };
 

@@ -3,7 +3,7 @@ import type { Kata } from '../../kata.ts';
 export const kata: Kata = {
   slug: 'outage-postmortem',
   title: 'Outage postmortem',
-  summary: 'Read a real outage and name what the textbook calls it.',
+  summary: 'Explain a real outage in textbook terms.',
   limitMinutes: 60,
   languages: [],
   prose: 'analysis',

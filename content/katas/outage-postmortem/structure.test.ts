@@ -23,10 +23,10 @@ describe('a complete analysis', () => {
 
   test('is told how each check stands, in the order of the page', () => {
     expect(messages(good)).toEqual([
-      'An incident is chosen.',
+      'Incident chosen.',
       'All six questions are answered.',
-      expect.stringMatching(/^4\d\d words of 400 to 1,200\.$/),
-      'A line is quoted.',
+      expect.stringMatching(/^4\d\d words \(400 to 1,200 required\)\.$/),
+      'Quotation added.',
       'Not checked: the report is not stored here.',
       '6 of 15 concepts cited.',
     ]);
@@ -54,10 +54,10 @@ describe('an analysis with', () => {
 
 describe('words', () => {
   test.each([
-    [totalWords.least - 1, 'too-few', '399 words of 400 to 1,200: 1 to go.'],
-    [totalWords.least, 'held', '400 words of 400 to 1,200.'],
-    [totalWords.most, 'held', '1,200 words of 400 to 1,200.'],
-    [totalWords.most + 1, 'too-many', '1,201 words of 400 to 1,200: 1 too many.'],
+    [totalWords.least - 1, 'too-few', '399 words (400 to 1,200 required): 1 to go.'],
+    [totalWords.least, 'held', '400 words (400 to 1,200 required).'],
+    [totalWords.most, 'held', '1,200 words (400 to 1,200 required).'],
+    [totalWords.most + 1, 'too-many', '1,201 words (400 to 1,200 required): 1 too many.'],
   ])('in all: %i are %s', (total, state, message) => {
     const rest = words(total - 5 * leastWordsPerAnswer);
     const answers = withAnswers(Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, at === 5 ? rest : words(leastWordsPerAnswer)]))); // prettier-ignore
@@ -71,7 +71,7 @@ describe('words', () => {
       state: 'missing',
       answered: 4,
       open: [1, 4],
-      message: 'Questions 1 and 4 need answers of 20 words or more: a no needs its reason.',
+      message: 'Questions 1 and 4 need answers of at least 20 words. Even a no needs a reason.',
     });
   });
 
@@ -99,14 +99,18 @@ describe('hostile input', () => {
   const hundredKilobytes = 'x'.repeat(100_000);
 
   test.each([
-    ['an answer', { answers: withSecond(hundredKilobytes) }, 'This answer has 100,000 characters; 10,000 is the most.'],
-    ['the quotation', { quotation: hundredKilobytes }, 'The quotation has 100,000 characters; 1,000 is the most.'],
-    ['the incident', { incident: hundredKilobytes }, 'The incident’s name has 100,000 characters; 100 is the most.'],
-    ['a concept', { concepts: [hundredKilobytes] }, 'The name of a concept has 100,000 characters; 100 is the most.'],
+    [
+      'an answer',
+      { answers: withSecond(hundredKilobytes) },
+      'This answer has 100,000 characters; the limit is 10,000.',
+    ],
+    ['the quotation', { quotation: hundredKilobytes }, 'The quotation has 100,000 characters; the limit is 1,000.'],
+    ['the incident', { incident: hundredKilobytes }, 'The incident’s name has 100,000 characters; the limit is 100.'],
+    ['a concept', { concepts: [hundredKilobytes] }, 'The name of a concept has 100,000 characters; the limit is 100.'],
     [
       'a list of concepts',
       { concepts: Array<string>(51).fill('quorums') },
-      'No more than the fifteen concepts can be cited.',
+      'You can only cite the fifteen concepts in the glossary.',
     ],
   ])('of 100 kB in %s is refused with a clear message', (_where, overlay, message) => {
     const parsed = analysisSchema.safeParse({ ...good, ...overlay });
@@ -128,7 +132,7 @@ describe('hostile input', () => {
       ...good,
       answers: [...answers.slice(0, 5), `${answers[5]}x`] as Analysis['answers'],
     });
-    expect(longer.map(({ message }) => message)).toEqual(['Answer 6 has 10,001 characters; 10,000 is the most.']);
+    expect(longer.map(({ message }) => message)).toEqual(['Answer 6 has 10,001 characters; the limit is 10,000.']);
   });
 
   test('markup and bidirectional characters are text: kept as they are, counted as words', () => {

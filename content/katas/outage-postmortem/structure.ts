@@ -45,7 +45,7 @@ export const analysisSchema = z.strictObject({
   /** Ids of the glossary. */
   concepts: z
     .array(bounded('The name of a concept', fieldLimits.concept))
-    .max(fieldLimits.concepts, { error: 'No more than the fifteen concepts can be cited.' }),
+    .max(fieldLimits.concepts, { error: 'You can only cite the fifteen concepts in the glossary.' }),
 });
 export type Analysis = z.infer<typeof analysisSchema>;
 

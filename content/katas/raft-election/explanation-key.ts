@@ -5,12 +5,12 @@ export const explanationKey: Rubric = {
   lines: [
     {
       id: 'one-vote',
-      text: 'A node grants at most one vote in a term.',
-      lookFor: ['per term, not for ever', 'first come, first served is fine'],
+      text: 'A node grants at most one vote per term.',
+      lookFor: ['per term, not forever', 'first come, first served is fine'],
     },
     {
       id: 'durable',
-      text: 'It remembers the vote across a crash: on disk before the answer leaves.',
+      text: 'It remembers the vote across a crash: the vote is on disk before the reply is sent.',
       lookFor: ['durable, saved, on disk', 'before replying'],
     },
     {
@@ -25,7 +25,7 @@ export const explanationKey: Rubric = {
   model:
     'A leader needs the votes of a majority, any two majorities share a node, and no node votes twice in a term, even across a crash, because its vote is on disk before it is sent.',
   traps: [
-    'A time-out makes sure of it: randomised timers only make split votes rare.',
+    'Timeouts guarantee it: randomised timers only make split votes rare.',
     'The old leader notices that it was replaced.',
     'A partition cannot have two leaders: it can, in different terms.',
   ],

@@ -3,7 +3,7 @@ import type { Kata } from '../../kata.ts';
 export const kata: Kata = {
   slug: 'raft-election',
   title: 'Raft leader election',
-  summary: 'Elect one leader per term, whatever crashes, splits or arrives twice.',
+  summary: 'Elect one leader per term, despite crashes, partitions and duplicates.',
   limitMinutes: 60,
   languages: ['typescript', 'javascript'],
   status: 'open',
