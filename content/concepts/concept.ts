@@ -6,7 +6,7 @@ export interface Concept {
   name: string;
   /** Two to four sentences. */
   definition: string;
-  /** Completes "at work where …": what a story must contain to show this concept. */
+  /** Completes "It applies when …": what a story must contain to show this concept. */
   atWorkWhere: string;
   /**
    * A story of it going wrong, 60 to 120 words. Invented: a real incident told under the name of its concept would answer the questions that

@@ -4,10 +4,10 @@ export const consensus: Concept = {
   id: 'consensus',
   name: 'Consensus and FLP',
   definition:
-    'Several nodes settle on one value: no two decide differently, what is decided was proposed by someone, and every node that does not fail decides in the end. Fischer, Lynch and Paterson proved that with no bound on delays no deterministic protocol can promise all three if even one node may crash. Real protocols keep agreement always, and give up progress while the network misbehaves or a majority is missing.',
-  atWorkWhere: 'several parties must settle on one value, and settle on two, or never',
+    'Several nodes settle on one value: no two decide differently, the chosen value was proposed by someone, and every node that does not fail eventually decides. Fischer, Lynch and Paterson proved that with no bound on delays no deterministic protocol can promise all three if even one node may crash. Real protocols always preserve agreement, and give up progress while the network misbehaves or a majority is missing.',
+  atWorkWhere: 'several parties must settle on one value, but settle on two or never settle',
   goesWrong:
-    'Three gate controllers at a railway junction must agree which of two trains goes first. Each proposes the train that it saw, sends its choice to the others, and adopts the first proposal that reaches it. All messages arrive; but they arrive in different orders, and two controllers clear the eastbound train while one clears the westbound. No controller failed and nobody was cut off. Adopting what one hears first is not a decision, since nothing makes all hear the same thing first. A decision needs a second step: a value counts only when a majority has accepted it in the same numbered round.',
+    'Three gate controllers at a railway junction must agree which of two trains goes first. Each proposes the train that it saw, sends its choice to the others, and adopts the first proposal that reaches it. All messages arrive, but in different orders, and two controllers clear the eastbound train while one clears the westbound. No controller failed and nobody was cut off. Adopting the first proposal you hear is not a decision, since nothing makes everyone hear the same thing first. A decision needs a second step: a value counts only when a majority has accepted it in the same numbered round.',
   katas: ['raft-election'],
   incidents: ['etcd-2022-04', 'roblox-2021-10-28', 'cloudflare-2020-11-02'],
   source: {
@@ -23,12 +23,12 @@ export const consensus: Concept = {
     {
       id: 'quorums',
       difference:
-        'A quorum is a tool: two majorities share a member. Consensus is the guarantee that is built with it, and needs rounds and rules besides.',
+        'A quorum is a tool: two majorities share a member. Consensus is the guarantee built with it, and also needs rounds and rules.',
     },
     {
       id: 'replication',
       difference:
-        'Agreement on the order of changes does not yet make the copies equal: each must also apply them, once, the same way.',
+        'Agreement on the order of changes is not enough to make the copies equal: each must also apply them, once, the same way.',
     },
   ],
 };

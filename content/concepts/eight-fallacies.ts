@@ -17,23 +17,22 @@ export const eightFallacies: readonly Fallacy[] = [
   {
     id: 'F2',
     name: 'Latency is zero',
-    truth:
-      'Every round trip takes time that distance sets and load stretches, and a design that makes many of them adds it all up.',
+    truth: 'Every round trip takes time, which grows with distance and load, and many round trips add up.',
   },
   {
     id: 'F3',
     name: 'Bandwidth is infinite',
-    truth: 'Links, queues and devices carry so much and no more, and what exceeds it waits, is lost, or is sent again.',
+    truth: 'Links, queues and devices have limited capacity, and excess traffic is queued, dropped or resent.',
   },
   {
     id: 'F4',
     name: 'The network is secure',
-    truth: 'Others can send, read and change messages, so that what arrives is a claim until it has been checked.',
+    truth: 'Others can send, read and change messages, so a message can’t be trusted until it has been checked.',
   },
   {
     id: 'F5',
     name: 'Topology doesn’t change',
-    truth: 'Machines, addresses and routes come and go while the system runs, by plan and by accident.',
+    truth: 'Machines, addresses and routes come and go while the system runs, by design and by accident.',
   },
   {
     id: 'F6',
@@ -44,7 +43,7 @@ export const eightFallacies: readonly Fallacy[] = [
     id: 'F7',
     name: 'Transport cost is zero',
     truth:
-      'Moving data takes processors, memory, threads and money at both ends, and the price grows with the number of peers.',
+      'Moving data takes CPU, memory, threads and money at both ends, and the price grows with the number of peers.',
   },
   {
     id: 'F8',

@@ -4,11 +4,11 @@ export const failureDetectors: Concept = {
   id: 'failure-detectors',
   name: 'Failure detectors',
   definition:
-    'A mechanism that guesses which nodes have failed, from missing heartbeats or failing probes. It trades completeness (every failed node is suspected in the end) against accuracy (no healthy node is): without a bound on delay no timeout gives both. A detector may be too aggressive, too slow, blind to the fault at hand, or right about a fact and unhelpful to the decision that hangs on it.',
+    'A mechanism that guesses which nodes have failed, from missing heartbeats or failing probes. It trades completeness (every failed node is eventually suspected) against accuracy (no healthy node is): without a bound on delay no timeout gives both. A detector may be too aggressive, too slow, blind to the fault at hand, or right about a fact but unhelpful for the decision that depends on it.',
   atWorkWhere:
     'a judgement that something is alive or dead comes too early, too late, or from looking at the wrong thing',
   goesWrong:
-    'A courier firm’s dispatcher drops any van whose tablet has been silent for ten seconds, and gives its parcels to the next. In the tunnel under the river, tablets are silent for forty. Every morning at eight, vans that are driving perfectly well lose their tours, other vans turn back to fetch parcels that are already on the road, and the extra traffic in the tunnel makes the silence longer. Nothing had failed but the guess. A limit longer than the tunnel would be slower to find a van that has really broken down; which of the two errors costs more is a decision, and nobody had made it.',
+    'A courier firm’s dispatcher drops any van whose tablet has been silent for ten seconds, and gives its parcels to the next. In the tunnel under the river, tablets are silent for forty. Every morning at eight, vans that are driving perfectly well lose their rounds, other vans turn back to fetch parcels that are already on the road, and the extra traffic in the tunnel makes the silence longer. Nothing had failed but the guess. A limit longer than the tunnel would be slower to find a van that has really broken down; which of the two errors costs more is a decision, and nobody had made it.',
   katas: ['raft-election', 'outage-postmortem'],
   incidents: ['stripe-2019-07-10', 'facebook-2021-10-04', 'cloudflare-2023-10-30', 'github-2012-12-22'],
   source: {
@@ -19,12 +19,12 @@ export const failureDetectors: Concept = {
     {
       id: 'failure-models',
       difference:
-        'What may go wrong is the model; how one comes to believe that it has gone wrong is the detector. A crash that is noticed at once is no fault of the detector.',
+        'The model says what may go wrong; the detector is how you conclude that it has. If a crash is noticed immediately, the detector isn’t at fault.',
     },
     {
       id: 'overload',
       difference:
-        'A hasty detector can cause overload by expelling the slow. The question is which came first: a wrong verdict, or too much work.',
+        'A hasty detector can cause overload by evicting slow nodes. The question is which came first: a wrong verdict, or too much work.',
     },
     {
       id: 'leader-election',

@@ -4,10 +4,10 @@ export const fallacies: Concept = {
   id: 'fallacies',
   name: 'Fallacies of distributed computing',
   definition:
-    'Eight assumptions that newcomers make about a network and that are all false: it is reliable, latency is zero, bandwidth is infinite, it is secure, topology does not change, there is one administrator, transport costs nothing, and it is the same everywhere. Each makes a remote call look like a local one. A design that rests on one of them works until the day on which the network does not.',
-  atWorkWhere: 'a design treats what is remote as if it were local, and everything then does what it always did',
+    'Eight false assumptions that newcomers make about a network: it is reliable, latency is zero, bandwidth is infinite, it is secure, topology does not change, there is one administrator, transport costs nothing, and it is the same everywhere. Each makes a remote call look like a local one. A design that relies on one of them works until the day the network proves it wrong.',
+  atWorkWhere: 'a design treats something remote as if it were local, and fails even though every part works as usual',
   goesWrong:
-    'A warehouse moves its database to another city to save rent. The stock page, which asks for each of 300 articles in a query of its own, had taken a third of a second; each query now crosses 40 milliseconds of cable and back, and the page takes half a minute. Nothing is broken and no component is slow: the page was written as if a query cost the same wherever the answer lives. The team doubles the database’s memory, which changes nothing. Asking once for all 300 articles brings the page back to under a second.',
+    'A warehouse moves its database to another city to save rent. The stock page, which runs a separate query for each of 300 items, used to take a third of a second; each query now crosses 40 milliseconds of cable and back, and the page takes half a minute. Nothing is broken and no component is slow: the page was written as if a query cost the same wherever the answer lives. The team doubles the database’s memory, which changes nothing. Asking once for all 300 items brings the page back to under a second.',
   katas: ['outage-postmortem'],
   incidents: ['aws-2021-12-07', 'aws-kinesis-2020-11-25', 'github-2018-10-21'],
   source: {
@@ -23,7 +23,7 @@ export const fallacies: Concept = {
     {
       id: 'overload',
       difference:
-        'Both may end in slowness. Overload is more work than the capacity; a fallacy is there when each step is prompt and there are simply too many of them in a row.',
+        'Both may end in slowness. Overload is more work than the system can handle; with a fallacy, each step is fast and there are simply too many of them in a row.',
     },
   ],
 };

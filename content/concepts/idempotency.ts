@@ -4,10 +4,10 @@ export const idempotency: Concept = {
   id: 'idempotency',
   name: 'Delivery and idempotency',
   definition:
-    'A request without a reply may have been carried out or not, and the caller cannot tell. To try again risks doing it twice, to give up risks not doing it at all; no transport removes that choice. What removes its harm is an operation that may be repeated: the caller names the intent with a key, and the receiver records key, effect and answer together, so that the second request finds the first one’s answer.',
+    'A request without a reply may or may not have been carried out, and the caller cannot tell. Retrying risks doing it twice, and giving up risks not doing it at all; no transport removes that choice. The solution is an operation that is safe to repeat: the caller names the intent with a key, and the receiver records key, effect and answer together, so that the second request finds the first one’s answer.',
   atWorkWhere: 'something is done twice, or not at all, because nobody could tell whether it had been done',
   goesWrong:
-    'A hotel’s booking page calls the payment provider and waits five seconds. On a busy evening the charge succeeds, but the answer needs seven. The page says “please try again”, the guest does, and pays twice. The developer raises the limit to thirty seconds, and the complaints become fewer and stay. A reply that is lost never comes, however long one waits. The mend is a key that is made when the guest presses the button for the first time and sent with every try: the provider, which has seen it before, returns the first charge instead of making a second.',
+    'A hotel’s booking page calls the payment provider and waits five seconds. On a busy evening the charge succeeds, but the answer takes seven. The page says “please try again”, the guest does, and pays twice. The developer raises the limit to thirty seconds, and the complaints drop but don’t stop. A lost reply never arrives, however long you wait. The fix is a key, created when the guest first presses the button and sent with every retry: the provider, which has seen it before, returns the first charge instead of making a second.',
   katas: ['idempotent-payments'],
   incidents: [],
   source: {
@@ -18,16 +18,17 @@ export const idempotency: Concept = {
     {
       id: 'overload',
       difference:
-        'Whether a retry is safe to repeat is idempotency. How many retries the other side can bear is overload.',
+        'Whether a retry is safe to repeat is idempotency. How many retries the other side can handle is overload.',
     },
     {
       id: 'replication',
-      difference: 'Double records from a repeated request are two effects of one intent, not two copies of one record.',
+      difference:
+        'Duplicate records from a repeated request are two effects of one intent, not two copies of one record.',
     },
     {
       id: 'failure-models',
       difference:
-        'That a process may crash between two steps is the model; that mark and effect must stand or fall together is what follows for delivery.',
+        'The model says a process may crash between two steps. For delivery, that means the effect and the record of it must be atomic.',
     },
   ],
 };

@@ -4,10 +4,10 @@ export const partitions: Concept = {
   id: 'partitions',
   name: 'Partitions and CAP',
   definition:
-    'A partition splits nodes into groups that work but cannot reach each other. While it lasts, a node that is asked must either answer from what its side knows, or refuse: no system gives linearizable answers and an answer from every node (Gilbert and Lynch’s form of CAP). When nothing is split the same trade remains in milder form, between latency and consistency: whoever answers without asking the far copy answers sooner and may be wrong.',
-  atWorkWhere: 'one must choose between answering at once with what is known here and waiting for those out of reach',
+    'A partition splits nodes into groups that work but cannot reach each other. While it lasts, a node that is asked must either answer from what its side knows, or refuse: no system gives linearizable answers and an answer from every node (Gilbert and Lynch’s form of CAP). When nothing is split the same trade-off remains in milder form, between latency and consistency: a node that answers without asking the remote copy is faster but may be wrong.',
+  atWorkWhere: 'a node must choose between answering now from local data and waiting for nodes it can’t reach',
   goesWrong:
-    'An airline books seats at two sites, each with the full plan. A digger cuts the cable between them for an afternoon. Both sites keep selling, because the management has promised that a customer is never turned away, and 61 seats are sold twice. The next afternoon’s post-mortem asks for a better cable. A better cable makes the choice rarer and does not remove it: with the other site out of reach, a site can refuse the sale, sell from an allotment that is its own, or sell twice and settle later. The airline had chosen the third, without knowing that it had chosen.',
+    'An airline books seats at two sites, each with the full seating plan. A digger cuts the cable between them for an afternoon. Both sites keep selling, because management has promised that a customer is never turned away, and 61 seats are sold twice. The next afternoon’s post-mortem asks for a better cable. A better cable makes the choice rarer but does not remove it: with the other site out of reach, a site can refuse the sale, sell from its own allocation, or sell twice and settle later. The airline had chosen the third, without knowing that it had chosen.',
   katas: ['raft-election'],
   incidents: ['github-2018-10-21', 'pagerduty-2013-04-13'],
   source: {
@@ -28,7 +28,7 @@ export const partitions: Concept = {
     {
       id: 'fallacies',
       difference:
-        '“The network is reliable” is why nobody thought of the cut. What to answer while it lasts is the question of this concept.',
+        '“The network is reliable” is why nobody thought of the cut. This concept is about what to answer while it lasts.',
     },
   ],
 };

@@ -4,11 +4,11 @@ export const replication: Concept = {
   id: 'replication',
   name: 'Replication and consistency',
   definition:
-    'Several copies of the same data, and the rules for what a read of one of them may return. Synchronous copies cost waiting; asynchronous ones lag, so that a reader may miss its own write and a failover may lose what was already confirmed. A copy repeats mistakes as faithfully as good writes: replication is not backup.',
+    'Several copies of the same data, and the rules for what a read of one of them may return. Synchronous copies add latency; asynchronous ones lag, so a reader may miss its own write and a failover may lose what was already confirmed. A copy repeats mistakes as faithfully as good writes: replication is not backup.',
   atWorkWhere:
     'a copy is behind, was promoted without the latest writes, or repeated a mistake that only a backup could undo',
   goesWrong:
-    'A bookshop lets customers change their delivery address on one database and shows order pages from a copy a few seconds behind. A customer corrects the street, sees the old one, corrects it again, and telephones. Support reads the copy as well and promises to look into it. On the following night a script sets every street to an empty string; the copies take over the empty strings within a second, all of them, and a failover to any is a failover to nothing. What helps the first night is reading one’s own writes from the main copy, what helps the second is a backup that somebody has restored before.',
+    'A bookshop lets customers change their delivery address on one database and shows order pages from a copy a few seconds behind. A customer corrects the street, sees the old one, corrects it again, and phones. Support reads the copy as well and promises to look into it. On the following night a script sets every street to an empty string; the copies all apply the change within a second, so failing over is useless. The fix for the first problem is reading your own writes from the main copy; for the second, it is a backup that someone has tested.',
   katas: ['outage-postmortem'],
   incidents: ['gitlab-2017-01-31', 'github-2018-10-21', 'etcd-2022-04', 'google-cloud-2025-06-12'],
   source: {
@@ -29,7 +29,7 @@ export const replication: Concept = {
     {
       id: 'leader-election',
       difference:
-        'Whom to promote is the election’s question. How much the promoted copy is missing was settled long before, by how it is fed.',
+        'The election decides which copy to promote. How much the promoted copy is missing was settled long before, by how it is replicated.',
     },
   ],
 };

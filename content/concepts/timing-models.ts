@@ -5,7 +5,7 @@ export const timingModels: Concept = {
   name: 'Timing models',
   definition:
     'What a design may assume about delays. In a synchronous system every message and every step takes at most a known time; in an asynchronous one there is no bound at all; in a partially synchronous one a bound exists but is unknown, or holds only from some unknown moment on. Sound protocols never let safety depend on a bound, and promise progress only while one holds.',
-  atWorkWhere: 'something is right only as long as a delay stays below a limit that nobody guarantees',
+  atWorkWhere: 'something is correct only as long as a delay stays below a limit that nobody guarantees',
   goesWrong:
     'A printing plant has two controllers, and either may start the press. Each asks the other “are you printing?” and, after 100 milliseconds without an answer, takes the silence for a no. In three years of tests the slowest answer took nine. Then one controller is moved onto a shared host, which stops it for two seconds while another guest is migrated. The other waits its 100 milliseconds and starts; the first wakes, still in the middle of its own start. Both feed paper. The limit of 100 was an observation that had been promoted to a law.',
   katas: ['raft-election', 'outage-postmortem'],
@@ -18,7 +18,7 @@ export const timingModels: Concept = {
     {
       id: 'physical-clocks',
       difference:
-        'A timing model is about how long things take; physical clocks are about what the time is. Delays can break a system whose clocks are all right.',
+        'A timing model is about how long things take; physical clocks are about what the time is. Delays can break a system whose clocks are all accurate.',
     },
     {
       id: 'failure-detectors',
@@ -28,7 +28,7 @@ export const timingModels: Concept = {
     {
       id: 'consensus',
       difference:
-        'That agreement may take for ever without a bound is a theorem about consensus; the bound itself, and when it holds, is the timing model.',
+        'That agreement may take forever without a bound is a theorem about consensus; the bound itself, and when it holds, is the timing model.',
     },
   ],
 };

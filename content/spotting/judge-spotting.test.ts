@@ -57,7 +57,7 @@ test('a pick that nobody foresaw is answered with what the story would have to c
   expect(wrong).toEqual([
     {
       id: 'physical-clocks',
-      why: 'It is at work where the time of day, a clock that moved or disagreed, or an expiry date decides the outcome. That is not what decides this story.',
+      why: 'It applies when the time of day, a clock that moved or disagreed, or an expiry date decides the outcome. That isn’t the main issue in this story.',
     },
   ]);
 });

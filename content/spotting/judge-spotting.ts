@@ -27,5 +27,5 @@ export function judgeSpotting(vignette: Vignette, picked: readonly string[]): Sp
 function whyWrong(vignette: Vignette, id: string): string {
   if (!isConceptId(id)) return 'There is no such concept in the glossary.';
   const foreseen = vignette.tempting.find((tempting) => tempting.id === id);
-  return foreseen?.why ?? `It is at work where ${conceptOf(id).atWorkWhere}. That is not what decides this story.`;
+  return foreseen?.why ?? `It applies when ${conceptOf(id).atWorkWhere}. That isn’t the main issue in this story.`;
 }

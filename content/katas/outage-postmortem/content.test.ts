@@ -53,7 +53,7 @@ test('loose names are explained where people use them', () => {
   expect(labels('aws-2021-12-07')).toContain('another year');
   for (const slug of ['cloudflare-2023-10-30', 'cloudflare-2023-11-02'])
     expect(labels(slug)).toContain('two incidents');
-  expect(labels('stripe-2019-07-10')).toMatch(/etcd.*names either/);
+  expect(labels('stripe-2019-07-10')).toMatch(/etcd.*mentions neither/);
 });
 
 describe.each(incidents)('$slug', (incident: Incident) => {

@@ -3,16 +3,16 @@ import type { Vignette } from '../vignette.ts';
 export const idempotencyVignettes: readonly Vignette[] = [
   {
     id: 'bank-call',
-    text: 'A bicycle shop’s till asks the bank to take 1,240 from a customer’s account. For eight seconds nothing comes back; the till gives up and asks again, and this time the answer is “done”. On the evening’s statement the money has been taken two times. The bank shows its journal: both requests arrived, both were carried out in a fifth of a second, and both answers were sent. The first answer was lost on a bad mobile link. The shop’s programmer sets the till to wait for a minute.',
+    text: 'A bicycle shop’s till asks the bank to take 1,240 from a customer’s account. For eight seconds nothing comes back; the till gives up and asks again, and this time the answer is “done”. On the evening’s statement the money has been taken twice. The bank shows its log: both requests arrived, both were carried out in a fifth of a second, and both answers were sent. The first answer was lost on a bad mobile link. The shop’s programmer sets the till to wait for a minute.',
     concepts: ['idempotency'],
     tempting: [
       {
         id: 'failure-models',
-        why: 'A lost answer is the most common fault of all, and the till was prepared for it. Its way of being prepared took the money twice.',
+        why: 'A lost answer is the most common fault of all, and the till was prepared for it. It was the retry that took the money twice.',
       },
       {
         id: 'overload',
-        why: 'The bank was quick, and one more request is no burden. And a lost answer never arrives, however long one waits.',
+        why: 'The bank was quick, and one more request is no burden. And a lost answer never arrives, however long you wait.',
       },
       {
         id: 'failure-detectors',
@@ -23,11 +23,11 @@ export const idempotencyVignettes: readonly Vignette[] = [
         why: 'The programmer did expect the link to lose things, hence the second request. He did not think about what had become of the first.',
       },
     ],
-    why: 'Without an answer, the first request may or may not have been carried out. It may only be sent again if doing it again changes nothing: with a key, made once per purchase, by which the bank recognises it.',
+    why: 'Without an answer, the first request may or may not have been carried out. Resending is safe only if a repeat changes nothing, which takes a key, created once per purchase, that lets the bank recognise it.',
   },
   {
     id: 'marked-first',
-    text: 'A wholesaler’s invoice robot takes batches of 900 orders from a queue. For each it first marks all as done, so that no other robot takes them as well, and then writes the invoices. In March it is switched off between the two. The queue, asked the next day, is certain: 900 delivered, 900 done. Not one invoice exists, and nothing will ever offer these orders to a robot again. The queue’s maker points out that none of them was delivered more often than it should be.',
+    text: 'A wholesaler’s invoice robot takes batches of 900 orders from a queue. It first marks the whole batch as done, so that no other robot takes them as well, and then writes the invoices. In March it is switched off between the two. The queue, asked the next day, is certain: 900 delivered, 900 done. Not one invoice exists, and nothing will ever offer these orders to a robot again. The queue’s vendor points out that none of them was delivered more often than it should be.',
     concepts: ['idempotency'],
     tempting: [
       {
@@ -36,18 +36,18 @@ export const idempotencyVignettes: readonly Vignette[] = [
       },
       {
         id: 'failure-models',
-        why: 'A robot may be switched off at any moment; everybody knew. What follows for the order of the two steps is the point.',
+        why: 'Everyone knew that a robot can be switched off at any moment. The point is what that means for the order of the two steps.',
       },
       {
         id: 'consensus',
         why: 'Only one robot is involved, and it contradicts nobody.',
       },
     ],
-    why: 'Mark first and a stop in between loses the work; work first and a stop repeats it. Either the two must stand or fall together, or work comes first and must bear repeating.',
+    why: 'Mark first and a stop in between loses the work; work first and a stop repeats it. Either the two steps must be atomic, or the work must come first and be safe to repeat.',
   },
   {
     id: 'greenhouse',
-    text: 'A nursery’s hub talks to the heating of its greenhouses by radio. The command is “two degrees warmer”. Radio is bad in winter, so the hub sends it until a confirmation comes, as its makers, who know radio, have planned. On the coldest night of the year the commands get through and the confirmations do not. The heating carries out each command as it comes. At six in the morning the hub receives its first confirmation, is content, and stops. It is 41 degrees among the orchids.',
+    text: 'A nursery’s hub talks to the heating of its greenhouses by radio. The command is “two degrees warmer”. Reception is poor in winter, so the hub is designed to resend the command until a confirmation arrives. On the coldest night of the year the commands get through and the confirmations do not. The heating carries out each command as it comes. At six in the morning the hub receives its first confirmation and stops. It is 41 degrees among the orchids.',
     concepts: ['idempotency'],
     tempting: [
       {
@@ -60,9 +60,9 @@ export const idempotencyVignettes: readonly Vignette[] = [
       },
       {
         id: 'overload',
-        why: 'Heating and radio could bear far more commands than these. It is what each command says that adds up.',
+        why: 'The heating and the radio could handle far more commands than this. The problem is that the commands’ effects add up.',
       },
     ],
-    why: 'To repeat until confirmed is right only for commands that can bear it. “Heat to 21 degrees” could have been sent all night.',
+    why: 'Retrying until confirmed works only for commands that are safe to repeat. “Heat to 21 degrees” could have been sent all night.',
   },
 ];

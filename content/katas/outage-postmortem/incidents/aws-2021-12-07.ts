@@ -8,10 +8,10 @@ export const incident: Incident = {
   published: '10 December 2021',
   duration: '6 hours and 52 minutes; backlogs until 6:40 PM PST',
   began: '2021-12-07',
-  summary: `From 7:30 AM PST on 7 December 2021 AWS was in trouble in Northern Virginia (US-EAST-1). Customers found that much of what
-manages their resources did not work: the programming interface of EC2, the console, and changes to Route 53 among others. Virtual
-machines that were running went on running. First measures, by 9:28 AM, did not end it. At 2:22 PM, after 6 hours and 52 minutes, the
-disturbance itself was over; what had piled up was worked off by 6:40 PM. The summary is of 10 December.`,
+  summary: `From 7:30 AM PST on 7 December 2021 AWS had problems in Northern Virginia (US-EAST-1). Many of the tools for managing customer
+resources stopped working, including the EC2 API, the console and changes to Route 53. Virtual machines that were already running kept
+running. Initial mitigations, in place by 9:28 AM, did not end it. At 2:22 PM, after 6 hours and 52 minutes, the disruption itself was
+over; backlogs were cleared by 6:40 PM. The summary is dated 10 December.`,
   sources: [
     {
       what: 'The publisher’s summary',
@@ -20,5 +20,5 @@ disturbance itself was over; what had piled up was worked off by 6:40 PM. The su
       copy: 'publisher',
     },
   ],
-  labels: ['“The Kinesis one” is another year’s: that was 25 November 2020, in the same region.'],
+  labels: ['“The Kinesis one” is from another year: that was 25 November 2020, in the same region.'],
 };

@@ -8,13 +8,13 @@ export const incident: Incident = {
   published: 'late November 2020',
   duration: 'about 17 hours',
   began: '2020-11-25',
-  summary: `Kinesis takes in streams of records, for customers and for other services of AWS. Only retellings of the publisher’s summary
-could be read here, so everything that follows is what reportedly happened. From 5:15 AM PST on 25 November 2020 Kinesis failed in
-Northern Virginia, and Cognito, CloudWatch, Lambda and EventBridge were affected with it. From 10:07 AM on service came back bit by bit,
-which took the rest of the day. Kinesis was fully restored at 10:23 PM, about 17 hours after the beginning.`,
+  summary: `Kinesis ingests streams of records for customers and for other AWS services. We could only read second-hand accounts of the
+publisher’s summary, so everything that follows is what reportedly happened. From 5:15 AM PST on 25 November 2020 Kinesis failed in
+Northern Virginia, and Cognito, CloudWatch, Lambda and EventBridge were affected with it. From 10:07 AM service came back gradually,
+which took the rest of the day. Kinesis was fully restored at 10:23 PM, about 17 hours after the trouble started.`,
   sources: [
     {
-      what: 'Passages of the publisher’s summary, as others reprint them; the page itself could not be opened',
+      what: 'Passages of the publisher’s summary, as reprinted by others; the page itself could not be opened',
       url: 'https://aws.amazon.com/message/11201/',
       read: 'excerpts',
       copy: 'retelling',

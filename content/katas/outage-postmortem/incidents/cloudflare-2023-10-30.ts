@@ -9,9 +9,9 @@ export const incident: Incident = {
   duration: '37 minutes',
   began: '2023-10-30',
   summary: `Workers KV is Cloudflare’s key-value store. On 30 October 2023, at 19:40 UTC, some requests to it began to go wrong, and from
-19:54 they failed at scale. For 37 minutes several of the company’s products did not work as they should: Pages, with which sites are
-hosted, Access, with which people sign in, Turnstile, Waiting Room, and parts of the dashboard. At 20:29 the service worked as usual again,
-and at 20:31 the incident was closed. The report appeared two days later, on 1 November.`,
+19:54 they failed at scale. For 37 minutes several of the company’s products did not work properly: Pages (site hosting), Access
+(sign-in), Turnstile, Waiting Room, and parts of the dashboard. At 20:29 the service was back to normal, and at 20:31 the incident was
+closed. The report appeared two days later, on 1 November.`,
   sources: [
     {
       what: 'The publisher’s report',
@@ -21,6 +21,6 @@ and at 20:31 the incident was closed. The report appeared two days later, on 1 N
     },
   ],
   labels: [
-    '“The October 2023 dashboard outage” may mean two incidents: this one by its date, and that of 2 November 2023 by its subject. Say which one you analyse.',
+    '“The October 2023 dashboard outage” may mean two incidents: this one by its date, and that of 2 November 2023 by its subject. Say which one you are analysing.',
   ],
 };

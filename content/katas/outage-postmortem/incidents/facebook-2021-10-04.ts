@@ -8,9 +8,9 @@ export const incident: Incident = {
   published: '5 October 2021',
   duration: 'not stated in the report',
   began: '2021-10-04',
-  summary: `On 4 October 2021 Facebook’s services went out of reach, and nobody could use them. Work inside the company was disturbed as
-well. When the services came back, load returned gradually. The report appeared on the following day and was read here as a whole. It does
-not say how long the outage lasted: a number of hours, should you want to quote one, must come from elsewhere, and needs its own source.`,
+  summary: `On 4 October 2021 Facebook’s services became unreachable, and nobody could use them. Work inside the company was disrupted as
+well. When the services came back, load returned gradually. The report appeared the following day, and we read all of it. It does not
+say how long the outage lasted, so if you want to give a number of hours, you will need to find and cite another source.`,
   sources: [
     {
       what: 'The publisher’s report',

@@ -8,10 +8,10 @@ export const incident: Incident = {
   published: '10 February 2017',
   duration: 'about 18 hours; about 6 hours of changes were lost',
   began: '2017-01-31',
-  summary: `GitLab.com kept issues, comments, users and the like in PostgreSQL. In the evening of 31 January 2017 (UTC) there was trouble
-with the database from 19:00 on, and data were lost. It was about 18:00 on the next day until the service was back; that made about 18
-hours in all. About six hours of changes did not come back, among them about 5,000 projects, 5,000 comments and 700 users. Git repositories
-were not among them.`,
+  summary: `GitLab.com kept issues, comments, users and the like in PostgreSQL. On the evening of 31 January 2017 (UTC) the database had
+problems from 19:00 onwards, and data was lost. The service was not back until about 18:00 the next day, after about 18 hours in total.
+About six hours of changes were never recovered, including about 5,000 projects, 5,000 comments and 700 users. Git repositories were not
+lost.`,
   sources: [
     {
       what: 'The publisher’s postmortem',

@@ -8,10 +8,10 @@ export const incident: Incident = {
   published: 'April 2013',
   duration: 'reportedly about 18 minutes without notifications, within about an hour and a half of trouble',
   began: '2013-04-13',
-  summary: `PagerDuty notifies engineers when the systems of its customers fail: it pages whoever is on call. On the morning of 13 April
-2013 its systems for sending notifications had trouble. Reportedly this lasted from 7:57 to 9:23 AM Pacific time. For about 18 minutes of
-that, by the same account, no notification was sent at all. Requests of customers that arrived meanwhile failed, and what had been
-accepted before had to wait and was sent late. Of the publisher’s post only the opening could be read here.`,
+  summary: `PagerDuty notifies engineers when its customers’ systems fail: it pages whoever is on call. On the morning of 13 April 2013
+its systems for sending notifications had trouble. Reportedly this lasted from 7:57 to 9:23 AM Pacific time. For about 18 minutes of
+that, by the same account, no notification was sent at all. Customer requests that arrived during that time failed, and notifications
+that had already been accepted were sent late. We could only read the opening of the publisher’s post.`,
   sources: [
     {
       what: 'The opening of the publisher’s post, to the second line of its timeline',
@@ -19,6 +19,6 @@ accepted before had to wait and was sent late. Of the publisher’s post only th
       read: 'opening',
       copy: 'publisher',
     },
-    { what: 'A retelling of the rest', read: 'in part', copy: 'retelling' },
+    { what: 'A second-hand account of the rest', read: 'in part', copy: 'retelling' },
   ],
 };

@@ -5,17 +5,17 @@ export const key: Key = {
   about: { time: 'part', detector: 'part', consensus: 'part' },
   questions: [
     {
-      answer: `“Latency is zero”: reportedly an Enactor, which applies plans for DNS records, checked once at the start that its plan was newer,
-as if no time passed before it wrote. “Bandwidth is infinite” is as valid for what followed: renewing all leases at once was more than could
-be done before they lapsed.`,
+      answer: `“Latency is zero”: reportedly an Enactor, which applies plans for DNS records, checked once at the start that its plan was
+newer, as if no time passed before it wrote. “Bandwidth is infinite” is equally valid for what followed: renewing all leases at once was
+more than could be done before they lapsed.`,
       lookFor: [
-        'Latency is zero, or bandwidth is infinite for the time after.',
+        'Latency is zero, or bandwidth is infinite for the aftermath.',
         'Quotes the line on the delayed Enactor’s older plan, or another that shows it.',
       ],
     },
     {
-      answer: `Assumed: an Enactor is quick, or dead. Violated: one was alive and unusually slow, a timing fault. Reportedly there were three, one
-per zone, so redundancy was there; each had the same flaw.`,
+      answer: `Assumed: an Enactor is quick, or dead. Violated: one was alive and unusually slow, a timing fault. Reportedly there were three,
+one per zone, so there was redundancy, but each had the same flaw.`,
       lookFor: [
         'Assumed: an Enactor is quick or dead.',
         'Violated: a slow one (timing fault), and redundancy that shares the flaw.',
@@ -27,7 +27,7 @@ bound. Leases lapsed on time, as they should.`,
       lookFor: ['Clocks: no.', 'A check that is stale when used, and unbounded delay: yes.'],
     },
     {
-      answer: `Yes, in recovery: reportedly health checks of the load balancers judged hosts whose network was not ready yet, flapped, and took
+      answer: `Yes, in recovery: reportedly the load balancers’ health checks judged hosts whose network was not ready yet, flapped, and took
 healthy capacity out. Too aggressive for hosts that are still starting; automatic failover was switched off at 9:36.`,
       lookFor: ['In recovery, health checks were too aggressive for hosts that were starting.'],
     },
@@ -37,19 +37,20 @@ the number when it was written. A newer plan was overwritten by an older one, wh
       lookFor: ['No election is reported.', 'Fencing is missing: compare the plan’s number at the write.'],
     },
     {
-      answer: `Compare the number of the plan in the same step that applies it (leader election: fencing). Never delete the plan that is in force (blast radius). Limit how many leases are renewed at once (overload). Give starting hosts
-time before judging them (failure detectors). Assume slowness, not only death (timing models).`,
+      answer: `Compare the plan’s number in the same step that applies it (leader election: fencing). Never delete the plan that is in force
+(blast radius). Limit how many leases are renewed at once (overload). Give starting hosts time before judging them (failure detectors).
+Assume slowness, not only death (timing models).`,
       lookFor: [
-        'Cites two or more concepts, each with a step of the runbook.',
-        'Among them fencing, overload or failure detectors.',
+        'Cites two or more concepts, each with a runbook step.',
+        'These include fencing, overload or failure detectors.',
       ],
     },
   ],
   traps: [
     '“DNS was the cause”: it served what it had been given.',
     '“DynamoDB was down for 14 hours”: under three; the rest is what followed.',
-    '“A bug of Route 53”: plans were applied in the wrong order by what stands before it.',
-    '“Instances died”: those that ran went on.',
+    '“A bug in Route 53”: the system in front of it applied plans in the wrong order.',
+    '“Instances died”: running instances kept running.',
     '“Vector clocks are needed”: one counter, compared at the write, suffices.',
   ],
   quotes: [

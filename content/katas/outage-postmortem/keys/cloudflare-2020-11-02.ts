@@ -10,8 +10,9 @@ failed.`,
       lookFor: ['The network is reliable.', 'Quotes a line that shows it.'],
     },
     {
-      answer: `Assumed: a switch works, or it is dead and the other takes over. Reportedly one half worked for about six minutes, and its partner did not take over. The post calls the fault Byzantine. Strictly, links dropped messages and nobody lied: an omission, and an
-asymmetric one, as some could still be reached.`,
+      answer: `Assumed: a switch works, or it is dead and the other takes over. Reportedly one was only half working for about six minutes,
+and its partner did not take over. The post calls the fault Byzantine. Strictly, links dropped messages and nobody lied: an omission,
+and an asymmetric one, as some could still be reached.`,
       lookFor: [
         'Assumed: a switch works or is dead.',
         'Violated: one that half works; Byzantine or asymmetric omission, with the reason.',
@@ -28,34 +29,34 @@ while the switch was half working.`,
 of the etcd cluster was right about its own link, and its suspicion was useless to the others.`,
       lookFor: [
         'Too aggressive: promotion on a blip of minutes.',
-        'A bonus: sees that the member’s suspicion was true for its link only.',
+        'Bonus: sees that the member’s suspicion was true for its link only.',
       ],
     },
     {
       answer: `Yes. Reportedly one member of an etcd cluster (Raft) lost sight of the leader while it could still reach the third member, which
 reached both. It called election after election, no leader lasted, and writes stopped, although a majority was alive and connected.
-Progress was lost, safety kept. The manager of the databases, which needs etcd, then promoted new primaries.`,
+Progress was lost, but safety was preserved. The database manager, which needs etcd, then promoted new primaries.`,
       lookFor: [
         'etcd could not keep a leader although a majority was connected.',
-        'Progress was lost, and safety kept.',
+        'Progress was lost, but safety was preserved.',
       ],
     },
     {
-      answer: `Promote more slowly (failure detectors). Keep a member that hears no leader from disturbing the rest (leader election, consensus).
-Count half-working parts among the faults, and try them (failure models). Rebuild replicas one by one rather than all at once: reportedly a
-defect demanded all, and one database carried every read (replication, blast radius).`,
+      answer: `Promote more slowly (failure detectors). Keep a member that hears no leader from disturbing the rest (leader election,
+consensus). Count half-working parts among the faults, and test for them (failure models). Rebuild replicas one by one rather than all
+at once: reportedly a defect forced them all to be rebuilt, and one database carried every read (replication, blast radius).`,
       lookFor: [
-        'Cites two or more concepts, each with a step of the runbook.',
-        'Among them failure detectors, leader election or failure models.',
+        'Cites two or more concepts, each with a runbook step.',
+        'These include failure detectors, leader election or failure models.',
       ],
     },
   ],
   traps: [
     '“The majority was lost”: a majority was alive and connected.',
     '“An attacker”: Byzantine is the name of a fault, not of a person.',
-    '“Split brain”: no leader lasted, and safety was kept.',
+    '“Split brain”: no leader lasted, and safety was preserved.',
     '“The CDN was down”: the edge kept working.',
-    '“Six minutes of fault cannot cost six hours”: what was set off in them did.',
+    '“Six minutes of fault cannot cost six hours”: the knock-on effects did.',
   ],
   quotes: [
     {

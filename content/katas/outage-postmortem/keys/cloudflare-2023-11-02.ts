@@ -15,9 +15,8 @@ the site was gone.`,
     },
     {
       answer: `Sites fail independently, and any one of the three may be lost. The loss itself was in the model. The independence was not
-there: services that counted as highly available needed Kafka and ClickHouse, which ran in PDX-04 alone. At the site, too, what should
-back each other up fell together: generators tripped, the batteries were to last ten minutes and began to fail after four, and breakers
-were faulty.`,
+there: services that counted as highly available needed Kafka and ClickHouse, which ran in PDX-04 alone. The site’s own backup systems
+also failed together: generators tripped, batteries meant to last ten minutes began to fail after four, and breakers were faulty.`,
       lookFor: [
         'Assumed: the loss of any one of three sites is survivable.',
         'Violated: independence, because services depended on what ran in one site only.',
@@ -29,10 +28,10 @@ were faulty.`,
       lookFor: ['Says that time was not involved, with a reason.'],
     },
     {
-      answer: `Too slow, or in truth blind: that the site had changed its source of power was never seen. The failure was noticed when the
+      answer: `Too slow, or really blind: Cloudflare never saw that the site had changed its power source. The failure was noticed when the
 routers died at 11:44; the first notice from the operator came at 12:28.`,
       lookFor: [
-        'Too slow or blind: nothing watched the source of power.',
+        'Too slow or blind: nothing watched the power source.',
         'Gives the evidence: noticed when routers went down, first notice from the vendor at 12:28.',
       ],
     },
@@ -46,13 +45,13 @@ anything.`,
 need to more than one place (replication). Limit the rush on the site that takes over (overload). Watch the power source and have the
 vendor report (failure detectors).`,
       lookFor: [
-        'Cites two or more concepts, each with a step of the runbook.',
-        'Among them that a whole site must be taken away in a test.',
+        'Cites two or more concepts, each with a runbook step.',
+        'One of them covers testing the loss of a whole site.',
       ],
     },
   ],
   traps: [
-    '“The CDN was down”: the traffic of customers was unaffected.',
+    '“The CDN was down”: customer traffic was unaffected.',
     '“A network partition”: the site was without power, not cut off.',
   ],
   quotes: [

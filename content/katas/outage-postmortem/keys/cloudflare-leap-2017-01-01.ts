@@ -5,20 +5,20 @@ export const key: Key = {
   about: { time: 'cause', detector: 'no', consensus: 'no' },
   questions: [
     {
-      answer: `None fits cleanly, as no fallacy speaks of clocks. Nearest is “latency is zero”: a round trip was taken for something that can
-at worst be zero, and came out negative.`,
+      answer: `None fits cleanly, because no fallacy is about clocks. The closest is “latency is zero”: a round trip was assumed never to be
+less than zero, but came out negative.`,
       lookFor: [
-        'Says that no fallacy covers clocks, or argues for the nearest, latency is zero.',
+        'Says that no fallacy covers clocks, or argues for the closest, latency is zero.',
         'Quotes the line on the difference of two times.',
       ],
     },
     {
-      answer: `Resolvers that fail or are slow were in the model: they got a penalty. A local clock that misbehaves was not. That is a timing
-fault, on the inside; from the outside it showed as omissions, lookups that were not answered. The process itself lived on, as the panic
-was caught.`,
+      answer: `Resolvers that fail or are slow were in the model: they got a penalty. A local clock that misbehaves was not. Internally that
+is a timing fault; externally it showed as omissions, lookups that were not answered. The process itself survived, because the panic was
+caught.`,
       lookFor: [
         'Assumed: upstream resolvers fail or are slow.',
-        'Violated: the own clock stepped back, a timing fault.',
+        'Violated: the local clock stepped back, a timing fault.',
       ],
     },
     {
@@ -32,32 +32,33 @@ was stored and handed to a random function that panics on one. Durations need a 
       ],
     },
     {
-      answer: `Not at fault: ten minutes to a person, 34 to a diagnosis. But the estimate of round trips is a cousin of a detector, as it
-decides whom to ask, and bad input to it did the damage.`,
-      lookFor: ['No detector was at fault.', 'A bonus: sees that the estimator of round trips judges the resolvers.'],
+      answer: `Not at fault: it took ten minutes to reach a person and 34 to diagnose. But the round-trip estimate resembles a detector,
+because it decides which resolver to ask, and bad input to it did the damage.`,
+      lookFor: ['No detector was at fault.', 'Bonus: sees that the round-trip estimator judges the resolvers.'],
     },
     {
-      answer: `Not involved. Every machine chose its resolvers by itself, from figures of its own; nothing had to be agreed on, and nobody was elected.`,
+      answer: `Not involved. Every machine chose its resolvers independently, from its own measurements; nothing had to be agreed on, and
+nobody was elected.`,
       lookFor: ['Says that neither consensus nor election was involved.'],
     },
     {
-      answer: `Measure durations with a monotonic clock, and refuse negative ones, as the fix of one character did (physical clocks). Count a
-stepping clock among the faults, and test one (failure models). Bring a repair to one machine, one site, the worst site, then all, as was
-done (blast radius).`,
-      lookFor: ['Cites physical clocks with a step of the runbook.', 'Cites at least one more that fits.'],
+      answer: `Measure durations with a monotonic clock, and refuse negative ones, as the one-character fix did (physical clocks). Count a
+stepping clock among the faults, and test one (failure models). Roll a fix out to one machine, one site, the worst site, then all, as
+was done (blast radius).`,
+      lookFor: ['Cites physical clocks with a runbook step.', 'Cites at least one more that fits.'],
     },
   ],
   traps: [
     '“The time servers were wrong”: a leap second is a legitimate step.',
     '“The resolvers were slow”: they answered in milliseconds.',
     '“All DNS was down”: at most about 0.2% of queries.',
-    '“The process crashed”: the panic was caught, and single lookups failed.',
+    '“The process crashed”: the panic was caught, and individual lookups failed.',
   ],
   quotes: [
     {
       text: 'some code assumed that the difference between two times would always be, at worst, zero',
       tag: 'A',
-      illustrates: 'Latency is zero, as the nearest; physical clocks',
+      illustrates: 'Latency is zero, as the closest; physical clocks',
     },
     { text: 'this function does not guarantee monotonicity', tag: 'A', illustrates: 'Physical clocks; no fallacy' },
   ],

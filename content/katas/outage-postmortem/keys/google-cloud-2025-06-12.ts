@@ -5,46 +5,48 @@ export const key: Key = {
   about: { time: 'no', detector: 'no', consensus: 'no' },
   questions: [
     {
-      answer: `None fits the cause cleanly. Nearest, for the length of it, is “bandwidth is infinite”: tasks that restarted together overran
+      answer: `None fits the cause cleanly. The closest, for its duration, is “bandwidth is infinite”: tasks that restarted together overran
 the database table beneath them.`,
-      lookFor: ['Names the nearest, bandwidth is infinite, or argues that none fits.', 'Quotes a line that shows it.'],
+      lookFor: ['Names the closest, bandwidth is infinite, or argues that none fits.', 'Quotes a line that shows it.'],
     },
     {
       answer: `Assumed: a bad release shows itself in the first region that gets it. Violated: the code travelled region by region, but its
-faulty path needed a certain policy to run. That policy, with blank fields, took a road that reaches the whole world; reportedly within
-seconds it was everywhere, and every region crashed in the same loop. A correlated crash.`,
+faulty path needed a certain policy to run. That policy, with blank fields, was distributed globally; reportedly within seconds it was
+everywhere, and every region crashed in the same loop. A correlated crash.`,
       lookFor: [
         'Assumed: a bad release is seen in the first region.',
-        'Violated: the data that woke it was everywhere at once (correlated crash).',
+        'Violated: the data that triggered it was everywhere at once (correlated crash).',
       ],
     },
     {
-      answer: `Not involved. Two weeks lie between the code and the crash, which is how long a fault was hidden, and not a matter of clocks or order.`,
+      answer: `Not involved. Two weeks passed between the code change and the crash, which is how long a fault was hidden, and not a matter of
+clocks or order.`,
       lookFor: ['Says that time was not involved, with a reason.'],
     },
     {
-      answer: `Not at fault: people were on it in two minutes, knew the cause in ten and had an off switch ready at about 25. Detection is not
+      answer: `Not at fault: people were on it in two minutes, knew the cause in ten and had a kill switch ready at about 25. Detection is not
 recovery, which is the lesson.`,
       lookFor: ['No detector was at fault: two minutes to triage, ten to the cause.', 'Detection is not recovery.'],
     },
     {
-      answer: `None is reported. The database copied a bad value faithfully to every region: that is replication at work, and no vote was taken on what it means.`,
+      answer: `None is reported. The database copied a bad value faithfully to every region: that is replication at work, and no vote was
+taken on what it means.`,
       lookFor: ['Says that neither consensus nor election is reported, and blames no database for it.'],
     },
     {
-      answer: `Bring data out region by region, as code is (blast radius, replication: it spreads mistakes as faithfully as the rest). Give new
-paths an error handling and a flag (blast radius). Restart with randomised exponential backoff (overload). Count a poisoned input among the
-faults (failure models).`,
+      answer: `Roll data out region by region, like code (blast radius, replication: it spreads mistakes as faithfully as the rest). Give new
+code paths error handling and a flag (blast radius). Restart with randomised exponential backoff (overload). Count a poisoned input
+among the faults (failure models).`,
       lookFor: [
-        'Cites two or more concepts, each with a step of the runbook.',
-        'Among them staged data, or backoff with randomness.',
+        'Cites two or more concepts, each with a runbook step.',
+        'One of them covers staged data rollouts, or randomised backoff.',
       ],
     },
   ],
   traps: [
-    '“No staged rollout”: the code was staged, the data were not.',
+    '“No staged rollout”: the code was staged, the data was not.',
     '“A null pointer is the root cause”: it needed a policy with blank fields, everywhere at once.',
-    '“Spanner failed”: it did what it is for.',
+    '“Spanner failed”: it did its job.',
     '“Fixed in ten minutes”: known in ten, over after hours.',
     '“A partition”: nobody was cut off.',
   ],
@@ -52,7 +54,7 @@ faults (failure models).`,
     {
       text: 'it created a herd effect on the underlying infrastructure it depends on',
       tag: 'A',
-      illustrates: 'Bandwidth is infinite, as the nearest',
+      illustrates: 'Bandwidth is infinite, as the closest',
     },
     {
       text: 'Service Control did not have the appropriate randomized exponential backoff implemented to avoid this.',

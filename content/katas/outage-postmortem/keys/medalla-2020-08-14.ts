@@ -5,16 +5,13 @@ export const key: Key = {
   about: { time: 'cause', detector: 'no', consensus: 'part' },
   questions: [
     {
-      answer: `“There is one administrator”: the program adjusted its time by what outside servers told it, which nobody of the team ran.
+      answer: `“There is one administrator”: the program adjusted its time using outside servers that the team did not run.
 Or “the network is secure”: answers from outside were trusted.`,
-      lookFor: [
-        'There is one administrator, or the network is secure.',
-        'Quotes a line that shows the one that is named.',
-      ],
+      lookFor: ['There is one administrator, or the network is secure.', 'Quotes a line that shows the named fallacy.'],
     },
     {
       answer: `Assumed: some validators, scattered, are offline. Violated: one popular program was wrong everywhere at the same time. That is
-correlated, and it is wrong values rather than silence. The repair in haste was a second correlated fault.`,
+correlated, and it is wrong values rather than silence. The rushed fix was a second correlated fault.`,
       lookFor: [
         'Assumed: scattered validators are offline.',
         'Violated: many were wrong together, through one program.',
@@ -22,31 +19,31 @@ correlated, and it is wrong values rather than silence. The repair in haste was 
     },
     {
       answer: `Yes, it is the cause. Good clocks were corrected to a wrong time. Reportedly answers of several time servers were averaged, and
-an average lets one liar move everybody; a median would not have. The team went over to the time of the system alone.`,
+an average lets one liar move everyone; a median would not have. The team switched to using only the system time.`,
       lookFor: [
         'Time is the cause: clocks were corrected to a wrong time.',
         'Says what would have helped: no correction from outside, a median, or a limit on the step.',
       ],
     },
     {
-      answer: `Not at fault: people saw it within minutes, reportedly. What failed was the remedy, a repair in haste, and no detector is needed to
+      answer: `Not at fault: people saw it within minutes, reportedly. What failed was the remedy, a rushed fix, and no detector is needed to
 explain the rest.`,
       lookFor: ['No detector was at fault.'],
     },
     {
-      answer: `Yes. Finality needs a supermajority of validators, and wrong clocks took them away, as reportedly most stopped being active and
-some acted for slots in the future. The agreement did what it is for: without enough validators nothing was made final.`,
+      answer: `Yes. Finality needs a supermajority of validators, and wrong clocks took them away: reportedly most stopped being active and
+some acted for slots in the future. Consensus did its job: without enough validators nothing was made final.`,
       lookFor: [
         'Finality needs a supermajority, and too few validators took part.',
         'As designed: no finality rather than a wrong one.',
       ],
     },
     {
-      answer: `Never move a clock far on anybody’s word (physical clocks). Have more than one program in wide use, so that no fault of one takes a
-supermajority away (failure models, quorums). Bring repairs out to a few first (blast radius), and let nodes catch up one after another
-(overload).`,
+      answer: `Never move a clock far on anyone’s word (physical clocks). Have more than one program in wide use, so that a fault in one can’t
+take a supermajority away (failure models, quorums). Roll fixes out to a few nodes first (blast radius), and let nodes catch up one
+after another (overload).`,
       lookFor: [
-        'Cites physical clocks, with a step of the runbook.',
+        'Cites physical clocks, with a runbook step.',
         'Cites at least one more that fits, such as quorums, failure models or blast radius.',
       ],
     },
@@ -54,9 +51,9 @@ supermajority away (failure models, quorums). Bring repairs out to a few first (
   traps: [
     '“Clock drift”: good clocks were moved.',
     '“A single time server is to blame”: the authors say that the service was never needed.',
-    '“The first fault did all the damage”: the repair in haste did much of it.',
+    '“The first fault did all the damage”: the rushed fix did much of it.',
     '“Funds were lost”: it was a test network.',
-    'How many time servers were wrong: the opening speaks of six, retellings of one in six. Do not hold either against the author.',
+    'How many time servers were wrong: the opening says six, second-hand accounts say one in six. Do not hold either against the author.',
   ],
   quotes: [
     {
