@@ -9,7 +9,7 @@ export const metadata: Metadata = {
   title: { default: 'Quorum Dojo', template: '%s · Quorum Dojo' },
   icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/apple-touch-icon.png' },
   description:
-    'Drill the patterns of distributed systems as timed code katas, judged by thousands of faulty, replayable executions.',
+    'Practise distributed systems patterns with timed code katas, judged on replayable executions with injected faults.',
 };
 
 export const viewport: Viewport = {

@@ -4,7 +4,7 @@ import { buttonClass } from './_ui/button.tsx';
 import { EmptyRing } from './_ui/empty-ring.tsx';
 import { StatePage } from './_ui/state-page.tsx';
 
-export const metadata: Metadata = { title: 'Not here' };
+export const metadata: Metadata = { title: 'Page not found' };
 
 export default function NotFound() {
   return (
@@ -12,10 +12,10 @@ export default function NotFound() {
       <div className="flex items-start gap-5">
         <EmptyRing />
         <div>
-          <h1 className="text-20 tracking-normal">Nothing is here</h1>
-          <p className="mt-1 mb-4 text-ink-2">This page does not exist, or it is not yours to see.</p>
+          <h1 className="text-20 tracking-normal">Page not found</h1>
+          <p className="mt-1 mb-4 text-ink-2">This page doesn’t exist, or you don’t have access to it.</p>
           <Link href="/" className={buttonClass({ look: 'primary' })}>
-            Go to the katas
+            Go to katas
           </Link>
         </div>
       </div>

@@ -8,7 +8,7 @@ const shared = globalThis as typeof globalThis & { quorumDojoDatabase?: PrismaCl
 /** The address the launcher resolved and handed down. */
 export function databaseUrl(): string {
   const url = process.env['DATABASE_URL'];
-  if (url === undefined || url === '') throw new Error('DATABASE_URL is unset: start the site with npm start.');
+  if (url === undefined || url === '') throw new Error('DATABASE_URL is not set. Start the site with npm start.');
   return url;
 }
 

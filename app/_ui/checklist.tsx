@@ -54,7 +54,7 @@ export function Checklist({ title, steps }: ChecklistProps) {
           </li>
         ))}
       </ol>
-      <p className="mt-3 text-12 text-ink-3">The ticks appear by themselves.</p>
+      <p className="mt-3 text-12 text-ink-3">Steps are ticked off automatically.</p>
     </section>
   );
 }

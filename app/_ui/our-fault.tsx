@@ -10,9 +10,9 @@ export function OurFault({ digest, retry }: { digest?: string; retry: () => void
     <div className="note note-ochre" role="alert">
       <Server {...smallIcon} />
       <div>
-        <h1 className="text-13 leading-normal tracking-normal">This page could not be loaded</h1>
+        <h1 className="text-13 leading-normal tracking-normal">Couldn’t load this page</h1>
         <p>
-          Nothing of yours is lost.
+          Your work is safe.
           {digest && (
             <>
               {' '}

@@ -47,7 +47,7 @@ export const outcomes: Record<Outcome, { tone: Tone; glyph: LucideIcon; word: st
   crashed: { tone: 'broken', glyph: X, word: 'Your code threw' },
   exhausted: { tone: 'broken', glyph: Hourglass, word: 'Ran too long' },
   rejected: { tone: 'caution', glyph: Info, word: 'Not accepted' },
-  'internal-error': { tone: 'caution', glyph: Server, word: 'Our fault' },
+  'internal-error': { tone: 'caution', glyph: Server, word: 'Internal error' },
   queued: { tone: 'caution', glyph: CircleDashed, word: 'Queued' },
   running: { tone: 'caution', glyph: CircleDashed, word: 'Judging' },
 };

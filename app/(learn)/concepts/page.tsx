@@ -14,7 +14,7 @@ export default async function ConceptsPage() {
       <div className="flex items-end justify-between gap-6 max-wide:flex-col max-wide:items-start max-wide:gap-3">
         <div>
           <h1>Concepts</h1>
-          <p className="mt-1 text-ink-2">Fifteen ideas that explain most outages, and what each is not.</p>
+          <p className="mt-1 text-ink-2">Fifteen ideas that explain most outages, and how to tell them apart.</p>
         </div>
         <SpottingLink account={actor.id} className={buttonClass({ look: 'primary' })}>
           Spot them in a story

@@ -14,7 +14,7 @@ export default async function JoinPage() {
       <main id="main" tabIndex={-1} className="page outline-none">
         <div className="mx-auto max-w-[30rem]">
           <h1>Join a cohort</h1>
-          <p className="mt-1 mb-5 text-ink-2">Type the code that your instructor gave you.</p>
+          <p className="mt-1 mb-5 text-ink-2">Enter the join code from your instructor.</p>
           <CodeField />
         </div>
       </main>

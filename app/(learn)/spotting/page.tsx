@@ -35,7 +35,7 @@ export default async function SpottingPage({ searchParams }: SpottingPageProps) 
         </div>
         <section aria-labelledby="accuracy">
           <h2 id="accuracy" className="mb-1 text-14">
-            Accuracy per concept
+            Accuracy by concept
           </h2>
           <AccuracyTable accuracy={accuracy} linked={!asking} />
           {!asking && (

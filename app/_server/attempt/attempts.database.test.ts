@@ -88,10 +88,10 @@ describe('starting', () => {
   });
 
   it.each([
-    [{ kata: 'nothing', mode: 'timed' }, 'There is no such kata.'],
-    [{ kata, mode: 'forever' }, 'This is not a start of an attempt.'],
+    [{ kata: 'nothing', mode: 'timed' }, 'Kata not found.'],
+    [{ kata, mode: 'forever' }, 'Invalid request to start an attempt.'],
     [{ kata, mode: 'timed', incident: 'some-outage' }, 'This kata has no incidents.'],
-    [undefined, 'This is not a start of an attempt.'],
+    [undefined, 'Invalid request to start an attempt.'],
   ])('refuses %j', async (given, message) => {
     expect(await start(await someActor(), given)).toEqual({ kind: 'refused', message });
   });

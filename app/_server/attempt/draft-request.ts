@@ -40,7 +40,7 @@ export async function answerDraftSave(
 ): Promise<Response> {
   return answerSave(who, request, async (actor, given) => {
     const target = targetOf(attempt, given);
-    if (target === null) return { kind: 'refused', because: 'unknown', message: 'There is no such attempt.' };
+    if (target === null) return { kind: 'refused', because: 'unknown', message: 'Attempt not found.' };
     return saveDraft(actor, target, given);
   });
 }
@@ -51,19 +51,19 @@ export async function answerSave(
   request: Request,
   save: (actor: Actor, given: unknown) => Promise<SaveOutcome>,
 ): Promise<Response> {
-  if (!isSameOrigin(request)) return refused(403, 'Drafts are saved from this site’s own pages.');
+  if (!isSameOrigin(request)) return refused(403, 'Drafts can only be saved from this site.');
   if (!request.headers.get('content-type')?.startsWith('application/json'))
-    return refused(415, 'A draft is sent as JSON.');
+    return refused(415, 'Drafts must be sent as JSON.');
   try {
     const actor = await who();
-    if (actor === null) return refused(401, 'You are signed out. Sign in in another tab, then go on here.');
+    if (actor === null) return refused(401, 'You’re signed out. Sign in from another tab, then continue here.');
     const body = await boundedBody(request, bodyLimitBytes);
-    if (body === null) return refused(413, 'This is far larger than a draft may be. It is kept in this browser alone.');
+    if (body === null) return refused(413, 'This draft is too large to save. It’s kept only in this browser.');
     return answerOf(await save(actor, parseJson(body)));
   } catch (error) {
     // Ours, whatever it is; a transaction that failed has saved nothing. The page keeps the draft and comes again.
     console.error(`drafts: ${error instanceof Error ? error.message : String(error)}`);
-    return refused(503, 'The draft could not be saved right now. It is tried again.', {
+    return refused(503, 'Couldn’t save the draft. Retrying automatically.', {
       'Retry-After': '2',
     });
   }

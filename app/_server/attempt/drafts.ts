@@ -29,7 +29,7 @@ export async function saveDraft(actor: Actor, target: DraftTarget, given: unknow
   // Before anything is waited for: what counts is when it arrived.
   const savedAt = now();
   const parsed = draftSaveSchema.safeParse(given);
-  if (!parsed.success) return refused('malformed', 'This is not a draft.');
+  if (!parsed.success) return refused('malformed', 'Invalid draft.');
   const { tab, base, language, unsavedMs } = parsed.data;
   const source = encodeText(parsed.data.source);
   const prose = parsed.data.prose ? encodeProse(parsed.data.prose) : null;
@@ -51,10 +51,13 @@ export async function refusalOf(
 ): Promise<Refused | null> {
   if (source !== undefined && source.byteLength > sourceLimitBytes) return refused('too-large', sourceTooLarge);
   if (prose !== null && prose.byteLength > draftLimitBytes)
-    return refused('too-large', 'This is larger than 256 KiB: it is kept in this browser alone until it is smaller.');
+    return refused(
+      'too-large',
+      'This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it.',
+    );
   const taken = await limits.drafts.take(actor.id);
   return taken.kind === 'exceeded'
-    ? refused('too-often', `That was a lot at once. It is saved again in ${inWords(taken.retryInMs)}.`)
+    ? refused('too-often', `Too many saves. Saving resumes in ${inWords(taken.retryInMs)}.`)
     : null;
 }
 
@@ -66,7 +69,7 @@ async function saveInto(
   next: Revision,
 ): Promise<SaveOutcome> {
   const attempt = await lockAttempt(transaction, actor.id, id);
-  if (attempt === null) return refused('unknown', 'There is no such attempt.');
+  if (attempt === null) return refused('unknown', 'Attempt not found.');
   return saveRevision(transaction, attempt, base, next);
 }
 
@@ -79,7 +82,7 @@ async function saveInPractice(
   next: Revision,
 ): Promise<SaveOutcome> {
   const kata = findKata(slug);
-  if (kata === undefined) return refused('unknown', 'There is no such kata.');
+  if (kata === undefined) return refused('unknown', 'Kata not found.');
   const decision = mayStart(kata, 'practice');
   if (decision.kind === 'denied') return refused('not-open', decision.message);
   const newest = await lockNewest(transaction, actor.id, kata.slug);

@@ -25,16 +25,16 @@ const refused = (message: string) => ({ kind: 'refused' as const, message });
 export async function end(actor: Actor | null, given: unknown): Promise<Ended> {
   const at = now();
   const parsed = endSchema.safeParse(given);
-  if (!parsed.success) return refused('This is not an end of an attempt.');
-  if (actor === null) return refused('You are signed out. Sign in in another tab, then try again here.');
+  if (!parsed.success) return refused('Invalid request to end an attempt.');
+  if (actor === null) return refused('You’re signed out. Sign in from another tab, then try again here.');
   const { attempt: id, as } = parsed.data;
   const outcome = await database().$transaction(async (transaction) => {
     const attempt = await lockAttempt(transaction, actor.id, id);
-    if (attempt === null) return refused('There is no such attempt.');
+    if (attempt === null) return refused('Attempt not found.');
     const nothing = { kind: 'ended' as const, submission: null, writing: null };
     if (attempt.endedAt !== null) return nothing;
     if (attemptState(attempt, at).kind === 'expiring')
-      return refused('Time is up: your last draft is being handed in.');
+      return refused('Time is up. Your last draft is being submitted.');
     if (as === 'abandoned') {
       await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'abandoned' } });
       await tell(transaction, { kind: 'attempt', id });
@@ -46,7 +46,7 @@ export async function end(actor: Actor | null, given: unknown): Promise<Ended> {
       findKata(attempt.kata)?.prose === 'analysis' &&
       (await transaction.writing.count({ where: { attemptId: id } })) === 0
     )
-      return refused('Nothing is written yet. Write, or give the attempt up.');
+      return refused('There’s nothing to submit yet. Write something first, or give up the attempt.');
     await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'handed_in' } });
     await tell(transaction, { kind: 'attempt', id });
     return { kind: 'ended' as const, submission: rest.submission, writing: rest.writing };

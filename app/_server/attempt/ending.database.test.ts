@@ -54,7 +54,7 @@ describe('a submission', () => {
     const stale = withClock(after(deadlineAt, 180_000), () =>
       handIn('submission', actor, { kata, language: 'typescript', source: 'export class Process {}', attempt: id }),
     );
-    expect(await stale).toMatchObject({ kind: 'refused', message: expect.stringContaining('Another attempt') });
+    expect(await stale).toMatchObject({ kind: 'refused', message: expect.stringContaining('A new timed attempt') });
     expect((await submitted(actor, after(deadlineAt, 180_000), { attempt: next.id })).attempt).toBe(next.id);
   });
 

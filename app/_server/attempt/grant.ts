@@ -22,21 +22,21 @@ const refused = (message: string) => ({ kind: 'refused' as const, message });
 /** Adds to the attempt's limit. What ran out less than its grace ago, or was not seen by a worker yet, is open again if that is enough. */
 export async function grant(actor: Actor | null, given: unknown): Promise<Granted> {
   const parsed = grantSchema.safeParse(given);
-  if (!parsed.success) return refused('Grant between 1 and 240 whole minutes.');
-  if (actor === null) return refused('You are signed out.');
+  if (!parsed.success) return refused('Enter a whole number of minutes from 1 to 240.');
+  if (actor === null) return refused('You’re signed out.');
   const { attempt: attemptId, minutes } = parsed.data;
   const known = await database().attempt.findUnique({ where: { id: attemptId }, select: { accountId: true } });
-  if (known === null) return refused('There is no such attempt.');
+  if (known === null) return refused('Attempt not found.');
   const decision = mayGrant(actor, known, { instructs: await instructsLearner(actor, known.accountId) });
   if (decision.kind === 'denied') return refused(decision.message);
   const taken = await limits.grants.take(actor.id);
-  if (taken.kind === 'exceeded') return refused(`That was a lot at once. Try again in ${inWords(taken.retryInMs)}.`);
+  if (taken.kind === 'exceeded') return refused(`Too many requests. Try again in ${inWords(taken.retryInMs)}.`);
   return database().$transaction(async (transaction) => {
     // Locked, so that two grants at once are both counted, and none comes after the worker that ends the attempt.
     const attempt = await lockAttempt(transaction, known.accountId, attemptId);
-    if (attempt === null) return refused('There is no such attempt.');
+    if (attempt === null) return refused('Attempt not found.');
     if (attempt.endedAt !== null) return refused('This attempt has ended.');
-    if (attempt.limitSeconds === null) return refused('This attempt has no clock.');
+    if (attempt.limitSeconds === null) return refused('This attempt has no time limit.');
     await transaction.grant.create({ data: { attemptId, minutes, grantedById: actor.id, grantedAt: now() } });
     const grants = await transaction.grant.findMany({ where: { attemptId }, select: { minutes: true } });
     const deadlineAt = deadlineOf(attempt.startedAt, attempt.limitSeconds, grants.map((each) => each.minutes))!; // prettier-ignore

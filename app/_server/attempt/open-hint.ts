@@ -31,19 +31,18 @@ const refused = (message: string): HintOpened => ({ kind: 'refused', message });
 export async function noteHint(actor: Actor | null, given: unknown): Promise<HintOpened> {
   const at = now();
   const parsed = openHintSchema.safeParse(given);
-  if (!parsed.success) return refused('This is not a hint.');
+  if (!parsed.success) return refused('Invalid hint request.');
   if (actor === null) return { kind: 'signed-out' };
   const { attempt: attemptId, hint, openedMsAgo } = parsed.data;
   const attempt = await database().attempt.findUnique({ where: { id: attemptId } });
-  if (attempt === null || mayWorkAt(actor, attempt).kind === 'denied') return refused('There is no such attempt.');
+  if (attempt === null || mayWorkAt(actor, attempt).kind === 'denied') return refused('Attempt not found.');
   const openedAt = new Date(Math.max(at.getTime() - openedMsAgo, attempt.startedAt.getTime()));
   const wasOpen = attempt.endedAt === null || openedAt <= attempt.endedAt;
   const decision = mayOpenHint(modeOf(attempt.mode));
   if (decision.kind === 'denied' && wasOpen) return refused(decision.message);
   if (!takesWork(attempt) && !wasOpen) return refused('This attempt has ended.');
   const kata = findKata(attempt.kata);
-  if (kata === undefined || (await readKataTexts(kata.slug)).hints.length < hint)
-    return refused('There is no such hint.');
+  if (kata === undefined || (await readKataTexts(kata.slug)).hints.length < hint) return refused('Hint not found.');
   await database().hintUse.createMany({ data: [{ attemptId, hint, openedAt }], skipDuplicates: true });
   const uses = await database().hintUse.findMany({ where: { attemptId }, orderBy: { hint: 'asc' } });
   return { kind: 'noted', hintsOpened: uses.map((use) => use.hint) };

@@ -7,7 +7,7 @@ import type { Mode } from './mode.ts';
 
 /** Saving, handing in and opening hints are the learner's own. */
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
-  attempt.accountId === actor.id ? allowed : denied('There is no such attempt.');
+  attempt.accountId === actor.id ? allowed : denied('Attempt not found.');
 
 /** One's own, and to read, those of learners who share their work with this actor: `shared`, as cohort/sharing.ts finds it. */
 export const maySeeAttempt = (
@@ -17,9 +17,9 @@ export const maySeeAttempt = (
 ): Decision => (shared ? allowed : mayWorkAt(actor, attempt));
 
 export function mayStart(kata: Kata, mode: Mode): Decision {
-  if (kata.status === 'coming') return denied(`“${kata.title}” is not open yet.`);
+  if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   if (mode === 'from-memory' && kata.languages.length === 0)
-    return denied(`“${kata.title}” is read and written about: it cannot be done from memory.`);
+    return denied(`“${kata.title}” is a written kata, so you can’t do it from memory.`);
   return allowed;
 }
 
@@ -33,7 +33,7 @@ export interface Hiding {
 
 /** Prompt, hints and contract of a kata. */
 export const maySeeKataTexts = (hidings: readonly Hiding[], kata: string): Decision =>
-  hidings.some((hiding) => hiding.kata === kata) ? denied('Hidden while your attempt from memory is open.') : allowed;
+  hidings.some((hiding) => hiding.kata === kata) ? denied('Hidden while your from-memory attempt is open.') : allowed;
 
 /** Attempts, drafts, submissions and runs of before. `attempt`: the one that it is or belongs to; a run belongs to the time it was made at. */
 export function maySeeOldWork(
@@ -43,11 +43,11 @@ export function maySeeOldWork(
   const hiding = hidings.find(({ kata }) => kata === work.kata);
   if (hiding === undefined) return allowed;
   const isOfNow = 'attempt' in work ? work.attempt === hiding.attempt : work.createdAt >= hiding.since;
-  return isOfNow ? allowed : denied('Hidden while your attempt from memory is open.');
+  return isOfNow ? allowed : denied('Hidden while your from-memory attempt is open.');
 }
 
 export function mayOpenHint(mode: Mode): Decision {
-  return mode === 'from-memory' ? denied('There are no hints in an attempt from memory.') : allowed;
+  return mode === 'from-memory' ? denied('Hints aren’t available in a from-memory attempt.') : allowed;
 }
 
 /** `instructs`: the learner, in a cohort that is open. */
@@ -59,5 +59,5 @@ export function mayGrant(
   if (actor.operator) return allowed;
   return instructs && actor.id !== attempt.accountId
     ? allowed
-    : denied('Only an instructor of this learner’s cohort may grant extra time.');
+    : denied('Only an instructor in this learner’s cohort can grant extra time.');
 }

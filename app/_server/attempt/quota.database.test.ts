@@ -41,7 +41,7 @@ describe('once the quota of a day is used up', () => {
       kind: 'refused',
       because: 'over-quota',
       message:
-        'You have written more than 256 MiB within a day, the most that one account may write. For the next 24 hours your draft is saved once a minute.',
+        'You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your draft will be saved once a minute.',
     });
     expect(await listDrafts(actor, id)).toHaveLength(1);
   });
@@ -67,7 +67,7 @@ describe('once the quota of a day is used up', () => {
       expect(await withClock(at, () => handIn(kind, actor, solution))).toEqual({
         kind: 'refused',
         message:
-          'You have written more than 256 MiB within a day, the most that one account may write. Your work is kept here. Try again in 24 hours; a deadline still hands in your last draft.',
+          'You’ve exceeded your account’s limit of 256 MiB of saved work per day. Your work is kept here. Try again in 24 hours. If time runs out, your last draft will still be submitted.',
       });
     const ended = await withClock(at, () => end(actor, { attempt: id, as: 'handed-in' }));
     expect(ended).toMatchObject({ kind: 'ended', submission: expect.any(String) });

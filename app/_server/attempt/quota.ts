@@ -16,7 +16,7 @@ const mebibyte = 1024 * 1024;
 export const dailyBytes = 256 * mebibyte;
 const dayMs = 24 * 3600 * 1000;
 
-const exceeded = `You have written more than ${dailyBytes / mebibyte} MiB within a day, the most that one account may write.`;
+const exceeded = `You’ve exceeded your account’s limit of ${dailyBytes / mebibyte} MiB of saved work per day.`;
 
 export type Quota =
   | { kind: 'left' }
@@ -47,7 +47,7 @@ export async function selectQuota(transaction: Transaction, accountId: string, a
 export async function handInRefusal(transaction: Transaction, accountId: string, at: Date): Promise<string | null> {
   const quota = await selectQuota(transaction, accountId, at);
   if (quota.kind === 'left') return null;
-  return `${exceeded} Your work is kept here. Try again in ${inWords(quota.renewsInMs)}; a deadline still hands in your last draft.`;
+  return `${exceeded} Your work is kept here. Try again in ${inWords(quota.renewsInMs)}. If time runs out, your last draft will still be submitted.`;
 }
 
 export interface DraftSize {
@@ -71,7 +71,7 @@ export async function admitDraft(
   if (quota.kind === 'used-up' && !isLast && (await limits.draftsOverQuota.take(accountId)).kind === 'exceeded')
     return refused(
       'over-quota',
-      `${exceeded} For the next ${inWords(quota.renewsInMs)} your draft is saved once a minute.`,
+      `${exceeded} For the next ${inWords(quota.renewsInMs)}, your draft will be saved once a minute.`,
     );
   const dayAgo = new Date(savedAt.getTime() - dayMs);
   await transaction.$executeRaw`

@@ -31,19 +31,19 @@ const refused = (message: string): Started => ({ kind: 'refused', message });
 /** Starts an attempt, which gives up an open practice attempt unless practice is asked for; where any other is open, answers with that one. */
 export async function start(actor: Actor | null, given: unknown): Promise<Started> {
   const parsed = startSchema.safeParse(given);
-  if (!parsed.success) return refused('This is not a start of an attempt.');
-  if (actor === null) return refused('You are signed out. Sign in in another tab, then try again here.');
+  if (!parsed.success) return refused('Invalid request to start an attempt.');
+  if (actor === null) return refused('You’re signed out. Sign in from another tab, then try again here.');
   const { mode } = parsed.data;
   const kata = findKata(parsed.data.kata);
-  if (kata === undefined) return refused('There is no such kata.');
+  if (kata === undefined) return refused('Kata not found.');
   const decision = mayStart(kata, mode);
   if (decision.kind === 'denied') return refused(decision.message);
   const incident = parsed.data.incident ?? null;
   if ((kata.prose === 'analysis') !== (incident !== null))
     return refused(incident === null ? 'Choose an incident first.' : 'This kata has no incidents.');
-  if (incident !== null && findIncident(incident) === undefined) return refused('There is no such incident.');
+  if (incident !== null && findIncident(incident) === undefined) return refused('Incident not found.');
   const taken = await limits.attempts.take(actor.id);
-  if (taken.kind === 'exceeded') return refused(`That was a lot at once. Try again in ${inWords(taken.retryInMs)}.`);
+  if (taken.kind === 'exceeded') return refused(`Too many attempts started. Try again in ${inWords(taken.retryInMs)}.`);
 
   const { kind, id } = await database().$transaction(async (transaction) => {
     const newest = await lockNewest(transaction, actor.id, kata.slug);

@@ -8,7 +8,7 @@ import type { Reviewed } from './record-review.ts';
 
 const signedOut = {
   kind: 'refused',
-  message: 'You are signed out. Sign in in another tab, then try again here.',
+  message: 'You’re signed out. Sign in from another tab, then try again here.',
 } as const;
 
 /** Hands in one sentence about a kata. */

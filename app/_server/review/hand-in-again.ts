@@ -16,22 +16,22 @@ import type { About } from './leisure.ts';
 import { mayHandInAgain } from './policy.ts';
 
 const refused = (message: string): WritingHandedIn => ({ kind: 'refused', message });
-const signedOut = refused('You are signed out. Sign in in another tab, then try again here.');
+const signedOut = refused('You’re signed out. Sign in from another tab, then try again here.');
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
 /** `given`, which may be anything, as this actor's explanation of a kata: the first one, or a new one after a return. */
 export async function handInExplanation(actor: Actor | null, given: unknown): Promise<WritingHandedIn> {
   const parsed = explanationSchema.safeParse(given);
-  if (!parsed.success) return refused('This is not an explanation.');
+  if (!parsed.success) return refused('Invalid explanation.');
   const { kata, sentence, revision } = parsed.data;
-  if (findExplanationTask(kata) === undefined) return refused('There is no such kata.');
+  if (findExplanationTask(kata) === undefined) return refused('Kata not found.');
   if (actor === null) return signedOut;
   return handInLater(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return');
 }
 
 const againSchema = z.object({
-  writing: z.uuid('There is no such work.'),
+  writing: z.uuid('Written work not found.'),
   prose: z.unknown(),
   revision: revisionField,
 });
@@ -39,10 +39,10 @@ const againSchema = z.object({
 /** A new version of what was returned, of the same kind about the same thing, in the same sitting's name. */
 export async function handInRevision(actor: Actor | null, given: unknown): Promise<WritingHandedIn> {
   const parsed = againSchema.safeParse(given);
-  if (!parsed.success) return refused('There is no such work.');
+  if (!parsed.success) return refused('Written work not found.');
   const { writing, prose, revision } = parsed.data;
   const row = await database().writing.findUnique({ where: { id: writing }, omit: { text: true } });
-  if (row === null || actor === null || row.accountId !== actor.id) return refused('There is no such work.');
+  if (row === null || actor === null || row.accountId !== actor.id) return refused('Written work not found.');
   const { accountId, kind, kata, incident, attemptId } = row;
   return handInLater(actor, { accountId, kind, kata, incident, attemptId }, prose, revision, 'after-return');
 }
@@ -55,7 +55,7 @@ async function handInLater(
   when: 'first-or-after-return' | 'after-return',
 ): Promise<WritingHandedIn> {
   const taken = await limits.writings.take(actor.id);
-  if (taken.kind === 'exceeded') return refused(`That was a lot at once. Try again in ${inWords(taken.retryInMs)}.`);
+  if (taken.kind === 'exceeded') return refused(`Too many submissions. Try again in ${inWords(taken.retryInMs)}.`);
   const refusal = await handInRefusal(database(), actor.id, now());
   if (refusal !== null) return refused(refusal);
   return database().$transaction(async (transaction) => {
@@ -68,12 +68,12 @@ async function handInLater(
       latest?.state.kind !== 'waiting' &&
       latest?.state.kind !== 'accepted'
     )
-      return refused('Only what was returned is handed in again.');
+      return refused('You can only resubmit work that was returned.');
     const decision = mayHandInAgain(latest?.state ?? null);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = nextText(about, latest);
     if ((await leisureRevision(transaction, actor.id, text)) > revision)
-      return refused('This was changed elsewhere since. Look at what is newer, and hand in again.');
+      return refused('This draft was changed elsewhere. Check the newer version, then submit again.');
     const handedIn = await handInWriting(transaction, { ...about, by: 'learner', prose, at: now() });
     if (handedIn.kind !== 'accepted') return handedIn;
     await dropLeisureDraft(transaction, actor.id, text);

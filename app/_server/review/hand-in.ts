@@ -34,7 +34,7 @@ export async function handInWriting(
   if (parsed.kind === 'refused') return parsed;
   const { text, words, complete, lacks } = parsed;
   if (text.kind === 'analysis' && text.analysis.incident !== given.incident)
-    return { kind: 'refused', message: 'This analysis is of another incident than its attempt.' };
+    return { kind: 'refused', message: 'This analysis doesn’t match the attempt’s incident.' };
   if (!complete && given.by === 'learner') return { kind: 'incomplete', lacks };
   const { kind, accountId, kata, incident, attemptId, by, at } = given;
   const row = await transaction.writing.create({

@@ -138,7 +138,7 @@ describe('a review that is being written', () => {
     await save(instructor, text, { ...begun, reasons: 'More, on another machine' }, 1);
     expect(await recordReview(instructor, review(writing, { revision: 1 }))).toEqual({
       kind: 'refused',
-      message: 'This was changed elsewhere since. Look at what is newer, and send it again.',
+      message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await database().review.count({ where: { writingId: writing } })).toBe(0);
     expect(await kept(instructor, text)).toMatchObject({ reasons: 'More, on another machine' });
@@ -153,7 +153,7 @@ describe('a review that is being written', () => {
     const sent = review(writing, { outcome: 'returned', ...hostile, revision: 1 });
     expect(await recordReview(instructor, sent)).toEqual({
       kind: 'refused',
-      message: 'Reasons have at most 5,000 characters.',
+      message: 'Reasons must be 5,000 characters or fewer.',
     });
     expect(await save(instructor, text, { reasons: 'é'.repeat(150_000) }, 1)).toMatchObject({
       kind: 'refused',
@@ -199,7 +199,7 @@ describe('a self-assessment that is being made', () => {
     expect(await kept(learner, text)).toEqual({ 'mark durable': 'met' });
     expect(await recordSelfAssessment(learner, { writing, marks: allMet })).toEqual({
       kind: 'refused',
-      message: 'This was changed elsewhere since. Look at what is newer, and send it again.',
+      message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await recordSelfAssessment(learner, { writing, marks: { durable: 'met' }, revision: 1 })).toMatchObject({
       kind: 'refused',

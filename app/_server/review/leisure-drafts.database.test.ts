@@ -91,7 +91,7 @@ describe('a text that is written at leisure', () => {
     // What is too long for a sentence is refused where it is handed in, and the draft is still there.
     expect(await handInExplanation(actor, { kata, ...hostile, revision: 1 })).toEqual({
       kind: 'refused',
-      message: 'This is far more than a sentence.',
+      message: 'This is too long for one sentence.',
     });
     expect(await kept(actor, first)).toEqual(hostile);
   });
@@ -143,7 +143,7 @@ describe('handing it in', () => {
     const { writing } = text as Extract<LeisureText, { kind: 'again' }>;
     expect(await handInRevision(actor, { writing, ...stale })).toEqual({
       kind: 'refused',
-      message: 'This was changed elsewhere since. Look at what is newer, and hand in again.',
+      message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await kept(actor, text)).toEqual({ sentence: `${again} And more, on another machine` });
     expect(await handInRevision(actor, { writing, ...stale, revision: 2 })).toMatchObject({ kind: 'accepted' });
@@ -177,10 +177,14 @@ it('while an attempt from memory of its kata is open, nothing of it is sent, and
   expect(await kept(actor, first)).toBeNull();
   expect(await selectExplanationPage(actor, kata)).toEqual({
     writings: [],
-    now: { kind: 'closed', message: 'Hidden while your attempt from memory is open.' },
+    now: { kind: 'closed', message: 'Hidden while your from-memory attempt is open.' },
   });
   const late = await save(actor, first, 'typed in a tab that was open');
-  expect(late).toMatchObject({ kind: 'refused', because: 'hidden', message: expect.stringContaining('from memory') });
+  expect(late).toMatchObject({
+    kind: 'refused',
+    because: 'hidden',
+    message: expect.stringContaining('from-memory attempt'),
+  });
   expect(JSON.stringify(late)).not.toContain('what I knew before');
   // Of other katas there is nothing to hide.
   expect(await save(actor, { kind: 'explanation', kata: 'logical-clocks' }, 'x')).toMatchObject({ kind: 'saved' });

@@ -47,7 +47,7 @@ const maySee = (hidings: readonly Hiding[], { kata }: Extract<LeisureState, { ki
 export async function saveLeisureDraft(actor: Actor, text: LeisureText, given: unknown): Promise<SaveOutcome> {
   const savedAt = now();
   const parsed = leisureSaveSchema.safeParse(given);
-  if (!parsed.success) return { kind: 'refused', because: 'malformed', message: 'This is not a draft.' };
+  if (!parsed.success) return { kind: 'refused', because: 'malformed', message: 'Invalid draft.' };
   const { tab, base } = parsed.data;
   const prose = encodeProse(parsed.data.prose);
   const refusal = await refusalOf(actor, { prose });
@@ -60,7 +60,7 @@ export async function saveLeisureDraft(actor: Actor, text: LeisureText, given: u
       select from "Account" where id = ${actor.id}::uuid and "removedAt" is null for no key update`;
     const state = await selectState(transaction, actor, text);
     if (account === undefined || state.kind === 'unknown')
-      return { kind: 'refused', because: 'unknown', message: 'There is no such text.' };
+      return { kind: 'refused', because: 'unknown', message: 'Text not found.' };
     if (state.kind === 'ended') return { kind: 'ended', end: null, endedAt: null, current: null };
     // What somebody else has saved would come back as the answer.
     const seen = maySee(hidings, state);

@@ -24,7 +24,7 @@ export async function answerLeisureSave(
 ): Promise<Response> {
   return answerSave(who, request, async (actor, given) => {
     const text = textOf(address);
-    if (text === null) return { kind: 'refused', because: 'unknown', message: 'There is no such text.' };
+    if (text === null) return { kind: 'refused', because: 'unknown', message: 'Text not found.' };
     return saveLeisureDraft(actor, text, given);
   });
 }
@@ -39,7 +39,7 @@ export async function answerLeisureDraft(who: () => Promise<Actor | null>, addre
     case 'saved':
       return Response.json(found.draft, { headers: { 'Cache-Control': 'no-store' } });
     case 'ended':
-      return plain(410, 'This takes no more work.');
+      return plain(410, 'This text can no longer be edited.');
     case 'nothing':
       return plain(404, 'Not found.');
   }

@@ -32,7 +32,7 @@ export function maySeeWriting(
   writing: { accountId: string },
   { instructs, shared }: { instructs: boolean; shared: boolean },
 ): Decision {
-  return writing.accountId === actor.id || instructs || shared ? allowed : denied('There is no such work.');
+  return writing.accountId === actor.id || instructs || shared ? allowed : denied('Written work not found.');
 }
 
 export function mayReview(
@@ -40,9 +40,11 @@ export function mayReview(
   writing: { accountId: string; state: WritingState },
   { instructs }: Pick<Standpoint, 'instructs'>,
 ): Decision {
-  if (writing.accountId === actor.id) return denied('Nobody reviews their own work.');
-  if (!instructs) return denied('There is no such work.');
-  return writing.state.kind === 'incomplete' ? denied('This was taken away unfinished and is not reviewed.') : allowed;
+  if (writing.accountId === actor.id) return denied('You can’t review your own work.');
+  if (!instructs) return denied('Written work not found.');
+  return writing.state.kind === 'incomplete'
+    ? denied('This work wasn’t finished in time, so it can’t be reviewed.')
+    : allowed;
 }
 
 /** Where no instructor will, and never a second time: what was returned is written anew, not marked anew. */
@@ -51,16 +53,16 @@ export function maySelfAssess(
   writing: { accountId: string; state: WritingState },
   { writerInCohort }: Pick<Standpoint, 'writerInCohort'>,
 ): Decision {
-  if (writing.accountId !== actor.id) return denied('There is no such work.');
-  if (writerInCohort) return denied('Your cohort’s instructor reviews this.');
+  if (writing.accountId !== actor.id) return denied('Written work not found.');
+  if (writerInCohort) return denied('Your instructor reviews this work.');
   switch (writing.state.kind) {
     case 'incomplete':
-      return denied('This was taken away unfinished and is not assessed.');
+      return denied('This work wasn’t finished in time, so it can’t be assessed.');
     case 'waiting':
       return allowed;
     case 'accepted':
     case 'returned':
-      return denied('This has been assessed already.');
+      return denied('This work has already been assessed.');
   }
 }
 
@@ -77,16 +79,16 @@ export function maySeeKey(
   if (sitting) return denied('The key is hidden while your attempt is open.');
   if (writing.state.kind === 'accepted') return allowed;
   if (writing.state.kind !== 'incomplete' && !writerInCohort) return allowed;
-  return denied('The key is shown once this has been accepted.');
+  return denied('You’ll see the key once your work is accepted.');
 }
 
 /** Handing in again answers a return; the first time is the sitting's own matter. */
 export function mayHandInAgain(state: WritingState | null): Decision {
   switch (state?.kind) {
     case 'waiting':
-      return denied('What you handed in is still waiting for its review.');
+      return denied('Your previous version is still awaiting review.');
     case 'accepted':
-      return denied('This has been accepted already.');
+      return denied('This work has already been accepted.');
     case undefined:
     case 'incomplete':
     case 'returned':

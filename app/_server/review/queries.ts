@@ -18,7 +18,9 @@ import type { WritingKind, WritingText } from './texts.ts';
 
 /** A remark stands beside a line of the rubric, or beside the whole (`''`). */
 export const remarksSchema = z
-  .array(z.object({ line: z.string().max(100), text: z.string().max(2000, 'A remark has at most 2,000 characters.') }))
+  .array(
+    z.object({ line: z.string().max(100), text: z.string().max(2000, 'A remark must be 2,000 characters or fewer.') }),
+  )
   .max(50);
 export type Remarks = z.infer<typeof remarksSchema>;
 

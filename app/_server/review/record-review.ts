@@ -15,11 +15,11 @@ import { cohortBetween, standpointOf } from './standpoint.ts';
 import { writingState } from './state.ts';
 
 export const reviewSchema = z.object({
-  writing: z.uuid('There is no such work.'),
+  writing: z.uuid('Written work not found.'),
   outcome: z.enum(['accepted', 'returned']),
   marks: marksSchema,
   remarks: remarksSchema,
-  reasons: z.string().max(5000, 'Reasons have at most 5,000 characters.'),
+  reasons: z.string().max(5000, 'Reasons must be 5,000 characters or fewer.'),
   /** The latest review that the page showed; null where there was none. */
   seen: z.uuid().nullable(),
   revision: revisionField,
@@ -29,12 +29,12 @@ export type ReviewGiven = z.infer<typeof reviewSchema>;
 export type Reviewed = { kind: 'recorded'; outcome: 'accepted' | 'returned' } | { kind: 'refused'; message: string };
 
 const refused = (message: string): Reviewed => ({ kind: 'refused', message });
-const changedElsewhere = refused('This was changed elsewhere since. Look at what is newer, and send it again.');
+const changedElsewhere = refused('This draft was changed elsewhere. Check the newer version, then submit again.');
 
 /** An instructor's review; `given` may be anything. */
 export async function recordReview(actor: Actor, given: unknown): Promise<Reviewed> {
   const parsed = reviewSchema.safeParse(given);
-  if (!parsed.success) return refused(parsed.error.issues[0]?.message ?? 'This is not a review.');
+  if (!parsed.success) return refused(parsed.error.issues[0]?.message ?? 'Invalid review.');
   const { writing: id, outcome, marks, remarks, seen, revision } = parsed.data;
   const reasons = parsed.data.reasons.trim();
   return locked(actor, id, async (transaction, row) => {
@@ -43,12 +43,14 @@ export async function recordReview(actor: Actor, given: unknown): Promise<Review
     if (decision.kind === 'denied') return refused(decision.message);
     const latest = reviews.at(-1);
     if ((latest?.id ?? null) !== seen)
-      return refused(`${latest?.by ?? 'Somebody'} has reviewed this in the meantime. Load it again before you decide.`);
-    if (row.superseded) return refused('The writer has handed in a later version. Review that one.');
+      return refused(
+        `${latest?.by ?? 'Someone'} has reviewed this since you opened it. Reload the page before you decide.`,
+      );
+    if (row.superseded) return refused('The learner has submitted a newer version. Review that one instead.');
     const text = await nextReview(transaction, actor.id, id);
     if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
     if (outcome === 'returned' && reasons === '' && remarks.every(({ text }) => text.trim() === ''))
-      return refused('Say why it is returned: one reason is enough.');
+      return refused('Give at least one reason for returning this work.');
     const unmarked = rubric.lines.filter(({ id: line }) => marks[line] === undefined);
     if (outcome === 'accepted' && unmarked.length > 0)
       return refused(`Mark every line before accepting: ${leftText(unmarked.length)}.`);
@@ -75,7 +77,7 @@ export async function recordReview(actor: Actor, given: unknown): Promise<Review
 }
 
 export const selfAssessmentSchema = z.object({
-  writing: z.uuid('There is no such work.'),
+  writing: z.uuid('Written work not found.'),
   marks: marksSchema,
   revision: revisionField,
 });
@@ -84,7 +86,7 @@ export type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 /** The writer's own marks against the key, where no instructor would: what they come to is computed, not chosen. */
 export async function recordSelfAssessment(actor: Actor, given: unknown): Promise<Reviewed> {
   const parsed = selfAssessmentSchema.safeParse(given);
-  if (!parsed.success) return refused(parsed.error.issues[0]?.message ?? 'This is not an assessment.');
+  if (!parsed.success) return refused(parsed.error.issues[0]?.message ?? 'Invalid assessment.');
   const { writing: id, marks, revision } = parsed.data;
   return locked(actor, id, async (transaction, row) => {
     const { rubric, state } = row;
@@ -99,7 +101,7 @@ export async function recordSelfAssessment(actor: Actor, given: unknown): Promis
     const assessment = assess(rubric, marks);
     if (assessment.kind === 'unfinished') return refused(`Mark every line: ${leftText(assessment.unmarked.length)}.`);
     const { outcome } = assessment;
-    const reasons = outcome === 'accepted' ? '' : 'By your own marks it does not yet say what it must.';
+    const reasons = outcome === 'accepted' ? '' : 'Your marks show that this doesn’t cover the required points yet.';
     await transaction.review.create({
       data: {
         writingId: id,
@@ -129,7 +131,7 @@ async function locked(
     await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
     const [found] = await transaction.$queryRaw<{ id: string }[]>`
       select id from "Writing" where id = ${id}::uuid for update`;
-    return found === undefined ? refused('There is no such work.') : work(transaction, await read(transaction, id));
+    return found === undefined ? refused('Written work not found.') : work(transaction, await read(transaction, id));
   });
 }
 
@@ -153,7 +155,7 @@ async function read(transaction: Transaction, id: string) {
   };
 }
 
-const leftText = (lines: number): string => (lines === 1 ? '1 is left' : `${lines} are left`);
+const leftText = (lines: number): string => (lines === 1 ? '1 line left' : `${lines} lines left`);
 
 /** Marks of lines that the rubric has, and no others. */
 const known = (marks: Record<string, string>, { lines }: { lines: readonly { id: string }[] }) =>

@@ -62,7 +62,7 @@ describe('an explanation by somebody in no cohort', () => {
     expect(writing?.rubric?.lines.map(({ id: line }) => line)).toEqual(['one-vote', 'durable', 'majority']);
     expect(await recordSelfAssessment(learner, { writing: id, marks: { durable: 'met' } })).toEqual({
       kind: 'refused',
-      message: 'Mark every line: 2 are left.',
+      message: 'Mark every line: 2 lines left.',
     });
     expect(await recordSelfAssessment(learner, { writing: id, marks: { ...allMet, other: 'missing' } })).toEqual({
       kind: 'recorded',
@@ -85,7 +85,7 @@ describe('an explanation by somebody in no cohort', () => {
     });
     expect(await recordSelfAssessment(learner, { writing: id, marks: allMet })).toEqual({
       kind: 'refused',
-      message: 'This has been assessed already.',
+      message: 'This work has already been assessed.',
     });
     const second = await explained(learner, again);
     expect((await selectOptionalWriting(learner, id))?.followedBy).toBe(second);
@@ -99,19 +99,19 @@ describe('an explanation by somebody in no cohort', () => {
     const learner = await someActor();
     const id = await explained(learner);
     const more = () => handInExplanation(learner, { kata: 'raft-election', sentence: again });
-    expect(await more()).toMatchObject({ kind: 'refused', message: expect.stringContaining('still waiting') });
+    expect(await more()).toMatchObject({ kind: 'refused', message: expect.stringContaining('still awaiting review') });
     await recordSelfAssessment(learner, { writing: id, marks: allMet });
-    expect(await more()).toEqual({ kind: 'refused', message: 'This has been accepted already.' });
+    expect(await more()).toEqual({ kind: 'refused', message: 'This work has already been accepted.' });
     const other = { kata: 'logical-clocks', sentence: `${sentence} And then some.` };
     expect(await handInExplanation(learner, other)).toEqual({
       kind: 'incomplete',
-      lacks: ['Exactly one sentence: these are 2.'],
+      lacks: ['Write exactly one sentence. You have 2.'],
     });
     expect(await handInExplanation(learner, { kata: '../x', sentence })).toMatchObject({ kind: 'refused' });
     expect(await handInExplanation(null, { kata: 'logical-clocks', sentence })).toMatchObject({ kind: 'refused' });
     expect(await handInExplanation(learner, { kata: 'logical-clocks', sentence: 'x'.repeat(100_000) })).toEqual({
       kind: 'refused',
-      message: 'This is far more than a sentence.',
+      message: 'This is too long for one sentence.',
     });
   });
 
@@ -175,14 +175,14 @@ describe('a review', () => {
     const [stranger, operator] = [await someActor(), await someActor(true)];
     expect(await recordReview(learner, review(id))).toEqual({
       kind: 'refused',
-      message: 'Nobody reviews their own work.',
+      message: 'You can’t review your own work.',
     });
     expect(await recordSelfAssessment(learner, { writing: id, marks: allMet })).toEqual({
       kind: 'refused',
-      message: 'Your cohort’s instructor reviews this.',
+      message: 'Your instructor reviews this work.',
     });
     for (const other of [stranger, operator])
-      expect(await recordReview(other, review(id))).toEqual({ kind: 'refused', message: 'There is no such work.' });
+      expect(await recordReview(other, review(id))).toEqual({ kind: 'refused', message: 'Written work not found.' });
     expect(await recordSelfAssessment(stranger, { writing: id, marks: allMet })).toMatchObject({ kind: 'refused' });
     expect(await selectOptionalWriting(stranger, id)).toBeNull();
     expect(await selectOptionalWriting(operator, id)).toMatchObject({ own: false, may: { review: false } });
@@ -218,10 +218,10 @@ describe('a review', () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect(await recordReview(instructor, review(id, { outcome: 'returned', reasons: ' ' }))).toMatchObject({
-      message: 'Say why it is returned: one reason is enough.',
+      message: 'Give at least one reason for returning this work.',
     });
     expect(await recordReview(instructor, review(id, { marks: { durable: 'met' } }))).toMatchObject({
-      message: 'Mark every line before accepting: 2 are left.',
+      message: 'Mark every line before accepting: 2 lines left.',
     });
     const remarks = [
       { line: 'durable', text: 'On disk?' },
@@ -262,8 +262,11 @@ describe('a cohort', () => {
     expect(await joinCohort(learner, `${code.slice(0, 4)}-${code.slice(4)}`.toLowerCase())).toMatchObject({
       kind: 'done',
     });
-    expect(await joinCohort(learner, code)).toEqual({ kind: 'refused', message: 'You are in this cohort already.' });
-    expect(await joinCohort(instructor, code)).toEqual({ kind: 'refused', message: 'You instruct this cohort.' });
+    expect(await joinCohort(learner, code)).toEqual({ kind: 'refused', message: 'You’re already in this cohort.' });
+    expect(await joinCohort(instructor, code)).toEqual({
+      kind: 'refused',
+      message: 'You’re an instructor in this cohort.',
+    });
     expect(await listCohorts(learner)).toMatchObject([{ id, role: 'learner', joinCode: null, learners: 2 }]);
     expect((await selectOptionalCohort(instructor, id))?.members.map(({ role }) => role)).toEqual([
       'instructor',
@@ -286,7 +289,7 @@ describe('a cohort', () => {
       name: 'Autumn',
       instructors: ['Somebody'],
     });
-    expect(await lookUpJoinCode(learner, code)).toMatchObject({ message: 'You are in this cohort already.' });
+    expect(await lookUpJoinCode(learner, code)).toMatchObject({ message: 'You’re already in this cohort.' });
     await archiveCohort(instructor, id, true);
     const archived = await lookUpJoinCode(newcomer, code);
     expect(archived).toMatchObject({ kind: 'refused' });

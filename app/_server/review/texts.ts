@@ -13,7 +13,9 @@ export type WritingText =
   | { kind: 'argument'; argument: string }
   | { kind: 'explanation'; sentence: string };
 
-const explanationSchema = z.object({ sentence: z.string().max(explanationLimit, 'This is far more than a sentence.') });
+const explanationSchema = z.object({
+  sentence: z.string().max(explanationLimit, 'This is too long for one sentence.'),
+});
 
 export type Parsed =
   | { kind: 'parsed'; text: WritingText; words: number; complete: boolean; lacks: string[] }
@@ -36,7 +38,7 @@ export function parseText(kind: WritingKind, given: unknown): Parsed {
       if (!parsed.success) return refused(parsed.error);
       const check = checkArgument(parsed.data);
       const complete = check.kind === 'ready';
-      const lacks = complete ? [] : [`An argument has at least 50 words: this has ${check.words}.`];
+      const lacks = complete ? [] : [`An argument needs at least 50 words. Yours has ${check.words}.`];
       return { kind: 'parsed', text: { kind, ...parsed.data }, words: check.words, complete, lacks };
     }
     case 'explanation': {
@@ -52,7 +54,7 @@ export function parseText(kind: WritingKind, given: unknown): Parsed {
 
 const refused = (error: z.ZodError): Parsed => ({
   kind: 'refused',
-  message: error.issues[0]?.message ?? 'This cannot be read.',
+  message: error.issues[0]?.message ?? 'Couldn’t read this text.',
 });
 
 /** As it is written into the record. */

@@ -7,6 +7,6 @@ import { answerVignette, type Answered } from './answer.ts';
 export async function submitSpotting(given: unknown): Promise<Answered> {
   const actor = await currentActor();
   if (actor === null)
-    return { kind: 'refused', message: 'You are signed out. Sign in in another tab, then try again here.' };
+    return { kind: 'refused', message: 'You’re signed out. Sign in from another tab, then try again here.' };
   return answerVignette(actor, given);
 }

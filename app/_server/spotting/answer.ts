@@ -44,15 +44,16 @@ const answerSchema = z.object({
 /** `given` may be anything. One answer for each time that a question is to be asked: a repeat gets the result of the first. */
 export async function answerVignette(learner: { id: string }, given: unknown): Promise<Answered> {
   const parsed = answerSchema.safeParse(given);
-  if (!parsed.success) return refused('This is no answer to a vignette.');
+  if (!parsed.success) return refused('Invalid answer.');
   const { picked } = parsed.data;
   const vignette = findVignette(parsed.data.vignette);
-  if (vignette === undefined) return refused('There is no such vignette.');
-  if (picked.length === 0) return refused('Pick a concept first.');
+  if (vignette === undefined) return refused('Story not found.');
+  if (picked.length === 0) return refused('Select a concept first.');
   if (picked.length > vignette.concepts.length)
-    return refused(`Pick ${vignette.concepts.length === 1 ? 'one concept' : 'two concepts'}, and no more.`);
+    return refused(`Select only ${vignette.concepts.length === 1 ? 'one concept' : 'two concepts'}.`);
   const taken = await limits.spottings.take(learner.id);
-  if (taken.kind === 'exceeded') return refused(`That was fast. Go on in ${inWords(taken.retryInMs)}.`);
+  if (taken.kind === 'exceeded')
+    return refused(`You’re answering too quickly. Try again in ${inWords(taken.retryInMs)}.`);
   return database().$transaction(async (transaction) => {
     // Two tabs that answer at once take turns, and the second finds the first one's answer.
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;

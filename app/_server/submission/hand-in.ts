@@ -36,17 +36,19 @@ export async function handIn(kind: JudgingJob['kind'], actor: Actor | null, give
   // Before anything is waited for: what counts is when it arrived.
   const createdAt = now();
   const parsed = handInSchema.safeParse(given);
-  if (!parsed.success) return refused('This is not a submission.');
-  if (actor === null) return refused('You are signed out. Sign in in another tab, then try again here.');
+  if (!parsed.success) return refused('Invalid submission.');
+  if (actor === null) return refused('You’re signed out. Sign in from another tab, then try again here.');
   const { language } = parsed.data;
   const kata = findKata(parsed.data.kata);
-  if (kata === undefined) return refused('There is no such kata.');
+  if (kata === undefined) return refused('Kata not found.');
   const decision = mayHandIn(kata, language);
   if (decision.kind === 'denied') return refused(decision.message);
   const source = new TextEncoder().encode(parsed.data.source);
   // The judge would only reject it, and the record would keep it for good.
   if (source.byteLength > sourceLimitBytes)
-    return refused(`This is more than ${sourceLimitBytes / 1024} KiB and was not handed in. Your code is kept here.`);
+    return refused(
+      `Your code is over the ${sourceLimitBytes / 1024} KiB limit and wasn’t submitted. It’s still in the editor.`,
+    );
   const taken = await (kind === 'submission' ? limits.submissions : limits.runs).take(actor.id);
   if (taken.kind === 'exceeded') return refused(`Too many ${kind}s. Try again in ${inWords(taken.retryInMs)}.`);
   const refusal = await handInRefusal(database(), actor.id, createdAt);
@@ -59,7 +61,7 @@ export async function handIn(kind: JudgingJob['kind'], actor: Actor | null, give
     const believed = parsed.data.attempt;
     if (believed !== undefined && believed !== attempt.id && attempt.deadlineAt !== null)
       return refused(
-        'Another attempt was started since, against the clock. Nothing was handed in; your code is kept here.',
+        'A new timed attempt was started elsewhere, so nothing was submitted. Your code is still in the editor.',
       );
     const handedIn = { text: parsed.data.source, unsavedMs: parsed.data.unsavedMs };
     const { id } = await (kind === 'submission'

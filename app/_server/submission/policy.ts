@@ -7,9 +7,9 @@ import type { Decision } from '../decision.ts';
 
 /** One's own, and those of learners who share their work with this actor: `shared`, as cohort/sharing.ts finds it. */
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
-  shared || owned.accountId === actor.id ? allowed : denied('There is no such submission.');
+  shared || owned.accountId === actor.id ? allowed : denied('Submission not found.');
 
 export function mayHandIn(kata: Kata, language: Language): Decision {
-  if (kata.status === 'coming') return denied(`“${kata.title}” is not open yet.`);
-  return kata.languages.includes(language) ? allowed : denied(`“${kata.title}” is not judged in this language.`);
+  if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
+  return kata.languages.includes(language) ? allowed : denied(`“${kata.title}” doesn’t support this language.`);
 }

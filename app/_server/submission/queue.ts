@@ -34,7 +34,7 @@ async function open(): Promise<PgBoss> {
 export async function enqueue(transaction: Prisma.TransactionClient, job: JudgingJob): Promise<void> {
   const boss = await queue();
   const id = await boss.send(judgingQueue, job, { id: job.id, db: fromPrisma(transaction) });
-  if (id === null) throw new Error(`The queue refused the job of ${job.kind} ${job.id}.`);
+  if (id === null) throw new Error(`The queue rejected the job for ${job.kind} ${job.id}.`);
   await tell(transaction, job);
 }
 
@@ -42,7 +42,7 @@ export async function enqueue(transaction: Prisma.TransactionClient, job: Judgin
 export async function enqueueDeadline(transaction: PrismaTransactionLike, job: DeadlineJob, at: Date): Promise<void> {
   const boss = await queue();
   const id = await boss.send(deadlineQueue, job, { startAfter: at, db: fromPrisma(transaction) });
-  if (id === null) throw new Error(`The queue refused the deadline of attempt ${job.attempt}.`);
+  if (id === null) throw new Error(`The queue rejected the deadline for attempt ${job.attempt}.`);
 }
 
 /** Tells every site process, if and when `transaction` commits. */

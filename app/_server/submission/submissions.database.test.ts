@@ -95,15 +95,15 @@ describe('handing in', () => {
     expect(await handIn(kind, actor, ofBytes(65_536))).toMatchObject({ kind: 'accepted' });
     expect(await handIn(kind, actor, ofBytes(65_538))).toEqual({
       kind: 'refused',
-      message: 'This is more than 64 KiB and was not handed in. Your code is kept here.',
+      message: 'Your code is over the 64 KiB limit and wasn’t submitted. It’s still in the editor.',
     });
   });
 
   it.each([
-    ['an unknown kata', { ...solution, kata: '../../etc/passwd' }, 'There is no such kata.'],
-    ['a language that is none', { ...solution, language: 'brainfuck' }, 'This is not a submission.'],
-    ['nothing', undefined, 'This is not a submission.'],
-    ['a source that is not text', { ...solution, source: { toString: 'x' } }, 'This is not a submission.'],
+    ['an unknown kata', { ...solution, kata: '../../etc/passwd' }, 'Kata not found.'],
+    ['a language that is none', { ...solution, language: 'brainfuck' }, 'Invalid submission.'],
+    ['nothing', undefined, 'Invalid submission.'],
+    ['a source that is not text', { ...solution, source: { toString: 'x' } }, 'Invalid submission.'],
   ])('refuses %s', async (_what, given, message) => {
     expect(await handIn('submission', await someActor(), given)).toEqual({ kind: 'refused', message });
   });

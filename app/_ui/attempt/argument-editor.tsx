@@ -27,16 +27,16 @@ export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRef
   return (
     <>
       <p className="flex-none border-b border-line px-5 py-3 text-13 text-ink-2">
-        Argue why money moves effectively once, although every message may be lost, late or doubled: what each part
-        guarantees, and where the guarantee ends. {argumentLeastWords} words or more, in Markdown; an instructor reviews
-        it.
+        Explain why money moves effectively once even though any message can be lost, delayed or duplicated. Say what
+        each part guarantees and where that guarantee ends. Write at least {argumentLeastWords} words in Markdown. An
+        instructor reviews your argument.
       </p>
       {preview ? (
-        <div className="pane-body" tabIndex={0} role="region" aria-label="Preview of the argument">
+        <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">
           <div className="prose">
             {/* A learner's own words: no raw HTML, no images, no links that lead away unseen. */}
             <ReactMarkdown remarkPlugins={[remarkGfm]} disallowedElements={['img']} unwrapDisallowed>
-              {value || '*Nothing is written yet.*'}
+              {value || '*Nothing to preview yet.*'}
             </ReactMarkdown>
           </div>
         </div>

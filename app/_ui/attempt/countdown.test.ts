@@ -82,7 +82,7 @@ test('is said aloud at ten, five and one minute and at the end, once each', () =
     null,
     '1 minute left.',
     null,
-    'The time is over. Your last draft is handed in.',
+    'Time is up. Your last draft is being submitted.',
     null,
   ]);
 });
@@ -90,7 +90,7 @@ test('is said aloud at ten, five and one minute and at the end, once each', () =
 test('after a sleep only the latest of what was missed is said, and nothing at the first look', () => {
   expect(announcement(at(20 * minute), at(30_000), true)).toBe('1 minute left.');
   expect(announcement(null, at(4 * minute), true)).toBeNull();
-  expect(announcement(at(30_000), at(-1), false)).toBe('The time is over.');
+  expect(announcement(at(30_000), at(-1), false)).toBe('Time is up.');
 });
 
 test('times are spoken in words', () => {

@@ -19,12 +19,12 @@ export function DiscardDialog({ name, extent, onDiscard, onClose }: DiscardDialo
       <div className="p-5">
         <h2 id={id}>Discard this text?</h2>
         <p className="mt-2 text-ink-2">
-          {name}: {extent}. It is nowhere but in this browser, and cannot be brought back.
+          {name}: {extent}. This browser has the only copy. Discarding it can’t be undone.
         </p>
         <p className="mt-4 flex gap-2">
           <Button onClick={onDiscard}>Discard</Button>
           <Button look="primary" data-first-focus onClick={onClose}>
-            Keep it
+            Keep text
           </Button>
         </p>
       </div>

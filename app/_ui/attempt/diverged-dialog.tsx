@@ -41,8 +41,8 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
         <h2 id={id}>This draft was changed elsewhere</h2>
         <p className="mt-2 text-ink-2">
           Another tab saved revision {theirs.revision} at <LocalTime ms={theirs.savedAt} />
-          {lines > 0 && `; this one has ${counted(lines, 'line')} of its own`}. Whichever you keep, the other stays in
-          the attempt’s history.
+          {lines > 0 && `, and this tab differs by ${counted(lines, 'line')}`}. Whichever version you keep, the other
+          stays in the attempt’s history.
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
@@ -65,10 +65,10 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
               Compare and merge
             </Button>
             <Button disabled={taking} onClick={() => onKeep(mine)}>
-              Keep this one
+              Keep this version
             </Button>
             <Button disabled={taking} onClick={() => void take()}>
-              Take the other
+              Use other version
             </Button>
           </p>
         )}

@@ -24,8 +24,8 @@ export function EndDialog({ standing, ending, refusal, onEnd, onClose }: EndDial
         <h2 id={id}>End this attempt?</h2>
         {standing && <p className="mt-2">{standing}</p>}
         <p className="mt-2 text-ink-2">
-          Handing in judges what is in the editor, if it is not judged already, and stops the clock. Giving up keeps
-          your drafts and counts for nothing. Neither can be taken back.
+          Submitting stops the clock and sends your current code to the judge, unless it’s already been judged. If you
+          give up, your drafts are kept but the attempt doesn’t count. Either way, this can’t be undone.
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
@@ -34,13 +34,13 @@ export function EndDialog({ standing, ending, refusal, onEnd, onClose }: EndDial
         )}
         <p className="mt-4 flex flex-wrap gap-2">
           <Button look="primary" disabled={ending !== null} onClick={() => onEnd('handed-in')}>
-            {ending === 'handed-in' ? 'Handing in' : 'Hand in and end'}
+            {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
           </Button>
           <Button disabled={ending !== null} onClick={() => onEnd('abandoned')}>
             {ending === 'abandoned' ? 'Giving up' : 'Give up'}
           </Button>
           <Button look="ghost" data-first-focus onClick={onClose}>
-            Go on
+            Keep working
           </Button>
         </p>
       </div>

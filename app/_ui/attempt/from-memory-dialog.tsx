@@ -17,8 +17,8 @@ export function FromMemoryDialog({ limitMinutes, onStart, onClose }: FromMemoryD
       <div className="p-5">
         <h2 id={id}>From memory, {limitMinutes} minutes</h2>
         <p className="mt-2 text-ink-2">
-          The editor starts empty but for the signatures. Prompt, contract, hints and your old attempts are hidden;
-          paste and drop are off. The clock starts when you do.
+          You start with only the signatures. The prompt, contract, hints and your earlier attempts are hidden, and you
+          can’t paste or drop text. The clock starts when you select Start.
         </p>
         <p className="mt-4 flex gap-2">
           <Button look="primary" onClick={onStart}>

@@ -4,14 +4,14 @@ export function HiddenPrompt() {
     <div className="prose prose-close">
       <h2 className="prompt-title">From memory</h2>
       <p>
-        Prompt, contract, hints and your older work on this kata are hidden until this attempt ends: the server does not
-        send them.
+        The prompt, contract, hints and your earlier work on this kata are hidden until this attempt ends. The server
+        doesn’t send them to your browser.
       </p>
       <p>
-        What you build without looking is what you will still have next month. The signatures in the editor say what is
-        to be exported; a run shows what your code does, and every submission its verdict.
+        Build it without looking and you’ll still remember it next month. The signatures in the editor show what to
+        export. Run your code to see what it does, and submit it to get a verdict.
       </p>
-      <p>Paste and drop are off. Everything else works as always.</p>
+      <p>You can’t paste or drop text. Everything else works as usual.</p>
     </div>
   );
 }

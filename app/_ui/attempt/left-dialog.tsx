@@ -39,11 +39,11 @@ export function LeftDialog({ left, name, onClose }: { left: Left; name: string; 
           <span className="grow">
             Written <Moment ms={left.copy.changedAt} />.{' '}
             {last === null
-              ? 'There is nothing on the server to compare it with.'
-              : 'On the left, or marked −, is what the attempt ended with.'}
+              ? 'The server has no draft to compare it with.'
+              : 'The attempt’s final draft is on the left, or marked −.'}
           </span>
           {parts.length > 1 && (
-            <span className="segmented" role="group" aria-label="What is shown">
+            <span className="segmented" role="group" aria-label="Content to show">
               {parts.map((part) => (
                 <button key={part} type="button" aria-pressed={shown === part} onClick={() => setShown(part)}>
                   {partNames[part]}
@@ -65,14 +65,14 @@ export function LeftDialog({ left, name, onClose }: { left: Left; name: string; 
         <p className="mt-4 flex flex-wrap items-center gap-2">
           <Button onClick={() => void copy()}>
             <Copy {...smallIcon} />
-            {parts.length > 1 ? `Copy the ${shown}` : 'Copy the text'}
+            {parts.length > 1 ? `Copy ${shown}` : 'Copy text'}
           </Button>
           <Button look="primary" data-first-focus onClick={onClose}>
             Close
           </Button>
           <span role="status" className="text-12 text-ink-2">
             {copied === 'copied' && 'Copied.'}
-            {copied === 'refused' && 'This browser did not let it be copied: select the text instead.'}
+            {copied === 'refused' && 'Couldn’t copy. Select the text and copy it manually.'}
           </span>
         </p>
       </div>

@@ -32,8 +32,8 @@ export function LeftList({ behind, attempts }: LeftListProps) {
     <section className="left-behind" aria-label="Kept in this browser">
       <h3>Kept in this browser</h3>
       <p>
-        This was written while its attempt ended elsewhere, and never reached the server. It stays here until you take
-        it along or discard it.
+        This work never reached the server because the attempt ended elsewhere. It stays here until you reuse or discard
+        it.
       </p>
       <ul>
         {lefts.map((left) => (
@@ -46,7 +46,7 @@ export function LeftList({ behind, attempts }: LeftListProps) {
               <Button onClick={() => setAsking({ left, to: 'view' })}>View</Button>
               <Button aria-pressed={isSame(left, chosen)} onClick={() => choose(isSame(left, chosen) ? null : left)}>
                 {isSame(left, chosen) && <Check {...smallIcon} />}
-                Take along
+                Reuse
               </Button>
               <Button look="ghost" onClick={() => setAsking({ left, to: 'discard' })}>
                 Discard
@@ -56,7 +56,7 @@ export function LeftList({ behind, attempts }: LeftListProps) {
         ))}
       </ul>
       <p role="status">
-        {chosen && 'Your next attempt opens with this text, unless it is one from memory. Choose how to begin:'}
+        {chosen && 'Your next attempt will open with this text, unless it’s from memory. Choose how to start:'}
       </p>
       {asking?.to === 'view' && <LeftDialog left={asking.left} name={nameOf(asking.left)} onClose={close} />}
       {asking?.to === 'discard' && (

@@ -17,9 +17,9 @@ test('code is measured in lines, what is written beside it or instead of it in w
 
 test('the difference is that to what the attempt ended with', () => {
   const text = { source: `${code}const c = 3;\n`, prose: null };
-  expect(differenceOf(text, { source: code, prose: null })).toBe('1 line differs from what the server has');
+  expect(differenceOf(text, { source: code, prose: null })).toBe('1 line differs from the server’s copy');
   expect(differenceOf({ source: code, prose: { argument: 'b\nc' } }, { source: code, prose: { argument: 'a' } })).toBe(
-    '2 lines differ from what the server has',
+    '2 lines differ from the server’s copy',
   );
-  expect(differenceOf(text, null)).toBe('the server has nothing of it');
+  expect(differenceOf(text, null)).toBe('no copy on the server');
 });

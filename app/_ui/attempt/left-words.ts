@@ -18,12 +18,11 @@ export function extentOf({ source, prose }: Text): string {
     .join(', ');
 }
 
-/** "3 lines differ from what the server has"; where it has nothing, that. */
+/** "3 lines differ from the server’s copy", or "no copy on the server". */
 export function differenceOf(text: Text, last: Text | null): string {
-  if (last === null || (last.source === '' && writtenIn(last.prose).length === 0))
-    return 'the server has nothing of it';
+  if (last === null || (last.source === '' && writtenIn(last.prose).length === 0)) return 'no copy on the server';
   const { edited } = compareLines(allOf(last), allOf(text));
-  return `${counted(edited, 'line')} ${edited === 1 ? 'differs' : 'differ'} from what the server has`;
+  return `${counted(edited, 'line')} ${edited === 1 ? 'differs' : 'differ'} from the server’s copy`;
 }
 
 /** What names the subject, and what is computed from the answers, was not written by anybody. */

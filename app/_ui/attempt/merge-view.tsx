@@ -41,7 +41,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
       <div className="mt-3 flex items-center gap-3 text-12 text-ink-3">
         <span className="flex-1">− Saved elsewhere{theirs.language !== mine.language && `, ${theirs.language}`}</span>
         {parts.length > 1 && (
-          <span className="segmented" role="group" aria-label="What is compared">
+          <span className="segmented" role="group" aria-label="Content to compare">
             {parts.map((part) => (
               <button key={part} type="button" aria-pressed={shown === part} onClick={() => setShown(part)}>
                 {partNames[part]}
@@ -49,7 +49,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
             ))}
           </span>
         )}
-        <span className="flex-1 text-right">+ In this editor, to be edited</span>
+        <span className="flex-1 text-right">+ In this tab (editable)</span>
       </div>
       {(parts.length > 0 ? parts : (['code'] as const)).map((part) => (
         <div key={part} className={`mt-2 flex min-h-0 flex-1 border border-line ${shown === part ? '' : 'hidden'}`}>
@@ -68,13 +68,13 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
       ))}
       <p className="mt-4 flex flex-wrap gap-2">
         <Button look="primary" disabled={taking} onClick={keep}>
-          Keep the merged text
+          Keep merged text
         </Button>
         <Button disabled={taking} onClick={onTakeTheirs}>
-          Take theirs
+          Use other version
         </Button>
         <Button disabled={taking} onClick={() => onKeep(mine)}>
-          Keep mine as it was
+          Keep my original
         </Button>
       </p>
     </>

@@ -29,4 +29,4 @@ export function grantedText(grants: Sitting['minutesGranted']): string | null {
 
 /** Ends a sentence about a kata's limit: what this learner has beyond it, in advance. */
 export const extraText = (minutes: number): string =>
-  minutes === 0 ? '' : `, and you have ${counted(minutes, 'minute')} more`;
+  minutes === 0 ? '' : `, plus your ${counted(minutes, 'extra minute')}`;

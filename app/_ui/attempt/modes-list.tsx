@@ -43,14 +43,16 @@ export function ModesList({ limitMinutes, starting, onStart, post, primary, aske
           <h3>
             Timed <Limit text={limit} />
           </h3>
-          <p>From the starter, against the clock, with prompt and hints. A pass in time counts towards the standard.</p>
+          <p>You get the starter code, prompt and hints. A pass within the time limit counts towards the standard.</p>
           <StartForm {...formOf('timed')}>{starting === 'timed' ? 'Starting' : `Start, ${limitMinutes}:00`}</StartForm>
         </li>
         <li>
           <h3>
             From memory <Limit text={limit} />
           </h3>
-          <p>From the signatures alone. Prompt, hints and your older work are hidden. A pass in time counts, too.</p>
+          <p>
+            You get only the signatures: no prompt, hints or earlier work. A pass within the time limit also counts.
+          </p>
           <AskForm
             fields={{ start: 'from-memory', ...(language !== undefined && { language }) }}
             look={lookOf('from-memory')}
@@ -66,7 +68,7 @@ export function ModesList({ limitMinutes, starting, onStart, post, primary, aske
               Practice <Limit text="no limit" />
             </h3>
             <p>
-              Goes on from your last work, or from the starter. Everything is judged and kept, and nothing is counted.
+              Continues from your latest work or the starter code. Submissions are judged and saved, but don’t count.
             </p>
             <StartForm {...formOf('practice')}>{starting === 'practice' ? 'Starting' : 'Practise'}</StartForm>
           </li>

@@ -34,8 +34,8 @@ export function OfflineBar({ kept, attempt }: OfflineBarProps) {
 function ClockWords({ timing, sitting, clock }: { timing: Timing; sitting: Sitting; clock: PageClock | null }) {
   const { kind } = useCountdown(timing, clock, sitting.serverNow);
   return kind === 'left'
-    ? 'The server’s clock runs on.'
-    : 'Your time is over: what was saved by then is handed in, and the rest will be kept as overtime.';
+    ? 'The clock is still running.'
+    : 'Time is up. Work saved before the deadline is submitted, and later changes will be kept as overtime.';
 }
 
 function wordsOf({ sync, inBrowser }: Kept): { head: string; text: string; offline: boolean } | null {
@@ -44,7 +44,7 @@ function wordsOf({ sync, inBrowser }: Kept): { head: string; text: string; offli
   if (trouble === null) return null;
   const where = inBrowser
     ? 'Your work is kept in this browser.'
-    : 'This browser refuses to keep a copy of your work: leave this page open.';
+    : 'This browser can’t store a copy of your work. Keep this page open.';
   return trouble.kind === 'refused'
     ? { head: 'Not saved', text: `${trouble.message} ${where}`, offline: false }
     : { head: 'Offline', text: where, offline: true };

@@ -23,9 +23,9 @@ test('what somebody else saved comes along with the refusal', () => {
 });
 
 test('the server’s own words say what was refused, and what is too large is no passing trouble', () => {
-  expect(read(401, { kind: 'refused', message: 'You are signed out.' })).toEqual({
+  expect(read(401, { kind: 'refused', message: 'You’re signed out.' })).toEqual({
     kind: 'failed',
-    trouble: { kind: 'refused', message: 'You are signed out.' },
+    trouble: { kind: 'refused', message: 'You’re signed out.' },
   });
   expect(read(413, { kind: 'refused', message: 'Too large.' })).toEqual({ kind: 'too-large', message: 'Too large.' });
   expect(read(410, { kind: 'ended', end: 'expired', endedAt: savedAt, current: null })).toEqual({ kind: 'ended' });

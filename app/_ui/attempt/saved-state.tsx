@@ -17,7 +17,7 @@ interface Look {
 }
 
 /** How what is written outside an attempt ends: prose is handed in; a judgement is sent, or there is nothing left to judge. */
-export type LeisureEnd = 'handed in' | 'closed';
+export type LeisureEnd = 'submitted' | 'closed';
 
 /** `leisure`: outside an attempt, where no clock runs, how it ends. */
 export function SavedState({ kept, leisure }: { kept: Kept; leisure?: LeisureEnd }) {
@@ -47,15 +47,15 @@ function lookOf({ sync, inBrowser }: Kept, leisure: LeisureEnd | undefined): Loo
   if (!inBrowser && isUnsaved(sync) && sync.kind !== 'saving')
     return trouble(
       TriangleAlert,
-      'Not kept',
+      'No backup',
       'no copy in this browser',
-      'This browser refuses to keep a copy of your work.',
+      'This browser can’t store a copy of your work.',
     );
   switch (sync.kind) {
     case 'clean':
     case 'saved':
       return sync.known.revision === 0
-        ? { tone: 'none', glyph: Check, word: 'Nothing changed', more: '' }
+        ? { tone: 'none', glyph: Check, word: 'No changes', more: '' }
         : { tone: 'held', glyph: Check, word: 'Saved' };
     case 'dirty':
       return trouble(CircleDashed, 'Unsaved');
@@ -64,14 +64,14 @@ function lookOf({ sync, inBrowser }: Kept, leisure: LeisureEnd | undefined): Loo
     case 'offline':
       return notSaved(sync.trouble, leisure);
     case 'diverged':
-      return trouble(GitCompareArrows, 'Changed elsewhere', 'choose what is kept', 'This draft was changed elsewhere.');
+      return trouble(GitCompareArrows, 'Changed elsewhere', 'choose a version', 'This draft was changed elsewhere.');
     case 'too-large':
       return trouble(TriangleAlert, 'Too large', 'kept in this browser', sync.message);
     case 'ended':
       return sync.unsaved
         ? trouble(
             Lock,
-            'Not taken',
+            'Not included',
             `${leisure ?? 'ended'}; kept in this browser`,
             `${leisure ? `This was ${leisure} elsewhere.` : 'The attempt has ended.'} Your changes are kept in this browser.`,
           )
@@ -79,7 +79,7 @@ function lookOf({ sync, inBrowser }: Kept, leisure: LeisureEnd | undefined): Loo
   }
 }
 
-const endWords = { 'handed in': 'Handed in', closed: 'Closed', ended: 'Ended' } as const;
+const endWords = { submitted: 'Submitted', closed: 'Closed', ended: 'Ended' } as const;
 
 function notSaved(what: Trouble, leisure: LeisureEnd | undefined): Look {
   if (what.kind === 'refused') return trouble(TriangleAlert, 'Not saved', 'kept in this browser', what.message);
@@ -87,7 +87,7 @@ function notSaved(what: Trouble, leisure: LeisureEnd | undefined): Look {
     WifiOff,
     'Offline',
     'kept in this browser',
-    `Offline. Your work is kept in this browser.${leisure ? '' : ' The server’s clock runs on.'}`,
+    `Offline. Your work is kept in this browser.${leisure ? '' : ' The clock is still running.'}`,
   );
 }
 

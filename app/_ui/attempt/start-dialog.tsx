@@ -21,8 +21,8 @@ export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogPr
         <h2 id={id}>{phase === 'open' ? 'Start the clock' : 'Start again'}</h2>
         <p className="mt-1 text-13 text-ink-2">
           {phase === 'open'
-            ? 'Your open practice ends. Its drafts and submissions stay in your history.'
-            : 'Overtime ends. What you have written stays in your history.'}
+            ? 'This ends your practice attempt. Its drafts and submissions stay in your history.'
+            : 'This ends overtime. Your work stays in your history.'}
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">

@@ -44,8 +44,8 @@ function Figures({ timing, sitting, clock, drafted }: TimerProps & { timing: Tim
             : !drafted
               ? 'overtime'
               : expired
-                ? 'overtime, last draft handed in'
-                : 'handing in the last draft'}
+                ? 'overtime, last draft submitted'
+                : 'submitting last draft'}
         </span>
       </span>
       <Announcer countdown={countdown} drafted={drafted} />
@@ -75,7 +75,7 @@ const isLow = (countdown: Countdown): boolean => countdown.kind === 'over' || co
 const spoken = (countdown: Countdown, { wholeMs }: Timing): string =>
   countdown.kind === 'left'
     ? `${spokenText(countdown.leftMs)} left of ${spokenText(wholeMs)}`
-    : `${spokenText(countdown.overMs)} over the time`;
+    : `${spokenText(countdown.overMs)} over the time limit`;
 
 /** Says aloud what falls due, and keeps silent each other second. */
 function Announcer({ countdown, drafted }: { countdown: Countdown; drafted: boolean }) {

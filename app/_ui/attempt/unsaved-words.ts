@@ -17,5 +17,5 @@ export function unsavedWords(sync: DraftSync): string | null {
     case 'ended':
       break;
   }
-  return 'Your last changes could not be saved yet. They are kept in this browser; try again.';
+  return 'Couldn’t save your latest changes. They’re kept in this browser. Try again.';
 }

@@ -199,11 +199,11 @@ export function useDraft(settings: DraftSettings) {
       const answer = await saveDraft(address, { ...sent, tab: newTabName() });
       if (answer.kind === 'diverged') {
         opened.keeper.diverged(answer.theirs);
-        return 'It was changed once more, elsewhere. Compare again.';
+        return 'This draft was changed again elsewhere. Compare with the latest version.';
       }
       if (answer.kind === 'too-large') return answer.message;
       if (answer.kind === 'failed' && answer.trouble.kind === 'refused') return answer.trouble.message;
-      if (answer.kind !== 'saved') return 'The server could not be reached. Both drafts are kept; try again.';
+      if (answer.kind !== 'saved') return 'Couldn’t reach the server. Both drafts are safe. Try again.';
       base = answer;
     }
     content.current = { ...content.current, beside: [] };

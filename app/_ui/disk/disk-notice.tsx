@@ -5,7 +5,8 @@ export function DiskNotice({ disk }: { disk: Disk | null }) {
   if (!disk?.filling) return null;
   return (
     <p className="mt-1 text-ochre">
-      <b>{fillingWords(disk)}</b> Make room or move to a larger disk: nobody can save their work on a full one.
+      <b>{fillingWords(disk)}</b> Free up space or move to a larger disk. No one can save their work when the disk is
+      full.
     </p>
   );
 }

@@ -51,7 +51,7 @@ export function CodeEditor({ options, onReady, ref }: CodeEditorProps) {
       {loading.kind === 'failed' && (
         <div className="note note-ochre m-4" role="alert">
           <span>
-            <b>The editor could not be loaded.</b> Nothing of yours is lost.
+            <b>Couldn’t load the editor.</b> Your work is safe.
             <br />
             <Button className="mt-2" onClick={() => (setLoading({ kind: 'loading' }), setTries(loading.tries + 1))}>
               Try again

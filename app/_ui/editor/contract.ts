@@ -14,7 +14,7 @@ export const globalsPath = (language: Language): string => `${folderOf(language)
 
 /** What the sandbox offers beyond ECMAScript itself. There is no DOM and no Node in it. */
 export const sandboxGlobals = `interface Console {
-  /** Printed beside the verdict or the run, with its line. */
+  /** Printed next to the verdict or run, with its line number. */
   log(...values: unknown[]): void;
   info(...values: unknown[]): void;
   warn(...values: unknown[]): void;

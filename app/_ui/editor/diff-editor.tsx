@@ -41,7 +41,7 @@ export function DiffEditor({ options, onReady, className = 'min-h-0 flex-1' }: D
       {state === 'failed' && (
         <p className="note note-ochre m-4" role="alert">
           <span>
-            <b>The comparison could not be loaded.</b> Nothing of yours is lost.{' '}
+            <b>Couldn’t load the comparison.</b> Your work is safe.{' '}
             <Button onClick={() => (setState('loading'), setTries(tries + 1))}>Try again</Button>
           </span>
         </p>

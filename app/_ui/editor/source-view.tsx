@@ -45,7 +45,7 @@ export function SourceView({ options, onReady }: SourceViewProps) {
       {state === 'failed' && (
         <p className="note note-ochre m-4" role="alert">
           <span>
-            <b>The source could not be shown.</b> Nothing of yours is lost.{' '}
+            <b>Couldn’t display the source.</b> Your work is safe.{' '}
             <Button onClick={() => (setState('loading'), setTries(tries + 1))}>Try again</Button>
           </span>
         </p>

@@ -18,7 +18,7 @@ it('says which exports are missing and which are of another type', () => {
     { kind: 'differs', name: 'Process', message: '' },
   ] as const;
   expect(describeContract({ kind: 'ready', problems: 0, contract })).toBe(
-    'Contract: simulate and verify are not exported yet; Process is of another type.',
+    'Contract: simulate and verify are not exported yet; Process has the wrong type.',
   );
   expect(describeContract({ kind: 'ready', problems: 3, contract: [] })).toBeNull();
 });

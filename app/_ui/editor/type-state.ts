@@ -29,7 +29,7 @@ export function describeContract(state: TypeState): string | null {
   const differing = state.contract.filter(({ kind }) => kind === 'differs').map(({ name }) => name);
   const sentences = [
     missing.length > 0 ? `${list(missing)} ${missing.length === 1 ? 'is' : 'are'} not exported yet` : null,
-    differing.length > 0 ? `${list(differing)} ${differing.length === 1 ? 'is' : 'are'} of another type` : null,
+    differing.length > 0 ? `${list(differing)} ${differing.length === 1 ? 'has' : 'have'} the wrong type` : null,
   ];
   return `Contract: ${sentences.filter((sentence) => sentence !== null).join('; ')}.`;
 }

@@ -38,13 +38,13 @@ export function outcomeOf({ state, passed, submissions, prose }: OutcomeFacts): 
 }
 
 export const attemptOutcomes: Record<AttemptOutcome, { tone: Tone; glyph: LucideIcon; word: string }> = {
-  open: { tone: 'met', glyph: CircleDot, word: 'Open now' },
-  expiring: { tone: 'caution', glyph: Hourglass, word: 'Being handed in' },
+  open: { tone: 'met', glyph: CircleDot, word: 'In progress' },
+  expiring: { tone: 'caution', glyph: Hourglass, word: 'Submitting' },
   passed: { tone: 'held', glyph: Check, word: 'Passed' },
   'passed-in-overtime': { tone: 'caution', glyph: Check, word: 'Passed in overtime' },
   'not-passed': { tone: 'broken', glyph: DiamondX, word: 'Not passed' },
-  'handed-in': { tone: 'held', glyph: Check, word: 'Handed in' },
-  'nothing-handed-in': { tone: 'none', glyph: Circle, word: 'Nothing handed in' },
+  'handed-in': { tone: 'held', glyph: Check, word: 'Submitted' },
+  'nothing-handed-in': { tone: 'none', glyph: Circle, word: 'Nothing submitted' },
   expired: { tone: 'caution', glyph: Hourglass, word: 'Expired' },
   abandoned: { tone: 'none', glyph: CircleSlash, word: 'Abandoned' },
 };

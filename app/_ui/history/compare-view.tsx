@@ -46,7 +46,7 @@ export function CompareView({ left, right, language, lines }: CompareViewProps) 
     <>
       <div className="compare-bar">
         <p role="status" className="text-13 text-ink-2">
-          {same ? 'The two are the same.' : <Extent places={places} lines={lines} />}
+          {same ? 'No differences.' : <Extent places={places} lines={lines} />}
         </p>
         <span className="flex gap-2">
           <Button disabled={same} aria-keyshortcuts="Shift+F7" onClick={() => handle.current?.goTo('previous')}>

@@ -9,11 +9,11 @@ export function HiddenNote({ title, slug }: { title: string; slug: string }) {
       <EyeOff {...smallIcon} />
       <div>
         <p>
-          <b>Hidden while your from-memory attempt is open.</b> Older attempts, submissions, drafts and writings of{' '}
-          {title} are shown again once it has ended.
+          <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, submissions, drafts and written
+          work for {title} will reappear when it ends.
         </p>
         <p className="mt-2">
-          <Link href={`/katas/${slug}`}>Go on with it</Link>
+          <Link href={`/katas/${slug}`}>Continue attempt</Link>
         </p>
       </div>
     </div>

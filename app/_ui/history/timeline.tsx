@@ -69,7 +69,7 @@ export function Timeline({ items, startedAt, compareHref }: TimelineProps) {
             onChange={(side, id) => setMarked(side === 'left' ? [id, right!] : [left!, id])}
           />
           <p className="text-12 text-ink-3 max-wide:hidden">
-            <kbd>J</kbd> <kbd>K</kbd> next and previous, <kbd>C</kbd> marks to compare
+            <kbd>J</kbd> <kbd>K</kbd> next and previous, <kbd>C</kbd> mark for comparison
           </p>
         </div>
       )}
@@ -102,7 +102,7 @@ function Row({ item, gap, since, marked, onMark }: RowProps) {
     <>
       {gap.kind === 'cut' && (
         <li className="timeline-cut" data-overtime={item.overtime || undefined}>
-          <span className="text-12 text-ink-3">{pauseText(gap.ms)} quiet</span>
+          <span className="text-12 text-ink-3">{pauseText(gap.ms)} idle</span>
         </li>
       )}
       <li
@@ -135,7 +135,7 @@ function Row({ item, gap, since, marked, onMark }: RowProps) {
             type="button"
             className="timeline-mark"
             aria-pressed={marked}
-            aria-label={`Mark ${item.title} to compare`}
+            aria-label={`Mark ${item.title} for comparison`}
             aria-keyshortcuts="C"
             onClick={onMark}
           >

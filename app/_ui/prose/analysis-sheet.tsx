@@ -52,7 +52,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
           </h3>
           <div className="min-w-0">
             <details className="guidance" open={begunEmpty[index]}>
-              <summary>What a good answer does</summary>
+              <summary>What makes a good answer</summary>
               <ProseText text={guidance} />
             </details>
             <AnswerField
@@ -65,11 +65,11 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
               onChange={(text) => onChange((before) => withAnswer(before, index, text))}
               onFocus={() => (last.current = index)}
               readOnly={readOnly}
-              placeholder={`${leastWordsPerAnswer} words or more; @ cites a concept`}
+              placeholder={`At least ${leastWordsPerAnswer} words. Type @ to cite a concept.`}
             />
             {index === 0 && (
               <label className="quotation-field">
-                <span className="text-12 text-ink-3">The line that you quote, word for word</span>
+                <span className="text-12 text-ink-3">Exact quotation from the report</span>
                 <span className="answer-field quotation">
                   <PaintedText shown={analysis.quotation} markAt={null} />
                   <textarea
@@ -86,7 +86,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
           <p className="answer-meta" id={`${id}-${question}-words`}>
             <span>{counted(words[index]!, 'word')}</span>
             <span>
-              {advised.from} to {advised.to} tend to do
+              {advised.from}–{advised.to} words is usually enough
             </span>
             {index === 0 && quotationState}
           </p>

@@ -1,7 +1,7 @@
 'use client';
 /**
- * A field of plain text in which `@` cites a concept. It is a textarea, with all that a browser knows of one; what it holds is painted
- * behind it, letter on letter, so that citations look like what they are.
+ * A plain-text field in which `@` cites a concept. It is a textarea because an editable document (`contenteditable`) loses undo,
+ * spell-check, input methods or the caret. A textarea cannot style its text, so an aligned copy painted behind it highlights citations.
  */
 import { useId, useImperativeHandle, useLayoutEffect, useRef, useState, type KeyboardEvent, type Ref } from 'react';
 import type { Concept } from '../../../content/concepts/concept.ts';
@@ -115,7 +115,8 @@ export function AnswerField({ labelledBy, describedBy, value, onChange, ref, ...
       />
       {chosen && <ConceptMenu id={menuId} concepts={found} chosen={chosen} idOf={optionId} onPick={cite} />}
       <span className="sr-only" role="status">
-        {chosen && `${found.length} concepts. ${chosen.name}, Enter cites it.`}
+        {chosen &&
+          `${found.length} ${found.length === 1 ? 'concept' : 'concepts'}. Press Enter to cite ${chosen.name}.`}
       </span>
     </div>
   );

@@ -12,15 +12,15 @@ export function CheckList({ findings }: { findings: readonly Finding[] }) {
         <li key={index} data-check={finding.check} data-state={finding.state}>
           {finding.state === 'held' ? (
             <Status tone="held" glyph={Check} small wordHidden>
-              Holds
+              Passed
             </Status>
           ) : finding.state === 'not-found' ? (
             <Status tone="none" glyph={Flag} small wordHidden>
-              For the reviewer
+              Flagged for the reviewer
             </Status>
           ) : (
             <Status tone={finding.blocks ? 'caution' : 'none'} glyph={CircleDashed} small wordHidden>
-              {finding.blocks ? 'Missing' : 'Not decided'}
+              {finding.blocks ? 'Missing' : 'Not checked'}
             </Status>
           )}
           <span className="grow">

@@ -14,7 +14,7 @@ interface LeisureNotesProps {
   children?: ReactNode;
 }
 
-export function LeisureNotes({ work, to, why = 'This was handed in already.', children }: LeisureNotesProps) {
+export function LeisureNotes({ work, to, why = 'This has already been submitted.', children }: LeisureNotesProps) {
   const { sync } = work.draft.kept;
   const over = sync.kind === 'ended';
   const note = useRef<HTMLDivElement>(null);
@@ -28,17 +28,17 @@ export function LeisureNotes({ work, to, why = 'This was handed in already.', ch
         <div ref={note} className="note note-ochre mt-4 flex-wrap items-center" data-over>
           <span className="grow">
             <b>{why}</b>{' '}
-            {sync.unsaved && 'What you wrote after that was not taken: it is kept in this browser and shown below.'}
+            {sync.unsaved && 'Your later changes weren’t included. They’re kept in this browser and shown below.'}
           </span>
           {/* A page of its own making, not one from before. */}
           <a className={buttonClass({ look: 'primary' })} href={to}>
-            See how it stands
+            View status
           </a>
           {sync.unsaved && children}
         </div>
       )}
       {work.recovered && !over && (
-        <p className="note mt-4">This browser had kept changes that were not saved yet: they are shown below.</p>
+        <p className="note mt-4">Restored unsaved changes from this browser. They appear below.</p>
       )}
     </div>
   );

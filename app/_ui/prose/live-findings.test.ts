@@ -14,7 +14,7 @@ it('lets a complete analysis be handed in, however its quotation stands', () => 
 it('flags a quotation that is not found, and says who looks at it and what helps', () => {
   const [finding, ...others] = flagged(liveFindings(analysis, 'not-found'));
   expect(finding?.message).toMatch(
-    /^Not found in the report .* You can hand in: the reviewer .* one stretch, without gaps/,
+    /^Not found in the stored report\. .* one unbroken passage\. You can still submit: the reviewer will check the quotation\.$/,
   );
   expect(others).toEqual([]);
   for (const known of ['held', 'asking', 'later', 'not-checked'] as const)

@@ -14,9 +14,9 @@ function verbatim(known: QuotationKnown): Finding {
   const later = { check: 'verbatim', state: 'not-checked', blocks: false } as const;
   switch (known) {
     case 'asking':
-      return { ...later, message: 'The quotation is being looked for.' };
+      return { ...later, message: 'Checking the quotation.' };
     case 'later':
-      return { ...later, message: 'The quotation is looked for when you hand in.' };
+      return { ...later, message: 'The quotation will be checked when you submit.' };
     case 'held':
     case 'not-found':
     case 'not-checked':

@@ -23,7 +23,7 @@ interface ProseDivergedProps {
   onTakeTheirs(): Promise<string | null>;
 }
 
-const choiceNames: Record<Choice, string> = { theirs: 'The other', mine: 'This one', both: 'Both' };
+const choiceNames: Record<Choice, string> = { theirs: 'Other version', mine: 'This version', both: 'Both' };
 
 export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, onTakeTheirs }: ProseDivergedProps) {
   const id = useId();
@@ -45,20 +45,20 @@ export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, o
         <h2 id={id}>This {what} was changed elsewhere</h2>
         <p className="mt-2 text-ink-2">
           Another {hasHistory ? 'tab' : 'tab or browser'} saved revision {theirs.revision} at{' '}
-          <LocalTime ms={theirs.savedAt} />. {counted(fields.length, shape.isMark ? 'field' : 'text')}{' '}
-          {fields.length === 1 ? 'differs' : 'differ'}. Choose what is kept
-          {hasHistory ? '; the other stays in the attempt’s history.' : ': the other is not.'}
+          <LocalTime ms={theirs.savedAt} />. {counted(fields.length, 'field')}{' '}
+          {fields.length === 1 ? 'differs' : 'differ'}. Choose which version to keep.{' '}
+          {hasHistory ? 'The other stays in the attempt’s history.' : 'The other will be discarded.'}
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
             {refusal}
           </p>
         )}
-        <div className="mt-3 min-h-0 flex-1 overflow-auto" tabIndex={0} role="region" aria-label="What differs">
+        <div className="mt-3 min-h-0 flex-1 overflow-auto" tabIndex={0} role="region" aria-label="Differences">
           {fields.map(({ field, left: other, right: own }) => (
             <section key={field} className="border-t border-line py-3">
               <h3>{nameOf(field)}</h3>
-              <span className="segmented mt-2" role="group" aria-label={`What is kept: ${nameOf(field)}`}>
+              <span className="segmented mt-2" role="group" aria-label={`Version to keep: ${nameOf(field)}`}>
                 {choices
                   .filter((choice) => choice !== 'both' || !shape.isMark?.(field))
                   .map((choice) => (
@@ -86,10 +86,10 @@ export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, o
             disabled={taking}
             onClick={() => onKeep({ ...mine, prose: shape.write(merge(left, right, chosen)) })}
           >
-            Keep what is chosen
+            Keep selected
           </Button>
           <Button disabled={taking} onClick={() => void take()}>
-            Take the other as a whole
+            Use other version
           </Button>
         </p>
       </div>

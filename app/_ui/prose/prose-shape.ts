@@ -17,7 +17,7 @@ export interface ProseShape {
 
 /** Six answers, and the line that is quoted. */
 export const analysisShape = (incident: string): ProseShape => ({
-  names: [...questions.map(({ question }) => question), 'The line that you quote'],
+  names: [...questions.map(({ question }) => question), 'Quotation'],
   read(prose) {
     const { answers, quotation } = analysisOf(prose, incident);
     return [...answers, quotation];

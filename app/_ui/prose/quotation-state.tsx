@@ -16,13 +16,13 @@ export function QuotationState({ state }: { state: Verbatim }) {
     case 'not-found':
       return (
         <Status tone="caution" glyph={Flag} small>
-          Not found in the report as it is stored here
+          Not found in the stored report
         </Status>
       );
     case 'not-checked':
       return (
         <Status tone="none" glyph={CircleDashed} small>
-          Not checked: the report is not stored here
+          Not checked: the report isn’t stored here
         </Status>
       );
   }
@@ -37,11 +37,11 @@ export function QuotationFlag({ quotation, report }: { quotation: string; report
     <p className="note note-ochre mt-3" data-flag="quotation">
       <Flag {...smallIcon} />
       <span>
-        <b>Not found in the report as it is stored here.</b> The stored text may lack a part of the page, or the
-        quotation may leave out or change words.{' '}
+        <b>Not found in the stored report.</b> The stored text may be missing part of the page, or the quotation may
+        omit or change words.{' '}
         {report !== null && (
           <a href={quotationLink(report, quotation)} target="_blank" rel="noopener noreferrer">
-            Look for it at {new URL(report).host.replace(/^www\./, '')}{' '}
+            Search for it on {new URL(report).host.replace(/^www\./, '')}{' '}
             <ExternalLink {...smallIcon} className="inline" />
           </a>
         )}

@@ -46,7 +46,7 @@ test('where two have changed a review, each mark and each remark is chosen for i
   const theirs = proseOfReview({ marks: { q1: 'missing', q2: 'met' }, remarks: { q2: 'Theirs.' }, reasons: '' });
   const [left, right] = [shape.read(theirs), shape.read(proseOfReview(draft))];
   expect(right).toEqual(['The figures.', 'Met', '', '', 'How much?', 'Well put.']);
-  expect(shape.names).toEqual(['Reasons', 'Mark of line 1', 'Remark on line 1', 'Mark of line 2', 'Remark on line 2', 'Remark on the whole']); // prettier-ignore
+  expect(shape.names).toEqual(['Reasons', 'Mark for line 1', 'Remark on line 1', 'Mark for line 2', 'Remark on line 2', 'Overall remark']); // prettier-ignore
   const both = shape.names.indexOf('Remark on line 2');
   expect(reviewOf(shape.write(merge(left, right, { [both]: 'both' })))).toEqual({
     marks: { q1: 'met', q2: 'met' },
@@ -57,12 +57,12 @@ test('where two have changed a review, each mark and each remark is chosen for i
 
 test('of two marks one is kept: there is no both', () => {
   const { names, isMark } = reviewShape(rubric);
-  expect(names.filter((_name, field) => isMark?.(field))).toEqual(['Mark of line 1', 'Mark of line 2']);
+  expect(names.filter((_name, field) => isMark?.(field))).toEqual(['Mark for line 1', 'Mark for line 2']);
 });
 
 test('a self-assessment is its marks alone', () => {
   const shape = assessmentShape(rubric);
-  expect(shape.names).toEqual(['Mark of line 1', 'Mark of line 2']);
+  expect(shape.names).toEqual(['Mark for line 1', 'Mark for line 2']);
   expect(shape.read({ 'mark q2': 'partly', reasons: 'x' })).toEqual(['', 'Partly']);
   expect(shape.write(['Met', ''])).toEqual({ 'mark q1': 'met' });
   expect([0, 1].every((field) => shape.isMark?.(field))).toBe(true);

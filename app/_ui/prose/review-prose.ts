@@ -53,7 +53,7 @@ export const reviewShape = ({ lines }: Rubric): ProseShape =>
       markField(id, index),
       { field: remark + id, name: `Remark on line ${index + 1}` },
     ]),
-    { field: remark, name: 'Remark on the whole' },
+    { field: remark, name: 'Overall remark' },
   ]);
 
 /** Line by line its mark. */
@@ -68,7 +68,7 @@ interface Field {
 
 const markField = (id: string, index: number): Field => ({
   field: mark + id,
-  name: `Mark of line ${index + 1}`,
+  name: `Mark for line ${index + 1}`,
   isMark: true,
 });
 

@@ -62,7 +62,7 @@ export function RubricMarks(props: RubricMarksProps) {
       </ol>
       {rubric.model !== '' && (
         <>
-          <h3 className="quiet-h">One way of saying it</h3>
+          <h3 className="quiet-h">Example answer</h3>
           <div className="rubric-line">
             <ProseText text={rubric.model} />
           </div>
@@ -70,7 +70,7 @@ export function RubricMarks(props: RubricMarksProps) {
       )}
       {rubric.traps.length > 0 && (
         <>
-          <h3 className="quiet-h">Tempting, and wrong</h3>
+          <h3 className="quiet-h">Tempting but wrong</h3>
           <ul className="look-for">
             {rubric.traps.map((trap) => (
               <li key={trap}>{trap}</li>
@@ -92,7 +92,7 @@ interface MarkChoiceProps {
 function MarkChoice({ line, mark, disabled, onMark }: MarkChoiceProps) {
   const name = useId();
   return (
-    <span className="segmented segmented-small" role="radiogroup" aria-label={`Mark of line ${line}`}>
+    <span className="segmented segmented-small" role="radiogroup" aria-label={`Mark for line ${line}`}>
       {markOrder.map((each) => (
         <label key={each}>
           <input

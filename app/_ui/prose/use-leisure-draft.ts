@@ -16,8 +16,8 @@ export interface LeisureDraftSettings {
   idle?: boolean;
 }
 
-const unsaved = 'Your last changes could not be saved yet. They are kept in this browser; try again.';
-const unreachable = 'The server could not be reached. What you wrote is kept in this browser; try again.';
+const unsaved = 'Couldn’t save your latest changes. They’re kept in this browser. Try again.';
+const unreachable = 'Couldn’t reach the server. Your text is kept in this browser. Try again.';
 
 export function useLeisureDraft({ account, text, server, begin, idle }: LeisureDraftSettings) {
   const owner = { account, leisure: text };

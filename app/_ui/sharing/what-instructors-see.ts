@@ -6,7 +6,7 @@
 
 /** Of every learner in an open cohort, whether or not they share their work. */
 export const seenOfEveryLearner = [
-  'your name and e-mail address',
+  'your name and email address',
   'the analyses, arguments and explanations you submit, which they review',
   'your open attempt and its remaining time, so that they can add minutes',
 ] as const;
@@ -21,12 +21,12 @@ export const seenOfSharedWork = [
 ] as const;
 
 export const neverSeen =
-  'They never see your password, runs of the visible scenario, or drafts of explanations and reviews that you have not sent.';
+  'They never see your password, runs of the visible scenario, or drafts of explanations and reviews that you haven’t submitted.';
 
 /** How far sharing goes: back in time and to whom, out of the site, and on after the end. */
 export const reachOfSharing = {
   before: 'This includes work from before you joined. The operator of this site sees the same.',
   outside: 'They can export what they see, and may show your counterexamples in class without your name.',
   afterwards:
-    'Once you leave, they see only the analyses, arguments and explanations you submitted until then. While the cohort is archived, they see none of your work.',
+    'Once you leave, they see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.',
 } as const;

@@ -5,7 +5,7 @@ import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from 
 export function WhatJoiningMeans() {
   return (
     <>
-      <h2 className="mt-6 mb-2">What its instructors will see</h2>
+      <h2 className="mt-6 mb-2">What instructors will see</h2>
       <SeenList items={[...seenOfEveryLearner, ...seenOfSharedWork]} />
       <div className="mt-4 mb-6 grid max-w-[68ch] gap-3 text-ink-2">
         <p>
@@ -13,10 +13,10 @@ export function WhatJoiningMeans() {
         </p>
         <p>{neverSeen}</p>
         <p>
-          Instructors review what you write, so you no longer assess yourself: the key is shown once they have accepted
+          Instructors review your written work, so you no longer assess it yourself. You’ll see the key once they accept
           it.
         </p>
-        <p>You can leave in the settings. {reachOfSharing.afterwards}</p>
+        <p>You can leave the cohort in Settings. {reachOfSharing.afterwards}</p>
       </div>
     </>
   );

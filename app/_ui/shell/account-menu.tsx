@@ -17,7 +17,7 @@ export function AccountMenu({ person }: { person: Person }) {
   const initials = initialsOf(person.name);
   return (
     <Disclosure
-      label={`${initials}, account of ${person.name}`}
+      label={`${initials}, account menu for ${person.name}`}
       button={
         <span className="grid size-7 place-items-center rounded-full border border-line-strong text-11 font-semibold text-ink-2">
           {initials}

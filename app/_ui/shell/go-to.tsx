@@ -54,7 +54,7 @@ export function GoTo({ destinations, onClose }: { destinations: readonly Destina
         />
         <kbd>Esc</kbd>
       </div>
-      <ul id={`${id}-list`} role="listbox" aria-label="Places" className="max-h-80 overflow-auto p-2">
+      <ul id={`${id}-list`} role="listbox" aria-label="Results" className="max-h-80 overflow-auto p-2">
         {found.map((destination, index) => (
           <li
             key={destination.href}
@@ -74,9 +74,7 @@ export function GoTo({ destinations, onClose }: { destinations: readonly Destina
         ))}
       </ul>
       <p role="status" className={found.length === 0 ? 'px-4 pb-4 text-13 text-ink-2' : 'sr-only'}>
-        {found.length === 0
-          ? 'Nothing here goes by that name.'
-          : `${found.length} ${found.length === 1 ? 'place' : 'places'}`}
+        {found.length === 0 ? 'No results' : `${found.length} ${found.length === 1 ? 'result' : 'results'}`}
       </p>
     </Modal>
   );

@@ -22,7 +22,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[26rem]">
       <div className="p-5">
-        <h2 id={id}>Keys</h2>
+        <h2 id={id}>Keyboard shortcuts</h2>
         <Section title="Everywhere" keys={everywhere} />
         {inWorkbench && <Section title="Workbench" keys={workbench} />}
         {inWorkbench && <Section title="Diagram" keys={diagram} />}

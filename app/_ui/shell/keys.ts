@@ -7,58 +7,58 @@ export interface KeyHelp {
 }
 
 export const everywhere: readonly KeyHelp[] = [
-  { keys: ['Ctrl', 'K'], does: 'Go to a kata or a page' },
-  { keys: ['?'], does: 'Show these keys' },
-  ...mainPages.map(({ key, title }) => ({ keys: ['G', key], does: `${title}, one key after the other` })),
+  { keys: ['Ctrl', 'K'], does: 'Go to a kata or page' },
+  { keys: ['?'], does: 'Show keyboard shortcuts' },
+  ...mainPages.map(({ key, title }) => ({ keys: ['G', key], does: `Go to ${title} (press in sequence)` })),
 ];
 
 export const workbench: readonly KeyHelp[] = [
   { keys: ['Ctrl', '↵'], does: 'Submit' },
   { keys: ['Ctrl', "'"], does: 'Run the visible scenario' },
-  { keys: ['Ctrl', 'M'], does: 'Switch whether Tab indents or moves the focus' },
-  { keys: ['Ctrl', '1 2 3'], does: 'Focus the prompt, the editor or the verdict' },
+  { keys: ['Ctrl', 'M'], does: 'Toggle whether Tab indents or moves focus' },
+  { keys: ['Ctrl', '1 2 3'], does: 'Focus the prompt, editor or verdict' },
 ];
 
-export const verdict: readonly KeyHelp[] = [{ keys: ['V'], does: 'Step through what failed, outside the editor' }];
+export const verdict: readonly KeyHelp[] = [{ keys: ['V'], does: 'Step through the failure (outside the editor)' }];
 
 export const viewer: readonly KeyHelp[] = [
   { keys: ['←', '→'], does: 'Previous and next event' },
-  { keys: ['[', ']'], does: 'Previous and next event of this node' },
-  { keys: ['0 … 9'], does: 'A node, at this moment' },
-  { keys: ['M'], does: 'What becomes of this message' },
-  { keys: ['V'], does: 'The event that breaks the rule' },
+  { keys: ['[', ']'], does: 'Previous and next event on this node' },
+  { keys: ['0 … 9'], does: 'Inspect a node at this point' },
+  { keys: ['M'], does: 'Follow this message' },
+  { keys: ['V'], does: 'Go to the event that breaks the rule' },
   { keys: ['Home', 'End'], does: 'First and last event' },
-  { keys: ['C'], does: 'Light the causes, or do not' },
-  { keys: ['T'], does: 'Turn the picture' },
-  { keys: ['L'], does: 'Copy the link to this moment' },
-  { keys: ['F'], does: 'Fill the screen, or leave it' },
+  { keys: ['C'], does: 'Toggle highlighting of causes' },
+  { keys: ['T'], does: 'Rotate the diagram' },
+  { keys: ['L'], does: 'Copy a link to this event' },
+  { keys: ['F'], does: 'Toggle full screen' },
 ];
 
 export const reviews: readonly KeyHelp[] = [
   { keys: ['J', 'K'], does: 'Next and previous in the queue' },
-  { keys: ['1', '2', '3'], does: 'Mark the line met, partly or missing' },
-  { keys: ['N'], does: 'Write a remark on the line' },
-  { keys: ['A'], does: 'Accept and go on' },
+  { keys: ['1', '2', '3'], does: 'Mark the line as met, partly met or missing' },
+  { keys: ['N'], does: 'Add a remark to the line' },
+  { keys: ['A'], does: 'Accept and continue' },
   { keys: ['R'], does: 'Return with reasons' },
 ];
 
 export const learner: readonly KeyHelp[] = [
   { keys: ['J', 'K'], does: 'Next and previous learner' },
-  { keys: ['←', '→'], does: 'Along the submissions of an attempt' },
+  { keys: ['←', '→'], does: 'Previous and next submission in an attempt' },
 ];
 
 export const rule: readonly KeyHelp[] = [
-  { keys: ['F'], does: 'Show it in class, on the whole screen' },
+  { keys: ['F'], does: 'Show in class (full screen)' },
   { keys: ['←', '→'], does: 'In class: previous and next event' },
-  { keys: ['Home', 'End'], does: 'In class: the first event, what broke' },
-  { keys: ['−', '+'], does: 'In class: smaller, larger' },
+  { keys: ['Home', 'End'], does: 'In class: go to the first event or the failure' },
+  { keys: ['−', '+'], does: 'In class: zoom out and in' },
   { keys: ['B'], does: 'In class: blank the screen' },
 ];
 
 export const cohorts: readonly KeyHelp[] = [
   { keys: ['/'], does: 'Find a learner' },
-  { keys: ['←', '↑', '↓', '→'], does: 'Go through the learners' },
-  { keys: ['↵'], does: 'Open the learner' },
+  { keys: ['←', '↑', '↓', '→'], does: 'Move between learners' },
+  { keys: ['↵'], does: 'Open the learner’s page' },
 ];
 
 export const diagram: readonly KeyHelp[] = [

@@ -49,7 +49,7 @@ export function TopBar({ person, without }: TopBarProps) {
           ))}
         </nav>
         <button type="button" className={panelItem} onClick={commands?.showKeys}>
-          <Keyboard {...icon} /> Keys
+          <Keyboard {...icon} /> Shortcuts
         </button>
       </Disclosure>
     </header>

@@ -13,7 +13,7 @@ interface AccuracyTableProps {
 export function AccuracyTable({ accuracy, linked }: AccuracyTableProps) {
   return (
     <table className="ledger ledger-dense">
-      <caption className="sr-only">Accuracy per concept in the spotting drill</caption>
+      <caption className="sr-only">Accuracy by concept in the spotting drill</caption>
       <thead>
         <tr>
           <th scope="col">Concept</th>
@@ -21,7 +21,7 @@ export function AccuracyTable({ accuracy, linked }: AccuracyTableProps) {
             Asked
           </th>
           <th scope="col" className="num">
-            Right
+            Correct
           </th>
           <th scope="col" className="num">
             Last ten

@@ -17,7 +17,7 @@ export function MissedTable({ missed }: { missed: readonly MissedConcept[] }) {
             By
           </th>
           <th scope="col" className="max-wide:hidden">
-            Most often taken for
+            Most often mistaken for
           </th>
         </tr>
       </thead>
@@ -30,7 +30,7 @@ export function MissedTable({ missed }: { missed: readonly MissedConcept[] }) {
               </Link>
               {takenFor && (
                 <span className="block text-12 text-ink-3 wide:hidden">
-                  taken for {conceptOf(takenFor.concept).name}
+                  mistaken for {conceptOf(takenFor.concept).name}
                 </span>
               )}
             </th>

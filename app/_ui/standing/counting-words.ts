@@ -5,15 +5,15 @@ import type { ReviewState } from '../../../content/standing-record.ts';
 const reasons: Record<WhyNot, string> = {
   practice: 'practice, not counted',
   overtime: 'in overtime, not counted',
-  'given-up': 'given up, not counted',
+  'given-up': 'abandoned, not counted',
   'not-passed': 'not passed',
   'being-judged': 'being judged',
-  'our-fault': 'our judge failed, which costs you nothing',
-  'no-argument': 'without an argument, not counted',
+  'our-fault': 'judge error, no penalty',
+  'no-argument': 'no argument, not counted',
   'argument-in-overtime': 'argument in overtime, not counted',
-  'argument-too-short': 'argument of fewer than 50 words, not counted',
+  'argument-too-short': 'argument under 50 words, not counted',
   incomplete: 'not finished in time, not counted',
-  returned: 'came back',
+  returned: 'returned',
   'same-incident': 'another analysis of this incident counts',
   'not-written': 'Not written yet',
 };
@@ -38,15 +38,15 @@ export function reviewWords(review: ReviewState, handedInAt: Date): ReviewWords 
       return { before: 'Not finished in time', at: handedInAt, after: '' };
     case 'waiting':
       return review.for === 'instructor'
-        ? { before: 'With the instructor since', at: handedInAt, after: '' }
-        : { before: 'Waits for your own assessment since', at: handedInAt, after: '' };
+        ? { before: 'Awaiting review since', at: handedInAt, after: '' }
+        : { before: 'Awaiting self-assessment since', at: handedInAt, after: '' };
     case 'accepted':
       return review.by.kind === 'writer'
-        ? { before: 'Accepted by your own assessment', at: review.at, after: '' }
+        ? { before: 'Self-assessed as accepted', at: review.at, after: '' }
         : { before: 'Accepted', at: review.at, after: ` by ${review.by.name}` };
     case 'returned':
       return review.by.kind === 'writer'
-        ? { before: 'Fell short by your own assessment', at: review.at, after: '' }
-        : { before: 'Came back', at: review.at, after: ` from ${review.by.name}` };
+        ? { before: 'Self-assessed as needing work', at: review.at, after: '' }
+        : { before: 'Returned', at: review.at, after: ` by ${review.by.name}` };
   }
 }

@@ -23,7 +23,7 @@ export function DueCell({ kata, summary, now, dated }: DueCellProps) {
     return (
       <>
         <Status tone="caution" glyph={Clock} small>
-          Clock runs
+          In progress
         </Status>
         {running.deadlineAt && <Note before="until" at={running.deadlineAt} />}
       </>
@@ -37,12 +37,12 @@ export function DueCell({ kata, summary, now, dated }: DueCellProps) {
         <Note before="since" at={waitingSince} />
       </>
     );
-  if (!lastAt) return <span className="text-ink-3">Not tried yet</span>;
+  if (!lastAt) return <span className="text-ink-3">Not started</span>;
   if (passed === 0 || again.kind === 'never')
     return (
       <>
         <span>{passed === 0 ? 'Not passed yet' : 'Passed'}</span>
-        <Note before="last tried" at={lastAt} />
+        <Note before="last attempt" at={lastAt} />
       </>
     );
   return (

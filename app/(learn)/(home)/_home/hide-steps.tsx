@@ -14,7 +14,7 @@ export function HideSteps() {
   };
   return (
     <Button look="ghost" className="-ml-3" onClick={hide}>
-      Hide this list
+      Hide checklist
     </Button>
   );
 }

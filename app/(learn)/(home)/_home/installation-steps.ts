@@ -9,21 +9,21 @@ export const listInstallationSteps = ({ cohort, hasInstructors, isOpen, url }: I
   {
     done: cohort !== null,
     title: 'Create a cohort',
-    note: cohort === null ? 'For a class, a team or a reading group. You instruct it yourself at first.' : 'You have one. Its page says what comes next.', // prettier-ignore
-    action: { label: 'Create a cohort', href: '/cohorts' },
+    note: cohort === null ? 'For a class, a team or a reading group. You’ll be its first instructor.' : 'See the cohort’s page for next steps.', // prettier-ignore
+    action: { label: 'Create cohort', href: '/cohorts' },
   },
   {
     done: hasInstructors,
     title: 'Appoint instructors',
-    note: hasInstructors ? 'Somebody besides you instructs.' : 'They need an account first. You appoint them on the cohort’s page, under Instructors.', // prettier-ignore
-    action: cohort === null ? null : { label: 'Open the cohort', href: `/cohorts/${cohort}` },
+    note: hasInstructors ? 'Another instructor has been appointed.' : 'They need an account first. Appoint them on the cohort’s page, under Instructors.', // prettier-ignore
+    action: cohort === null ? null : { label: 'Open cohort', href: `/cohorts/${cohort}` },
   },
   {
     done: isOpen,
     title: 'Open the site to the network',
     note: isOpen
-      ? `People reach it at ${url}.`
-      : 'Only this machine reaches it now. Stop it, then start it with HOST=0.0.0.0 and PUBLIC_URL set to its address, or put a proxy in front of it.',
+      ? `The site is available at ${url}.`
+      : 'The site is only reachable from this machine. Restart it with HOST=0.0.0.0 and PUBLIC_URL set to its address, or put a proxy in front of it.',
     action: null,
   },
 ];

@@ -75,7 +75,7 @@ function Ways({ kata, summary }: { kata: Kata; summary: KataSummary }) {
       {practise && (
         <Link href={`${page}?start=practice`} className="text-12 max-wide:py-1.5">
           Practise
-          <span className="sr-only"> {kata.title}, no clock</span>
+          <span className="sr-only"> {kata.title}, untimed</span>
         </Link>
       )}
     </div>

@@ -27,7 +27,7 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
         title: `Now: ${kata.title}`,
         text: (
           <>
-            Attempt {attempt.number} is open, and its clock runs
+            Attempt {attempt.number} is open and the clock is running
             {attempt.deadlineAt && (
               <>
                 {' '}
@@ -43,15 +43,15 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
     case 'await':
       return {
         title: `Next: ${next.kata.title}`,
-        text: 'Your submission is being judged. Its page shows how far the judge has come.',
-        acts: [{ href: `/submissions/${next.submission.id}`, word: 'See the verdict arrive', look: 'primary' }],
+        text: 'Your submission is being judged. You can follow its progress.',
+        acts: [{ href: `/submissions/${next.submission.id}`, word: 'View progress', look: 'primary' }],
       };
     case 'repeat': {
       const { kata, mode } = next;
       const word = mode === 'from-memory' ? 'From memory' : 'Start timed';
       return {
         title: `Due: ${kata.title}`,
-        text: 'What is repeated from an empty editor stays.',
+        text: 'Rebuild it from scratch and it will stick.',
         acts: [
           { href: `/katas/${kata.slug}?start=${mode}`, word: `${word}, ${kata.limitMinutes} min`, look: 'primary' },
           practise(kata.slug),
@@ -71,7 +71,7 @@ function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, vi
     title: titleOf({ step, first }),
     text:
       (mend && mendText(mend, violation)) ??
-      (first && kata ? `${kata.summary}${step.kata === firstKata ? ' The first of the katas.' : ''}` : step.text),
+      (first && kata ? `${kata.summary}${step.kata === firstKata ? ' This is the first kata.' : ''}` : step.text),
     acts: [
       ...begin,
       ...(code ? [practise(kata.slug)] : []),
@@ -79,7 +79,7 @@ function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, vi
         ? [
             {
               href: `/submissions/${mend.id}`,
-              word: violation ? 'Step through the counterexample' : 'Read the verdict',
+              word: violation ? 'Step through the counterexample' : 'View verdict',
               look: 'ghost' as const,
             },
           ]
@@ -93,7 +93,7 @@ const firstKata = 'logical-clocks';
 
 const practise = (slug: string): Act => ({
   href: `/katas/${slug}?start=practice`,
-  word: 'Practise, no clock',
+  word: 'Practise untimed',
   look: 'plain',
 });
 
@@ -107,22 +107,22 @@ function mendText({ outcome }: SubmissionRecord, violation: Violation | null): R
     const events = violation.counterexample.trace.events.length;
     return (
       <>
-        Your last submission broke <span className="invariant">{violation.invariant}</span>. The shortest execution
-        found that shows it has {events} {events === 1 ? 'event' : 'events'}.
+        Your last submission broke <span className="invariant">{violation.invariant}</span>. The shortest counterexample
+        found has {events} {events === 1 ? 'event' : 'events'}.
       </>
     );
   }
   switch (outcome) {
     case 'crashed':
-      return 'Your last submission threw. Its verdict has the error and the line.';
+      return 'Your last submission threw an error. The verdict shows the message and the line.';
     case 'exhausted':
-      return 'Your last submission used up what it may use. Its verdict says of what.';
+      return 'Your last submission exceeded a resource limit. The verdict shows which one.';
     case 'rejected':
-      return 'Your last submission could not be judged as it was. Its verdict says why.';
+      return 'Your last submission couldn’t be judged. The verdict explains why.';
     case 'internal-error':
-      return 'Our judge failed on your last submission; that costs you nothing. Hand it in once more.';
+      return 'The judge hit an internal error on your last submission. This doesn’t count against you. Submit it again.';
     case 'failed':
-      return 'Your last submission broke a rule. Its verdict names it.';
+      return 'Your last submission broke a rule. The verdict shows which one.';
     case 'passed':
     case 'queued':
     case 'running':

@@ -23,7 +23,7 @@ export function Recent({ records }: { records: readonly StandingRecord[] }) {
       {records.length === 0 ? (
         <div className="flex items-center gap-4 py-4 text-13 text-ink-2">
           <EmptyRing size={56} />
-          <p>Nothing handed in yet. What you submit is kept here, with its verdict.</p>
+          <p>No submissions yet. Your submissions and their verdicts will appear here.</p>
         </div>
       ) : (
         <ul className="lines">
@@ -78,13 +78,13 @@ const reviewStatus = {
   incomplete: { tone: 'none', glyph: Hourglass, word: 'Not finished in time' },
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Waiting' },
   accepted: { tone: 'held', glyph: CircleCheck, word: 'Accepted' },
-  returned: { tone: 'caution', glyph: RotateCcw, word: 'Came back' },
+  returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
 } as const;
 
 function WritingLine({ record }: { record: WritingRecord }) {
   const { kind, id, kata, at, review } = record;
   const { tone, glyph, word } = reviewStatus[review.kind];
-  const what = review.kind === 'waiting' ? `for ${review.for === 'instructor' ? 'review' : 'your own assessment'}` : '';
+  const what = review.kind === 'waiting' ? `for ${review.for === 'instructor' ? 'review' : 'self-assessment'}` : '';
   return (
     <Line
       at={at}

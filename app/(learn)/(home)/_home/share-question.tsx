@@ -49,7 +49,7 @@ export function ShareQuestion({ cohort }: { cohort: { id: string; name: string }
             </Button>
           </p>
           <p className="text-12 text-ink-3">
-            Until you agree, nothing changes. The <Link href="/settings">settings</Link> show who sees what.
+            Nothing changes until you agree. Your <Link href="/settings">settings</Link> show who sees what.
           </p>
         </form>
       )}

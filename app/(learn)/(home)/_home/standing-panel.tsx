@@ -24,7 +24,7 @@ export function StandingPanel({ standing }: { standing: Standing }) {
           {waiting > 0 && (
             <>
               ,<br />
-              {waiting} waiting for review
+              {waiting} awaiting review
             </>
           )}
         </p>

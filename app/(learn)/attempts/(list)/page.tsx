@@ -33,7 +33,7 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
         <Empty kata={kata} beyond={after !== undefined} />
       ) : (
         <DayTable
-          caption="Attempts and writings, newest first"
+          caption="Attempts and written work, newest first"
           heads={heads}
           now={at}
           rows={entries.map((entry) => ({
@@ -69,8 +69,8 @@ function Empty({ kata, beyond }: { kata: string | undefined; beyond: boolean }) 
       <div>
         <p className="max-w-[48ch] text-ink-2">
           {beyond
-            ? 'There is nothing older than this.'
-            : 'No attempt yet. Each one is kept here with its drafts, its submissions and their verdicts.'}
+            ? 'No older entries.'
+            : 'No attempts yet. Each attempt will appear here with its drafts, submissions and verdicts.'}
         </p>
         <p className="mt-3">
           <Link className={buttonClass({ look: 'primary' })} href={kata ? `/katas/${kata}` : '/'}>

@@ -52,7 +52,7 @@ describe('a submission', () => {
   });
 
   it('is told from one that the deadline handed in, and from one that came after it', () => {
-    expect(describeIt(submission({ by: 'deadline' })).aside).toBe('handed in by the deadline');
+    expect(describeIt(submission({ by: 'deadline' })).aside).toBe('auto-submitted at the deadline');
     expect(describeIt(submission({}, false))).toMatchObject({ aside: 'in overtime', overtime: true });
   });
 
@@ -61,7 +61,7 @@ describe('a submission', () => {
     expect(describeIt(submission(passed)).aside).toBe('typed');
     expect(describeIt(submission({ ...passed, pastedPercent: 94 }, false)).aside).toBe('in overtime, pasted');
     expect(describeIt(submission({ ...passed, pastedPercent: null })).aside).toBe('');
-    expect(describeIt(submission({ ...passed, regraded: true })).aside).toContain('judged again');
+    expect(describeIt(submission({ ...passed, regraded: true })).aside).toContain('rejudged');
   });
 
   it('that is not judged yet shows how far the judge is', () => {

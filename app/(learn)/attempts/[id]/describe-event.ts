@@ -39,8 +39,8 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
         ...plain,
         id: event.writing.id,
         glyph: { kind: 'writing' },
-        title: event.writing.kind === 'analysis' ? 'Analysis handed in' : 'Argument handed in',
-        detail: event.writing.state.kind === 'incomplete' ? 'taken away unfinished' : '',
+        title: event.writing.kind === 'analysis' ? 'Analysis submitted' : 'Argument submitted',
+        detail: event.writing.state.kind === 'incomplete' ? 'not finished in time' : '',
         figures: counted(event.writing.words, 'word'),
         href: `/writings/${event.writing.id}`,
       };
@@ -74,14 +74,12 @@ function submissionLines({
   submission: { id, outcome, state, headline, schedules, by, pastedPercent, regraded },
 }: Extract<TimelineEvent, { kind: 'submission' }>): Omit<TimelineItem, 'at' | 'overtime' | 'ahead'> {
   const said = headline !== null && outcome !== 'exhausted';
-  const way = by === 'deadline' ? 'handed in by the deadline' : !inTime && 'in overtime';
+  const way = by === 'deadline' ? 'auto-submitted at the deadline' : !inTime && 'in overtime';
   return {
     id,
     glyph: { kind: 'submission', outcome: outcome ?? (state === 'running' ? 'running' : 'queued') },
     title: `Submission ${number}`,
-    aside: [way, outcome === 'passed' && arrivalWord(pastedPercent), regraded && 'judged again']
-      .filter(Boolean)
-      .join(', '),
+    aside: [way, outcome === 'passed' && arrivalWord(pastedPercent), regraded && 'rejudged'].filter(Boolean).join(', '),
     detail: said ? headline : '',
     invariant: said && outcome === 'failed',
     figures: schedules > 0 ? counted(schedules, 'schedule') : '',

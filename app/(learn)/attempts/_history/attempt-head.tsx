@@ -40,15 +40,15 @@ export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: n
       {incident && <p className="text-ink-2">{findIncident(incident)?.title ?? incident}</p>}
       <dl className="facts mt-4">
         <Fact name="Mode">{modeNames[mode]}</Fact>
-        <Fact name="Begun">
+        <Fact name="Started">
           <Moment ms={startedAt.getTime()} />
         </Fact>
-        <Fact name={passed ? 'Time to the pass' : 'Time used'}>
+        <Fact name={passed ? 'Time to pass' : 'Time used'}>
           {spanText(passed?.usedMs ?? until - startedAt.getTime())}
           {limit !== null && <span className="unit"> of {spanText(limit)}</span>}
         </Fact>
         <Fact name="Submissions">{submissions}</Fact>
-        <Fact name="Hints opened">{hintsOpened}</Fact>
+        <Fact name="Hints used">{hintsOpened}</Fact>
       </dl>
       {own && state.kind === 'open' && kata?.status === 'open' && (
         <p className="mt-4">
@@ -56,7 +56,7 @@ export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: n
             className={buttonClass({ look: 'primary' })}
             href={incident ? `/katas/${slug}/${incident}` : `/katas/${slug}`}
           >
-            Go on with it
+            Continue attempt
           </Link>
         </p>
       )}

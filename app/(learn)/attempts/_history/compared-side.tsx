@@ -28,6 +28,6 @@ export function comparedSide({ name, href, at, language, outcome }: SideFacts, w
       </>
     ),
     text,
-    cut: leftOut > 0 ? `Without its last ${leftOut.toLocaleString('en-GB')} characters.` : null,
+    cut: leftOut > 0 ? `The last ${leftOut.toLocaleString('en-GB')} characters are not shown.` : null,
   };
 }

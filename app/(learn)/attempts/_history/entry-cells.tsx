@@ -14,8 +14,8 @@ import { languageNames } from '../../katas/[slug]/language-names.ts';
 
 export const heads = [
   { name: 'Outcome', figures: false },
-  { name: 'What', figures: false },
-  { name: 'How', figures: false },
+  { name: 'Work', figures: false },
+  { name: 'Mode', figures: false },
   { name: 'Hints', figures: true },
   { name: 'Submissions', figures: true },
   { name: 'Time used', figures: true },
@@ -81,8 +81,8 @@ type Writing = Extract<HistoryEntry, { kind: 'writing' }>['writing'];
 
 const writingStates: Record<Writing['state']['kind'], Pick<StatusProps, 'tone' | 'glyph'> & { word: string }> = {
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
-  returned: { tone: 'caution', glyph: RotateCcw, word: 'Came back' },
-  waiting: { tone: 'caution', glyph: Hourglass, word: 'Waiting for review' },
+  returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
+  waiting: { tone: 'caution', glyph: Hourglass, word: 'Awaiting review' },
   incomplete: { tone: 'none', glyph: Scissors, word: 'Unfinished' },
 };
 

@@ -9,7 +9,7 @@ export function HistoryFrame({ kata, children }: { kata?: string; children: Reac
   return (
     <main id="main" tabIndex={-1} className="page max-w-[1120px] outline-none">
       <h1>History</h1>
-      <nav className="filter tabs mt-3" aria-label="Show">
+      <nav className="filter tabs mt-3" aria-label="Filter by kata">
         {filters.map(({ slug, title }) => (
           <Link
             key={title}

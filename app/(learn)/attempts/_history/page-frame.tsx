@@ -36,7 +36,7 @@ export const learnerHref = ({ id, cohort }: Pick<WorkOwner, 'id'> & { cohort: { 
 
 export function Crumbs({ crumbs, learner }: CrumbsProps) {
   return (
-    <nav className="crumbs text-13" aria-label="Where this is">
+    <nav className="crumbs text-13" aria-label="Breadcrumb">
       {learner ? (
         <>
           <Link href={`/cohorts/${learner.cohort.id}`} className="truncate max-wide:hidden">

@@ -14,7 +14,7 @@ interface Params {
 
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
   const { id } = await params;
-  return { title: isConceptId(id) ? conceptOf(id).name : 'Not here' };
+  return { title: isConceptId(id) ? conceptOf(id).name : 'Page not found' };
 }
 
 export default async function ConceptPage({ params }: Params) {

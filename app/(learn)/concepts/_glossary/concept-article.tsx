@@ -16,9 +16,9 @@ export function ConceptArticle({ concept }: { concept: Concept }) {
         {name}
       </h1>
       <p className="prose mt-4">{definition}</p>
-      <h2 className="mt-8 mb-2 text-14">An example of it going wrong</h2>
+      <h2 className="mt-8 mb-2 text-14">How it goes wrong</h2>
       <p className="prose">{goesWrong}</p>
-      <h2 className="mt-8 mb-2 text-14">What it is confused with</h2>
+      <h2 className="mt-8 mb-2 text-14">Often confused with</h2>
       <dl className="border-t border-line">
         {confusedWith.map(({ id: other, difference }) => (
           <div key={other} className="border-b border-line py-3">

@@ -20,7 +20,7 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
     <aside aria-label="About this concept" className="grid content-start gap-6">
       <section aria-labelledby="katas">
         <h2 id="katas" className="border-b border-line-strong pb-1.5 text-14">
-          Katas that drill it
+          Related katas
         </h2>
         <ul className="lines">
           {katas.map((slug) => (
@@ -32,10 +32,10 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
       </section>
       <section aria-labelledby="incidents">
         <h2 id="incidents" className="border-b border-line-strong pb-1.5 text-14">
-          Incidents that show it
+          Related incidents
         </h2>
         {incidents.length === 0 ? (
-          <p className="mt-2 text-13 text-ink-3">None of the catalogue turns on it.</p>
+          <p className="mt-2 text-13 text-ink-3">No incident in the catalogue hinges on this concept.</p>
         ) : (
           <ul className="lines">
             {incidents.map((slug) => (
@@ -51,14 +51,14 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
       </section>
       <section aria-labelledby="source">
         <h2 id="source" className="border-b border-line-strong pb-1.5 text-14">
-          First written down
+          Original source
         </h2>
         <p className="mt-2 text-13">{source.what}</p>
         <p className="text-12 text-ink-3">{source.where}</p>
       </section>
       <section aria-labelledby="accuracy">
         <h2 id="accuracy" className="border-b border-line-strong pb-1.5 text-14">
-          How you spot it
+          Your spotting accuracy
         </h2>
         <p className="mt-2 text-13 text-ink-2">{accuracyWords(accuracy)}</p>
         <p className="mt-1 text-13">
@@ -70,7 +70,7 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
 }
 
 function accuracyWords({ asked, right, lastTenRight }: ConceptAccuracy): string {
-  if (asked === 0) return 'You were not asked about it yet.';
-  const all = `Right ${right} of ${asked} ${asked === 1 ? 'time' : 'times'}`;
-  return asked > 10 ? `${all}, ${lastTenRight} of the last ten.` : `${all}.`;
+  if (asked === 0) return 'You haven’t been asked about this concept yet.';
+  const all = `${right} of ${asked} correct`;
+  return asked > 10 ? `${all}, including ${lastTenRight} of the last ten.` : `${all}.`;
 }

@@ -33,7 +33,7 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
         <div className="mx-auto max-w-[44rem]">
           <p className="text-13 text-ink-3">{kata.title}, in one sentence</p>
           <h1 className="mt-1">{task.question}</h1>
-          <p className="mt-2 text-ink-2">For: {task.reader}</p>
+          <p className="mt-2 text-ink-2">Audience: {task.reader}</p>
           {now.kind === 'open' ? (
             <SentenceForm
               key={leisureName(now.text)}

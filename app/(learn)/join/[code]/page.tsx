@@ -32,7 +32,7 @@ export default async function JoinCodePage({ params }: JoinCodePageProps) {
                 {found.message}
               </p>
               <Link href="/join" className={buttonClass()}>
-                Type another code
+                Try another code
               </Link>
             </>
           ) : (
@@ -42,7 +42,7 @@ export default async function JoinCodePage({ params }: JoinCodePageProps) {
               </h1>
               {found.instructors.length > 0 && (
                 <p className="mt-1 text-ink-2">
-                  Instructed by <bdi>{visibleText(listed.format(found.instructors))}</bdi>.
+                  Taught by <bdi>{visibleText(listed.format(found.instructors))}</bdi>.
                 </p>
               )}
               <WhatJoiningMeans />

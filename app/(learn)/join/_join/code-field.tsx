@@ -32,7 +32,7 @@ export function CodeField() {
           onChange={({ target }) => setTyped(target.value)}
         />
         <Button type="submit" look="primary" size="big">
-          Look it up
+          Continue
         </Button>
       </div>
     </form>

@@ -15,7 +15,7 @@ export function JoinForm({ code }: { code: string }) {
         <Held>{state.message}</Held>
         <p className="mt-4">
           <Link href="/" className={buttonClass({ look: 'primary' })}>
-            Go to the katas
+            Go to katas
           </Link>
         </p>
       </div>
@@ -30,7 +30,7 @@ export function JoinForm({ code }: { code: string }) {
       )}
       <p className="flex gap-2">
         <Button type="submit" look="primary" aria-disabled={pending}>
-          Join the cohort
+          Join cohort
         </Button>
         <Link href="/" className={buttonClass()}>
           Not now

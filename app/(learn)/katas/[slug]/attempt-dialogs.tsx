@@ -91,10 +91,8 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
 const isEnd = (errand: EndAs | Mode | null): errand is EndAs => errand === 'handed-in' || errand === 'abandoned';
 
 function standingOf(kata: Kata, row: AttemptRow | null, solution: Solution): string {
-  const code = row?.passed
-    ? 'A submission of this attempt has passed.'
-    : 'No submission of this attempt has passed yet.';
+  const code = row?.passed ? 'This attempt has a passing submission.' : 'This attempt has no passing submission yet.';
   if (kata.prose !== 'argument') return code;
   const { kind, message } = checkArgument({ argument: argumentOf(solution.prose) });
-  return `${code} ${kind === 'ready' ? 'Your argument is handed in with it.' : kind === 'too-long' ? message : `Your argument has ${message}.`}`;
+  return `${code} ${kind === 'ready' ? 'Your argument will be submitted too.' : kind === 'too-long' ? message : `Your argument has ${message}.`}`;
 }

@@ -46,7 +46,7 @@ function Lines({ limit, count }: { limit: LineLimit; count: LineCount | null }) 
   return (
     <span
       className={`whitespace-nowrap ${over ? 'text-ochre' : ''}`}
-      title={`${limit.function}, formatted, without blank lines and comments: fewer than ${limit.under}`}
+      title={`Keep ${limit.function} under ${limit.under} lines after formatting, not counting blank lines and comments`}
       data-lines={count?.kind === 'counted' ? count.lines : (count?.kind ?? 'waiting')}
     >
       {words}

@@ -49,7 +49,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
         {!inCode ? null : wasReset === language && solution.source === starter ? (
           <Button look="ghost" onClick={undo}>
             <RotateCcw {...smallIcon} />
-            Undo the reset
+            Undo reset
           </Button>
         ) : (
           <Button look="ghost" disabled={!ready || solution.source === starter} onClick={() => setAsking(true)}>
@@ -75,7 +75,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
       )}
       {!inCode && solution.pasteRefused && (
         <p className="pane-foot text-ochre" role="status">
-          Paste is off in this attempt.
+          Pasting is disabled in this attempt.
         </p>
       )}
       {asking && (
@@ -112,7 +112,7 @@ function LanguageSelect({ languages, solution }: { languages: readonly Language[
 
 function TabPair({ shown, onShow }: { shown: 'code' | 'argument'; onShow(tab: 'code' | 'argument'): void }) {
   return (
-    <span className="segmented" role="group" aria-label="What is written">
+    <span className="segmented" role="group" aria-label="Content to edit">
       {(['code', 'argument'] as const).map((name) => (
         <button key={name} type="button" aria-pressed={shown === name} onClick={() => onShow(name)}>
           {name === 'code' ? 'Code' : 'Argument'}

@@ -30,12 +30,12 @@ export function Hints({ hints, note }: { hints: readonly ReactNode[]; note: Hint
           Show hint {next} of {hints.length}
         </Button>
       ) : (
-        <p className="text-13 text-ink-3">There are no further hints.</p>
+        <p className="text-13 text-ink-3">No more hints.</p>
       )}
       <p className="mt-3 text-12 text-ink-3">
         {note
-          ? `Hints that you open are noted with the attempt, never scored.${opened > 0 ? ` Noted so far: ${opened}.` : ''}`
-          : 'Outside of an attempt nothing is noted.'}
+          ? `Hints you open are recorded with the attempt, but never scored.${opened > 0 ? ` Used so far: ${opened}.` : ''}`
+          : 'Hints are only recorded during an attempt.'}
       </p>
     </>
   );

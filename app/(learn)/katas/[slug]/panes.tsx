@@ -55,20 +55,14 @@ export function Panes({ layout, dock, front, ...panes }: PanesProps) {
       <Cell id="pane-prompt" className={name('prompt')} column={0} row={0} rowSpan={beside ? 1 : 2}>
         {panes.prompt}
       </Cell>
-      <Gridline className="pane-handle" type="column" column={1} aria-label="Width of the prompt" />
+      <Gridline className="pane-handle" type="column" column={1} aria-label="Prompt width" />
       <Cell id="pane-code" className={name('code')} column={1} row={0}>
         {panes.code}
       </Cell>
       {beside ? (
-        <Gridline className="pane-handle" type="column" column={2} aria-label="Width of the verdict" />
+        <Gridline className="pane-handle" type="column" column={2} aria-label="Verdict width" />
       ) : (
-        <Gridline
-          className="pane-handle pane-handle-row"
-          type="row"
-          row={1}
-          column={1}
-          aria-label="Height of the editor"
-        />
+        <Gridline className="pane-handle pane-handle-row" type="row" row={1} column={1} aria-label="Editor height" />
       )}
       <Cell id="pane-verdict" className={name('verdict')} column={beside ? 2 : 1} row={beside ? 0 : 1}>
         {panes.verdict}

@@ -21,7 +21,7 @@ export function ResetDialog({ file, beginning, onReset, onClose }: ResetDialogPr
           Reset {file} to the {beginning}?
         </h2>
         <p className="mt-2 text-ink-2">
-          Your source in this language is replaced. You can undo that, and everything you submitted stays.
+          This replaces your code in this language. You can undo the reset, and your submissions aren’t affected.
         </p>
         <p className="mt-4 flex gap-2">
           <Button look="primary" onClick={onReset}>

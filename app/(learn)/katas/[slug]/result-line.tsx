@@ -24,7 +24,7 @@ export function ResultLine({ row, kata, attempts, prose }: ResultLineProps) {
     <p className={`note mb-4 ${row.passed?.inTime ? 'note-held' : 'note-ochre'}`} role="status" data-result="passed">
       <span>
         {sentence}
-        {open && check?.kind === 'too-short' && ` Still to write: the argument, ${check.message}.`}
+        {open && check?.kind === 'too-short' && ` You still need to finish the argument (${check.message}).`}
         {open && check?.kind === 'too-long' && ` ${check.message}`}
         {open && (check === null || check.kind === 'ready') && ' End the attempt when you are done.'}
       </span>

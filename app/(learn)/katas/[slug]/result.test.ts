@@ -32,7 +32,7 @@ test('a pass in time says how long it took, and how that compares', () => {
   expect(passedSentence(row('a'), [row('a')])).toBe('Passed in 12:00 of 20:00. No hints used.');
   const quicker = row('b', { ...passedAfter(9), hintsOpened: 1 });
   expect(passedSentence(quicker, [quicker, row('a')])).toBe(
-    'Passed in 9:00 of 20:00. Your best so far; before, it was 12:00. 1 hint used.',
+    'Passed in 9:00 of 20:00. New best time. Your previous best was 12:00. 1 hint used.',
   );
   expect(passedSentence(row('a'), [row('a'), quicker])).toContain('Your best is 9:00.');
 });
@@ -56,34 +56,34 @@ test('neither practice nor overtime makes a personal best', () => {
 test('an end says what became of the work', () => {
   const ended = (end: 'handed-in' | 'expired' | 'abandoned', submissions: number, draftHandedIn = false) =>
     endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftHandedIn }));
-  expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was handed in; 1 submission judged.');
+  expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was submitted; 1 submission judged.');
   // Handed in by hand before, and nothing written since; or in overtime.
   expect(ended('expired', 1)).toBe('Time ran out; 1 submission judged.');
-  expect(ended('expired', 0)).toBe('Time ran out, and nothing was handed in.');
-  expect(ended('handed-in', 0)).toBe('Ended, and nothing was handed in.');
-  expect(ended('handed-in', 2)).toBe('Handed in; 2 submissions judged.');
-  expect(ended('abandoned', 0)).toContain('Given up');
+  expect(ended('expired', 0)).toBe('Time ran out, and nothing was submitted.');
+  expect(ended('handed-in', 0)).toBe('Ended without a submission.');
+  expect(ended('handed-in', 2)).toBe('You ended the attempt; 2 submissions judged.');
+  expect(ended('abandoned', 0)).toContain('You gave up');
 });
 
 test('an attempt that this asks about is over, also where the page has older news', () => {
-  expect(endSentence(row('a'))).toBe('It has just ended.');
+  expect(endSentence(row('a'))).toBe('The attempt has just ended.');
 });
 
 test('an argument that was handed in without code is no nothing', () => {
   const ended = (changes: Partial<AttemptRow> & { end: 'handed-in' | 'expired' }) =>
     endSentence(row('a', { submissions: 0, ...changes, state: { kind: 'ended', end: changes.end, endedAt: at(20) } }));
   expect(ended({ end: 'expired', argument: 'complete' })).toBe(
-    'Time ran out, and your argument was handed in, without code.',
+    'Time ran out, and your argument was submitted without code.',
   );
   expect(ended({ end: 'expired', argument: 'unfinished' })).toBe(
-    'Time ran out, and your argument was handed in, without code. The argument was not finished: it is kept, and not reviewed.',
+    'Time ran out, and your argument was submitted without code. The argument was unfinished, so it’s saved but won’t be reviewed.',
   );
-  expect(ended({ end: 'handed-in', argument: 'complete' })).toBe('Your argument was handed in, without code.');
+  expect(ended({ end: 'handed-in', argument: 'complete' })).toBe('Your argument was submitted without code.');
   // Judged before, or in overtime.
   expect(ended({ end: 'expired', argument: 'complete', submissions: 1 })).toBe(
-    'Time ran out, and your argument was handed in; 1 submission judged.',
+    'Time ran out, and your argument was submitted; 1 submission judged.',
   );
   expect(ended({ end: 'expired', argument: 'unfinished', submissions: 1, draftHandedIn: true })).toBe(
-    'Time ran out, and your last draft was handed in; 1 submission judged. The argument was not finished: it is kept, and not reviewed.',
+    'Time ran out, and your last draft was submitted; 1 submission judged. The argument was unfinished, so it’s saved but won’t be reviewed.',
   );
 });

@@ -14,15 +14,16 @@ export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
   return times.length === 0 ? null : Math.min(...times);
 }
 
-/** "Passed in 12:41 of 20:00. Your best before was 14:02. 2 hints used." Null where nothing is passed yet. */
+/** "Passed in 12:41 of 20:00. New best time. Your previous best was 14:02. 2 hints used." Null where nothing is passed yet. */
 export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRow[]): string | null {
   const { passed, mode, startedAt, deadlineAt } = attempt;
   if (passed === null) return null;
   const sentences: string[] = [];
-  if (mode === 'practice' || deadlineAt === null) sentences.push('Passed in practice: kept, and not counted.');
+  if (mode === 'practice' || deadlineAt === null)
+    sentences.push('Passed in practice mode. The result is saved but doesn’t count.');
   else if (!passed.inTime)
     sentences.push(
-      `Passed in overtime, ${clockText(passed.at.getTime() - deadlineAt.getTime())} after the deadline: kept, and not counted.`,
+      `Passed in overtime, ${clockText(passed.at.getTime() - deadlineAt.getTime())} after the deadline. The result is saved but doesn’t count.`,
     );
   else {
     sentences.push(
@@ -32,7 +33,7 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
     if (best !== null)
       sentences.push(
         passed.usedMs < best
-          ? `Your best so far; before, it was ${clockText(best)}.`
+          ? `New best time. Your previous best was ${clockText(best)}.`
           : `Your best is ${clockText(best)}.`,
       );
   }
@@ -46,23 +47,23 @@ export const hintsSentence = (hints: number): string =>
 export function endSentence(attempt: AttemptRow): string {
   const { state, submissions, argument } = attempt;
   // The page has been told, and what it has become is on its way.
-  if (state.kind !== 'ended') return 'It has just ended.';
-  const tries = submissions === 0 ? 'nothing was handed in' : `${counted(submissions, 'submission')} judged`;
+  if (state.kind !== 'ended') return 'The attempt has just ended.';
+  const tries = submissions === 0 ? 'nothing was submitted' : `${counted(submissions, 'submission')} judged`;
   switch (state.end) {
     case 'handed-in':
-      if (submissions > 0) return `Handed in; ${tries}.`;
-      return argument ? 'Your argument was handed in, without code.' : 'Ended, and nothing was handed in.';
+      if (submissions > 0) return `You ended the attempt; ${tries}.`;
+      return argument ? 'Your argument was submitted without code.' : 'Ended without a submission.';
     case 'expired':
       return `Time ran out${expiredWords(attempt, tries)}.${argument === 'unfinished' ? unfinishedWords : ''}`;
     case 'abandoned':
-      return `Given up; ${tries}. Its drafts are in your history.`;
+      return `You gave up; ${tries}. Your drafts are in your history.`;
   }
 }
 
-const unfinishedWords = ' The argument was not finished: it is kept, and not reviewed.';
+const unfinishedWords = ' The argument was unfinished, so it’s saved but won’t be reviewed.';
 
 function expiredWords({ submissions, draftHandedIn, argument }: AttemptRow, tries: string): string {
-  if (draftHandedIn) return `, and your last draft was handed in; ${tries}`;
+  if (draftHandedIn) return `, and your last draft was submitted; ${tries}`;
   if (argument === null) return submissions === 0 ? `, and ${tries}` : `; ${tries}`;
-  return `, and your argument was handed in${submissions === 0 ? ', without code' : `; ${tries}`}`;
+  return `, and your argument was submitted${submissions === 0 ? ' without code' : `; ${tries}`}`;
 }

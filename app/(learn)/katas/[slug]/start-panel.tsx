@@ -83,15 +83,15 @@ export function StartPanel({
               </span>
               {onOvertime && (
                 <AskForm fields={{ start: 'overtime' }} onAsk={onOvertime}>
-                  Go on in overtime
+                  Continue in overtime
                 </AskForm>
               )}
             </div>
           )}
           <p className="text-13 text-ink-2">
-            {kata.title} takes {kata.limitMinutes} minutes when timed{extraText(extraMinutes)}.
-            {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`} The server’s clock counts; your work is
-            saved as you type and handed in at the end, also if this browser is gone.
+            {kata.title} has a time limit of {kata.limitMinutes} minutes{extraText(extraMinutes)}.
+            {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`} The clock runs on the server. Your work is
+            saved as you type and submitted when time is up, even if you close the browser.
             {asked.language && ` The editor opens in ${languageNames[asked.language]}.`}
           </p>
           {refusal && (
@@ -109,8 +109,8 @@ export function StartPanel({
             asked={asked.mode}
           />
           <p className={waiting ? 'mt-3 text-13 text-ink-2' : 'sr-only'} role="status">
-            {starting && `${modeNames[starting]} is starting.`}
-            {waiting && ' The editor is on its way; the clock waits for it.'}
+            {starting && `Starting your attempt (${modeNames[starting].toLowerCase()}).`}
+            {waiting && ' The clock won’t start while the editor is loading.'}
           </p>
         </div>
       </div>

@@ -22,7 +22,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
   if (submissions.length === 0)
     return (
       <p className="text-13 text-ink-2">
-        Nothing handed in yet. Submit as often as you like: every verdict is kept here with its source.
+        No submissions yet. Submit as often as you like. Each verdict appears here with its code.
       </p>
     );
   return (
@@ -48,7 +48,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
               </span>
               <span className="num">
                 {schedules > 0 && `${counted(schedules, 'schedule')}, `}
-                <Link href={`/submissions/${id}`}>as it was</Link>
+                <Link href={`/submissions/${id}`}>view</Link>
               </span>
             </p>
           </div>

@@ -23,7 +23,7 @@ export function TypesLine({ solution }: { solution: Solution }) {
           <>
             <span className="wide:hidden">{describeTypes(solution.types)}. </span>
             {contract && <span className="text-ochre">{contract} </span>}
-            Type errors never block submitting.
+            You can submit even with type errors.
           </>
         )}
       </span>
@@ -32,11 +32,10 @@ export function TypesLine({ solution }: { solution: Solution }) {
 }
 
 function obstacleTo({ pasteRefused, source, recovered, draft }: Solution): string | null {
-  if (pasteRefused) return 'Paste is off in this attempt.';
+  if (pasteRefused) return 'Pasting is disabled in this attempt.';
   const bytes = new TextEncoder().encode(source ?? '').byteLength;
   if (bytes > sourceLimitBytes)
-    return `${(bytes / 1024).toFixed(1)} KiB: more than the ${sourceLimitBytes / 1024} KiB that can be handed in.`;
-  if (recovered && draft.kept.sync.kind !== 'diverged')
-    return 'Restored from this browser; the server did not have it.';
+    return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit.`;
+  if (recovered && draft.kept.sync.kind !== 'diverged') return 'Restored unsaved changes from this browser.';
   return null;
 }

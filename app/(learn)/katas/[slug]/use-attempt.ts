@@ -27,7 +27,7 @@ export interface AttemptSettings {
   onNews(news: AttemptNews): void;
 }
 
-const unreachable = 'The server could not be reached. Nothing has changed.';
+const unreachable = 'Couldn’t reach the server. Nothing has changed.';
 
 export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: AttemptSettings) {
   const { refreshing, refresh, refreshNow } = useRefresh();

@@ -44,7 +44,7 @@ export function VerdictPane(props: VerdictPaneProps) {
       errand={submission}
       linksOf={linksOf}
       onAgain={rest.onSubmitAgain}
-      empty={`Submit to be judged on ${schedules.toLocaleString('en')} schedules. The shortest execution that breaks a rule is shown here.`}
+      empty={`Submit your code to test it against ${schedules.toLocaleString('en')} schedules. If it breaks a rule, the shortest counterexample found appears here.`}
       render={({ state, subject }, links) =>
         state.kind === 'done' && (
           <VerdictView submission={subject.id} verdict={state.verdict} createdAt={subject.createdAt} {...links} />
@@ -57,7 +57,7 @@ export function VerdictPane(props: VerdictPaneProps) {
       errand={run}
       linksOf={linksOf}
       onAgain={rest.onRunAgain}
-      empty="Run executes the visible scenario once, in the judge’s sandbox, and prints its events. It is compared with no rule and never recorded."
+      empty="Run executes the visible scenario once in the judge’s sandbox and prints its events. A run isn’t judged or recorded."
       render={({ state, subject }, links) =>
         state.kind === 'done' && <RunView report={state.report} createdAt={subject.createdAt} {...links} />
       }
@@ -73,7 +73,7 @@ export function VerdictPane(props: VerdictPaneProps) {
   return (
     <section className="pane h-full" aria-label="Verdict">
       <Tabs
-        label="What the judge said"
+        label="Results"
         selected={tab}
         onSelect={onTab}
         bodyRef={rest.bodyRef}

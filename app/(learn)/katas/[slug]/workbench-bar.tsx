@@ -40,7 +40,7 @@ export function WorkbenchBar({ title, attempt, ...doing }: { title: string; atte
       <header className="topbar workbench-bar">
         <h1 className="sr-only">{attempt ? `${title}, ${attemptName(attempt.sitting)}` : title}</h1>
         <Brand compact />
-        <nav className="crumbs grow" aria-label="Where you are">
+        <nav className="crumbs grow" aria-label="Breadcrumb">
           <Link href="/" className="max-wide:hidden">
             Katas
           </Link>

@@ -13,7 +13,7 @@ export function Choices({ concepts, picks, picked, onPick }: ChoicesProps) {
   return (
     <fieldset className="mt-5">
       <legend className="text-14 font-semibold">
-        {picks === 1 ? 'Which concept decides this story?' : 'Which two concepts decide this story together?'}
+        {picks === 1 ? 'Which concept best explains this story?' : 'Which two concepts together explain this story?'}
       </legend>
       <div className="choices mt-2">
         {concepts.map(({ id, name }, index) => {

@@ -10,13 +10,13 @@ export function Done({ returnAt, held }: Pick<Extract<SpottingNow, { kind: 'done
       <p className="prose">Nothing is due.</p>
       {held && (
         <p className="mt-1 text-ink-2">
-          At most {held.perDay} new stories are asked a day: what is met together comes back together. {held.unmet} are
-          left; the next one comes <DueMoment ms={held.until.getTime()} />.
+          You get up to {held.perDay} new stories a day, so repeats don’t pile up. You have {held.unmet} left, and the
+          next is available <DueMoment ms={held.until.getTime()} />.
         </p>
       )}
       {returnAt && (
         <p className="mt-1 text-ink-2">
-          Come back <DueMoment ms={returnAt.getTime()} />: then the first story is asked again.
+          Come back <DueMoment ms={returnAt.getTime()} />, when the next repeat is due.
         </p>
       )}
       <p className="mt-5 flex flex-wrap gap-2">
@@ -25,7 +25,7 @@ export function Done({ returnAt, held }: Pick<Extract<SpottingNow, { kind: 'done
         </Link>
         {held && (
           <Link href="/spotting?more=1" className={buttonClass()}>
-            Go on with new ones
+            Continue with new stories
           </Link>
         )}
       </p>

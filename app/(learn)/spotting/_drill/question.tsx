@@ -22,7 +22,7 @@ interface QuestionProps {
 
 const unreachable = {
   kind: 'refused',
-  message: 'The site cannot be reached. What you picked is kept here: answer again in a moment.',
+  message: 'Couldn’t reach the server. Your answer is still selected. Try again in a moment.',
 } as const;
 
 export function Question({ account, begin, concepts, onNext }: QuestionProps) {
@@ -100,7 +100,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
               Answer <kbd className="max-wide:hidden">↵</kbd>
             </Button>
             <span className="text-13 text-ink-3" role="status">
-              {picked.length} of {question.picks} picked
+              {picked.length} of {question.picks} selected
             </span>
           </p>
         </>
@@ -124,5 +124,5 @@ const isElsewhere = (target: EventTarget | null): boolean =>
 
 function leftWords({ again, due, unmet }: Extract<SpottingNow, { kind: 'question' }>): string {
   const left = [due > 0 && `${due} to repeat`, unmet > 0 && `${unmet} new`].filter(Boolean).join(', ');
-  return again ? `${left}. You were asked this one before.` : `${left}.`;
+  return again ? `${left}. You’ve seen this one before.` : `${left}.`;
 }

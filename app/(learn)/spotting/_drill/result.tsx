@@ -23,10 +23,12 @@ export function Result({ result, headingRef, onNext, pending }: ResultProps) {
     <section aria-label="Answer" className="mt-5" data-right={right}>
       <h2 ref={headingRef} tabIndex={-1} className="text-16 outline-none">
         <Status tone={right ? 'held' : 'broken'} glyph={right ? CircleCheck : X}>
-          {right ? 'Right' : wrong.length < picked.length ? 'Half of it' : 'Not this one'}
+          {right ? 'Correct' : wrong.length < picked.length ? 'Partly correct' : 'Incorrect'}
         </Status>
       </h2>
-      {earlier && <p className="mt-1 text-13 text-ink-2">You had answered it already: that first answer counts.</p>}
+      {earlier && (
+        <p className="mt-1 text-13 text-ink-2">You’ve already answered this one. Only your first answer counts.</p>
+      )}
       <div className="mt-3">
         <h3>
           {shown.map((id, index) => (
@@ -41,15 +43,15 @@ export function Result({ result, headingRef, onNext, pending }: ResultProps) {
         </h3>
         <p className="prose prose-close mt-1">{why}</p>
       </div>
-      <Reasons title="What you picked" reasons={wrong} />
-      <Reasons title={wrong.length > 0 ? 'What else suggests itself' : 'What suggests itself'} reasons={tempting} />
+      <Reasons title="Your choice" reasons={wrong} />
+      <Reasons title={wrong.length > 0 ? 'Other tempting answers' : 'Tempting answers'} reasons={tempting} />
       <p className="mt-5 flex flex-wrap items-center gap-3">
         <Button look="primary" aria-disabled={pending} onClick={() => !pending && onNext()}>
           Next <kbd className="max-wide:hidden">↵</kbd>
         </Button>
         {againAt !== null && (
           <span className="text-13 text-ink-3">
-            Asked again <DueMoment ms={againAt} />
+            Due again <DueMoment ms={againAt} />
           </span>
         )}
       </p>

@@ -38,7 +38,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
     attempt.mode === 'from-memory' && 'from memory',
     submission.outcome === 'passed' && languageNames[submission.language],
     submission.outcome === 'passed' && arrivalWord(submission.pastedPercent),
-    counting.kind === 'counts' && argument && `argument of ${argument.words} words`,
+    counting.kind === 'counts' && argument && `${argument.words}-word argument`,
     !failed && reasonWords(evidence),
   ].filter(Boolean);
   return (
@@ -177,7 +177,7 @@ function CountingStatus({ counting }: { counting: Counting }) {
       const returned = counting.why === 'returned';
       return (
         <Status tone={returned ? 'caution' : 'none'} glyph={returned ? RotateCcw : Circle} small wordHidden>
-          {returned ? 'Came back' : counting.why === 'not-written' ? 'Missing' : 'Not counted'}
+          {returned ? 'Returned' : counting.why === 'not-written' ? 'Missing' : 'Not counted'}
         </Status>
       );
     }

@@ -17,18 +17,18 @@ export function MakeRecord() {
         if (made.kind === 'refused') setRefusal(made.message);
         else router.refresh();
       } catch {
-        setRefusal('The site cannot be reached. Nothing was made: try again in a moment.');
+        setRefusal('Couldn’t reach the server. The record wasn’t created. Try again in a moment.');
       }
     });
   };
   return (
     <>
       <p className="mt-2 mb-3 text-13 text-ink-2">
-        A page with your name and the evidence, to print or to show. Whoever has its link can read it, until you
-        withdraw it.
+        Create a page with your name and evidence to print or share. Anyone with the link can view it until you withdraw
+        it.
       </p>
       <Button aria-disabled={pending} onClick={make}>
-        Make the record
+        Create record
       </Button>
       {refusal && (
         <p role="alert" className="note note-ochre mt-3">

@@ -15,7 +15,7 @@ export function OwnRecord({ token, issuedAtMs }: { token: string; issuedAtMs: nu
       await navigator.clipboard.writeText(new URL(path, location.href).href);
       setSaid('Copied');
     } catch {
-      setSaid('The browser does not let it be copied. Open the record and copy its address.');
+      setSaid('Couldn’t copy the link. Open the record and copy it from the address bar.');
     }
   };
   return (
@@ -26,11 +26,11 @@ export function OwnRecord({ token, issuedAtMs }: { token: string; issuedAtMs: nu
         </Link>
         <span className="text-ink-2">
           {' '}
-          made <Moment ms={issuedAtMs} />. Whoever has its link can read it.
+          created <Moment ms={issuedAtMs} />. Anyone with the link can view it.
         </span>
       </p>
       <p className="mt-3 flex flex-wrap items-center gap-2">
-        <Button onClick={() => void copy()}>Copy the link</Button>
+        <Button onClick={() => void copy()}>Copy link</Button>
         <Button look="ghost" onClick={() => setWithdrawing(true)}>
           Withdraw
         </Button>

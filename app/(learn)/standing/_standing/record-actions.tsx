@@ -19,7 +19,7 @@ export async function RecordActions({ standing }: { standing: Standing }) {
         <MakeRecord />
       ) : (
         <p className="mt-2 text-13 text-ink-2">
-          Once all five requirements are met: a page with the evidence, to print or to show.
+          Once you meet all five requirements, you can create a page of evidence to print or share.
         </p>
       )}
     </section>

@@ -26,7 +26,7 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
         {missing && <p className="mt-0.5 pl-9 text-13 text-ink-2 max-wide:mt-1 max-wide:pl-0">{missing}</p>}
         {shown.length > 0 && (
           <table className="ledger ledger-dense evidence">
-            <caption className="sr-only">Evidence of requirement {requirement.number}</caption>
+            <caption className="sr-only">Evidence for requirement {requirement.number}</caption>
             <colgroup>
               <col className="w-7" />
               <col className="w-[13.5rem]" />
@@ -38,7 +38,7 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
               <tr>
                 <th scope="col">Outcome</th>
                 <th scope="col">Evidence</th>
-                <th scope="col">When and how</th>
+                <th scope="col">Details</th>
                 <th scope="col">Time used</th>
                 <th scope="col">Proof</th>
               </tr>

@@ -12,14 +12,14 @@ export function SpottingSection({ accuracy }: { accuracy: readonly ConceptAccura
           Spotting
         </h2>
         <Link href="/spotting" className="text-13 print:hidden">
-          {begun ? 'Go on with the drill' : 'Begin the drill'}
+          {begun ? 'Continue drill' : 'Start drill'}
         </Link>
       </div>
       {begun ? (
         <AccuracyTable accuracy={accuracy} linked />
       ) : (
         <p className="mt-1 text-13 text-ink-2">
-          Short stories of outages, each to be named by the concept that decides it. It counts for no requirement.
+          Read a short outage story and name the concept behind it. The drill doesn’t count towards any requirement.
         </p>
       )}
     </section>

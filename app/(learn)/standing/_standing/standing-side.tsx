@@ -21,7 +21,7 @@ export function StandingSide({ standing }: { standing: Standing }) {
       </div>
       <section aria-labelledby="next-step" className="print:hidden">
         <h2 id="next-step" className="text-14">
-          Next best step
+          Suggested next step
         </h2>
         <p className="mt-1">{next.title}</p>
         <p className="mb-3 text-ink-2">{next.text}</p>
@@ -51,7 +51,7 @@ function DistinctionLine({ distinction: { title, text, state } }: { distinction:
     <li>
       <span className={`mt-[3px] ${earned ? 'text-ai' : 'text-ink-3'}`}>
         <Glyph {...smallIcon} />
-        <span className="sr-only">{earned ? 'Earned:' : 'Open:'}</span>
+        <span className="sr-only">{earned ? 'Earned:' : 'Not earned yet:'}</span>
       </span>
       <span className="min-w-0 flex-1">
         <span className={earned ? '' : 'text-ink-2'}>{title}</span>

@@ -20,17 +20,17 @@ export function WithdrawRecord({ token, onClose }: { token: string; onClose: () 
         onClose();
         router.refresh();
       } catch {
-        setRefusal('The site cannot be reached. The record stands: try again in a moment.');
+        setRefusal('Couldn’t reach the server. The record wasn’t withdrawn. Try again in a moment.');
       }
     });
   };
   return (
     <Modal label={{ id: heading }} onClose={onClose} className="w-[30rem]">
       <div className="p-5">
-        <h2 id={heading}>Withdraw the record?</h2>
+        <h2 id={heading}>Withdraw this record?</h2>
         <p className="mt-2 text-14 text-ink-2">
-          Its link will say that it was withdrawn, and nothing else, for good. Your work stays as it is, and you can
-          make a new record with another link.
+          The link will only show that the record was withdrawn. This can’t be undone. Your work isn’t affected, and you
+          can create a new record with a new link.
         </p>
         {refusal && (
           <p role="alert" className="note note-ochre mt-3">
@@ -39,10 +39,10 @@ export function WithdrawRecord({ token, onClose }: { token: string; onClose: () 
         )}
         <p className="mt-4 flex gap-2">
           <Button look="primary" aria-disabled={pending} onClick={withdraw}>
-            Withdraw the record
+            Withdraw record
           </Button>
           <Button data-first-focus onClick={onClose}>
-            Keep it
+            Keep record
           </Button>
         </p>
       </div>

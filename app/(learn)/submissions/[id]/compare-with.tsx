@@ -41,7 +41,7 @@ export function CompareWith({ id, others }: { id: string; others: readonly Other
           <ChevronDown {...smallIcon} />
         </span>
       </label>
-      <Button onClick={compare}>Compare with this</Button>
+      <Button onClick={compare}>Compare</Button>
     </span>
   );
 }

@@ -44,12 +44,12 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
       <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2">
         {surroundings.previous && (
           <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
-            Compare with the one before
+            Compare with previous
           </Link>
         )}
         <CompareWith id={id} others={surroundings.others} />
         <a className={buttonClass({ look: 'ghost' })} href={`/submissions/${id}/source`} download>
-          Download the source
+          Download source
         </a>
       </div>
       <SubmissionView

@@ -21,7 +21,7 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
   const { limitMs, hintsBefore, regraded } = surroundings;
   return (
     <dl className="facts mt-4">
-      <Fact name={by === 'deadline' ? 'Handed in by the deadline' : 'Handed in'}>
+      <Fact name={by === 'deadline' ? 'Auto-submitted at the deadline' : 'Submitted'}>
         <Moment ms={createdAt.getTime()} />
       </Fact>
       <Fact name="Attempt">
@@ -34,14 +34,14 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
         {limitMs !== null && <span className="unit"> of {spanText(limitMs)}</span>}
         {!attempt.inTime && <span className="tag tag-ochre ml-2">overtime, not counted</span>}
       </Fact>
-      <Fact name="Hints opened before">{hintsBefore}</Fact>
+      <Fact name="Hints used">{hintsBefore}</Fact>
       {pastedPercent !== null && (
         <Fact name="Source">
           <Arrival pastedPercent={pastedPercent} />
         </Fact>
       )}
       {regraded && (
-        <Fact name="Judged again">
+        <Fact name="Rejudged">
           <Moment ms={regraded.at.getTime()} />
           <span className="unit">
             {' '}

@@ -47,7 +47,7 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
             <span>
               The last {leftOut.toLocaleString('en-GB')} characters are not shown.{' '}
               <a href={`/submissions/${id}/source`} download>
-                Download the whole source
+                Download full source
               </a>
             </span>
           </p>

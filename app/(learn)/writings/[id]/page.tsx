@@ -15,7 +15,7 @@ interface WritingPageProps {
   params: Promise<{ id: string }>;
 }
 
-export const metadata: Metadata = { title: 'What you handed in' };
+export const metadata: Metadata = { title: 'Your written work' };
 
 export default async function WritingPage({ params }: WritingPageProps) {
   const actor = await requireActor();

@@ -84,7 +84,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
 function Parts({ id, left, right, prose }: { id: string; left: string; right: string; prose: boolean }) {
   const href = `/attempts/${id}/compare?left=${left}&right=${right}`;
   return (
-    <nav className="filter tabs px-6 max-wide:px-4" aria-label="What is compared">
+    <nav className="filter tabs px-6 max-wide:px-4" aria-label="Content to compare">
       <Link className="tab" href={href} aria-current={prose ? undefined : 'page'}>
         Code
       </Link>

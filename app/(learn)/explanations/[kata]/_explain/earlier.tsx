@@ -10,7 +10,7 @@ export function Earlier({ writings }: { writings: readonly WritingDetail[] }) {
   return (
     <section className="mt-10" aria-labelledby="earlier">
       <h2 id="earlier" className="mb-2">
-        Handed in
+        Submitted
       </h2>
       <ol>
         {writings.map((writing) => (
@@ -26,7 +26,7 @@ export function Earlier({ writings }: { writings: readonly WritingDetail[] }) {
                 className={writing.may.selfAssess ? buttonClass({ look: 'primary' }) : undefined}
                 href={`/writings/${writing.id}`}
               >
-                {writing.may.selfAssess ? 'Assess it against the key' : writing.rubric ? 'See the key' : 'See it'}
+                {writing.may.selfAssess ? 'Compare with the key' : writing.rubric ? 'View key' : 'View explanation'}
               </Link>
             </p>
           </li>

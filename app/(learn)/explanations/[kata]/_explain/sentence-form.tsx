@@ -59,7 +59,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
       >
         <LeisureNotes work={work} to={again ? `/writings/${text.writing}` : `/explanations/${kata}`} />
         <label htmlFor={id} className="field-label">
-          {again ? 'Another sentence' : 'Your sentence'}
+          {again ? 'New sentence' : 'Your sentence'}
         </label>
         <textarea
           id={id}
@@ -77,22 +77,22 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
           </Status>
           {sentence.length <= countedLimit && (
             <span data-count>
-              {counted(countSentences(sentence), 'sentence')}, {counted(countWords(sentence), 'word')} of {least} to{' '}
-              {most}
+              {counted(countSentences(sentence), 'sentence')}, {counted(countWords(sentence), 'word')} ({least}–{most}{' '}
+              allowed)
             </span>
           )}
         </p>
         {work.refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {work.refusal} Nothing is lost.
+            {work.refusal} Your text is still here.
           </p>
         )}
         <p className="mt-4 flex items-center gap-3">
           <Button type="submit" look="primary" disabled={!work.open} aria-keyshortcuts="Control+Enter">
-            {sending ? 'Handing in' : again ? 'Hand in again' : 'Hand in'} <kbd>Ctrl ↵</kbd>
+            {sending ? 'Submitting' : again ? 'Resubmit' : 'Submit'} <kbd>Ctrl ↵</kbd>
           </Button>
           <span className="grow" />
-          <SavedState kept={draft.kept} leisure="handed in" />
+          <SavedState kept={draft.kept} leisure="submitted" />
         </p>
         {/* Below, where its coming moves nothing that is read or written. */}
         <div className="mt-4">

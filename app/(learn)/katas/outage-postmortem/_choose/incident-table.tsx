@@ -27,13 +27,13 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
               Publisher
             </th>
             <th scope="col" className="w-36 max-wide:hidden">
-              Began
+              Started
             </th>
             <th scope="col" className="w-48 max-wide:hidden">
               Duration
             </th>
             <th scope="col" className="w-28">
-              Yours
+              Status
             </th>
           </tr>
         </thead>

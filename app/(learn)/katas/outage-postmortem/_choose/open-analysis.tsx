@@ -10,10 +10,10 @@ export function OpenAnalysis({ attempt }: { attempt: Pick<AttemptDetail, 'incide
   return (
     <p className="note mt-4 items-center">
       <span className="grow">
-        <b>{attemptName(attempt)}, is open:</b> {incidentName(attempt.incident)}.
+        <b>{attemptName(attempt)}, in progress:</b> {incidentName(attempt.incident)}.
       </span>
       <Link className={buttonClass({ look: 'primary' })} href={`/katas/outage-postmortem/${attempt.incident}`}>
-        Go on
+        Continue attempt
       </Link>
     </p>
   );

@@ -14,11 +14,11 @@ export function HowItStands({ writing, bare = false }: { writing: WritingDetail;
     <div className="stands" data-state={writing.state.kind}>
       <Standing writing={writing} bare={bare} />
       {writing.used?.mode === 'practice' && (
-        <p className="mt-2 text-12 text-ink-3">Written in practice: kept and reviewed, and not counted.</p>
+        <p className="mt-2 text-12 text-ink-3">Practice work is saved and reviewed, but doesn’t count.</p>
       )}
       {writing.followedBy && !bare && (
         <p className="mt-2">
-          <Link href={`/writings/${writing.followedBy}`}>There is a later version of it.</Link>
+          <Link href={`/writings/${writing.followedBy}`}>View newer version</Link>
         </p>
       )}
     </div>
@@ -35,12 +35,12 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             Not finished in time
           </Status>
           <p className="mt-1 text-13 text-ink-2">
-            The deadline handed it in as it stood. It is kept, and neither reviewed nor counted.
+            This was auto-submitted at the deadline. It’s saved, but won’t be reviewed and doesn’t count.
           </p>
           {incident && (
             <p className="mt-3">
               <Link className={buttonClass({ look: 'primary' })} href={`/katas/outage-postmortem/${incident}`}>
-                Begin another attempt
+                Start another attempt
               </Link>
             </p>
           )}
@@ -50,20 +50,21 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
       return (
         <>
           <Status tone="caution" glyph={Hourglass}>
-            {may.selfAssess ? 'Waits for your own assessment' : 'With the instructor'}
+            {may.selfAssess ? 'Awaiting self-assessment' : 'Awaiting review'}
           </Status>
           <p className="mt-1 text-13 text-ink-2">
             {may.selfAssess && rubric === null ? (
-              'The key is hidden while your attempt at the same is open. Assess this once it has ended.'
+              'The key is hidden while you have an open attempt at the same task. Assess your work after that attempt ends.'
             ) : may.selfAssess ? (
               <>
-                You are in no cohort: hold your text against the key, line by line. The keys <kbd>1</kbd> <kbd>2</kbd>{' '}
-                <kbd>3</kbd> mark a line met, partly or missing. You can do this once.
+                You aren’t in a cohort, so you assess your own work. Compare your text with the key, line by line. Press{' '}
+                <kbd>1</kbd> <kbd>2</kbd> <kbd>3</kbd> to mark a line as met, partly met or missing. You can only assess
+                this version once.
               </>
             ) : (
               <>
-                Since <Moment ms={createdAt.getTime()} />.{' '}
-                {rubric === null && 'The key is shown once this has been accepted.'}
+                Submitted <Moment ms={createdAt.getTime()} />.{' '}
+                {rubric === null && 'You’ll see the key once your work is accepted.'}
               </>
             )}
           </p>
@@ -85,7 +86,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
       return (
         <>
           <Status tone="caution" glyph={RotateCcw}>
-            {state.review.selfAssessed ? 'Fell short, self-assessed' : 'Returned'}
+            {state.review.selfAssessed ? 'Needs work, self-assessed' : 'Returned'}
           </Status>
           <p className="mt-1 text-13 text-ink-2">
             <By writing={writing} />
@@ -97,7 +98,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
                 className={buttonClass({ look: 'primary' })}
                 href={writing.kind === 'explanation' ? `/explanations/${writing.kata}` : `/writings/${id}/again`}
               >
-                Hand in again
+                Resubmit
               </Link>
             </p>
           )}
@@ -112,7 +113,7 @@ function By({ writing: { state } }: { writing: WritingDetail }) {
   return (
     <>
       {selfAssessed ? (
-        'By your own assessment, '
+        'Self-assessed, '
       ) : (
         <>
           By <bdi>{visibleText(by)}</bdi>,{' '}

@@ -83,7 +83,7 @@ export function WritingDesk({ account, writing, draft: server, name, quoted, onA
             aria-current={front === pane ? 'true' : undefined}
             onClick={() => setFront(pane)}
           >
-            {pane === 'text' ? 'Text' : rubric ? 'Key and marks' : 'How it stands'}
+            {pane === 'text' ? 'Text' : rubric ? 'Key and marks' : 'Status'}
           </button>
         ))}
       </nav>
@@ -93,23 +93,23 @@ export function WritingDesk({ account, writing, draft: server, name, quoted, onA
             <h1 className="text-13">{name}</h1>
             <span className="text-12 text-ink-3">
               {counted(writing.words, 'word')}
-              {writing.used && `, ${usedText(writing.used)}`}, handed in <Moment ms={writing.createdAt.getTime()} />
+              {writing.used && `, ${usedText(writing.used)}`}, submitted <Moment ms={writing.createdAt.getTime()} />
             </span>
           </div>
-          <div className="pane-body" tabIndex={0} role="region" aria-label="What was handed in">
+          <div className="pane-body" tabIndex={0} role="region" aria-label="Submitted text">
             <WritingText text={text} quoted={quoted} remarks={remarks} current={assessing ? current : null} />
           </div>
         </section>
         <section className={`pane pane-cell ${front === 'key' ? '' : 'pane-behind'}`} aria-label="Key and marks">
           <div className="pane-head">
-            <h2 className="grow">{rubric ? 'Key and marks' : 'How it stands'}</h2>
+            <h2 className="grow">{rubric ? 'Key and marks' : 'Status'}</h2>
             {assessing && (
               <span className="text-12 text-ink-3" role="status">
                 {markedCount(rubric, marks)} of {rubric.lines.length} marked
               </span>
             )}
           </div>
-          <div className="pane-body" tabIndex={0} role="region" aria-label="How it stands, and the key">
+          <div className="pane-body" tabIndex={0} role="region" aria-label="Status and key">
             <HowItStands writing={writing} />
             {rubric && (
               <div className="mt-5">
@@ -138,7 +138,7 @@ export function WritingDesk({ account, writing, draft: server, name, quoted, onA
                 disabled={!open || markedCount(rubric, marks) < rubric.lines.length}
                 onClick={() => void send()}
               >
-                {sending ? 'Recording' : 'Record my marks'}
+                {sending ? 'Submitting' : 'Submit marks'}
               </Button>
             </div>
           )}
@@ -159,12 +159,13 @@ export function WritingDesk({ account, writing, draft: server, name, quoted, onA
   );
 }
 
-const over = 'This assessment is over: it was recorded elsewhere, or your cohort’s instructor reviews this now.';
+const over =
+  'This self-assessment is closed. Either you submitted it elsewhere, or your instructor now reviews this work.';
 
 function comesTo(assessment: ReturnType<typeof assess>): string {
   if (assessment.kind === 'unfinished')
-    return 'Every line marked, none missing and two of three met: then it is accepted.';
+    return 'Mark every line. To be accepted, you need at least two-thirds met and none missing.';
   return assessment.outcome === 'accepted'
-    ? 'By these marks it is accepted, and the record says self-assessed.'
-    : 'By these marks it falls short: you can then hand it in again.';
+    ? 'With these marks, your work will be accepted and recorded as self-assessed.'
+    : 'With these marks, your work won’t be accepted. You can then revise and resubmit it.';
 }

@@ -14,7 +14,7 @@ interface RevisePageProps {
   params: Promise<{ id: string }>;
 }
 
-export const metadata: Metadata = { title: 'Hand in again' };
+export const metadata: Metadata = { title: 'Resubmit' };
 
 export default async function RevisePage({ params }: RevisePageProps) {
   const actor = await requireActor();

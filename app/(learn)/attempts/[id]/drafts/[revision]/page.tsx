@@ -61,7 +61,7 @@ export default async function DraftPage({ params }: { params: Promise<{ id: stri
         <Fact name="Saved">
           <Moment ms={draft.savedAt.getTime()} />
         </Fact>
-        <Fact name="Since the start">{spanText(draft.savedAt.getTime() - attempt.startedAt.getTime())}</Fact>
+        <Fact name="Time elapsed">{spanText(draft.savedAt.getTime() - attempt.startedAt.getTime())}</Fact>
         {draft.language && <Fact name="Language">{languageNames[draft.language]}</Fact>}
       </dl>
       {draft.language && (

@@ -34,7 +34,7 @@ export function AnalysisBar({ title, attempt, ...doing }: AnalysisBarProps) {
       <header className="topbar workbench-bar">
         <h1 className="sr-only">{name ? `${title}, ${name}` : title}</h1>
         <Brand compact />
-        <nav className="crumbs grow" aria-label="Where you are">
+        <nav className="crumbs grow" aria-label="Breadcrumb">
           <Link href="/" className="max-wide:hidden">
             Katas
           </Link>
@@ -73,10 +73,10 @@ function HandInButton({ ready, onHandIn, withKey }: Doing & { withKey?: boolean 
       className={withKey ? 'max-wide:hidden' : undefined}
       aria-disabled={!ready}
       aria-keyshortcuts="Control+Enter"
-      title={ready ? undefined : 'What is missing stands under “Before you can hand in”.'}
+      title={ready ? undefined : 'See “Before you submit” for what’s missing.'}
       onClick={onHandIn}
     >
-      Hand in {withKey && <kbd>Ctrl ↵</kbd>}
+      Submit {withKey && <kbd>Ctrl ↵</kbd>}
     </Button>
   );
 }

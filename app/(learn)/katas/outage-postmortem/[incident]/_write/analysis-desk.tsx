@@ -95,7 +95,7 @@ function Desk({ account, kata, incident, arrivals, ...props }: AnalysisDeskProps
         const other = answer.attempt.incident;
         return {
           kind: 'refused',
-          message: `Your analysis of ${other === null ? 'another incident' : incidentName(other)} is open. End it first.`,
+          message: `Your analysis of ${other === null ? 'another incident' : incidentName(other)} is still open. End that attempt first.`,
         };
       },
       async end(input) {
@@ -139,7 +139,7 @@ function Desk({ account, kata, incident, arrivals, ...props }: AnalysisDeskProps
     // What is given up stays in the history, if it can.
     if (as === 'abandoned') await draft.keeper?.flush();
     if (as === 'handed-in' && !(await work.save()))
-      return attempt.refuse('Your last changes could not be saved yet. They are kept in this browser; try again.');
+      return attempt.refuse('Couldn’t save your latest changes. They’re kept in this browser. Try again.');
     if (!(await attempt.end(as))) return;
     setAsking(false);
     if (as === 'handed-in' && handedIn.current !== null) router.push(`/writings/${handedIn.current}`);

@@ -20,21 +20,15 @@ export function ChecksPane({ className, bodyRef, findings, answers, onCite, said
   return (
     <section className={`pane pane-cell ${className}`} aria-label="Checks">
       <div className="pane-head">
-        <h2 className="grow">{findings ? 'Before you can hand in' : 'The fifteen concepts'}</h2>
+        <h2 className="grow">{findings ? 'Before you submit' : 'The fifteen concepts'}</h2>
       </div>
-      <div
-        className="pane-body"
-        ref={bodyRef}
-        tabIndex={0}
-        role="region"
-        aria-label="What is checked, and the concepts"
-      >
+      <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="Checklist and concepts">
         {findings && <CheckList findings={findings} />}
         {findings && (
           <h3 className="quiet-h flex items-center">
             <span className="grow">Concepts</span>
             <span>
-              type <kbd>@</kbd> or press one to cite
+              type <kbd>@</kbd> or select one to cite
             </span>
           </h3>
         )}
@@ -44,7 +38,7 @@ export function ChecksPane({ className, bodyRef, findings, answers, onCite, said
         </p>
       </div>
       <p className="pane-foot">
-        <span className="grow">The key opens once this is accepted, or for you to assess it yourself.</span>
+        <span className="grow">You’ll see the key once this is accepted, or when you self-assess.</span>
       </p>
     </section>
   );

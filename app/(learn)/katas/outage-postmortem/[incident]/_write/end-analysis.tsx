@@ -24,11 +24,11 @@ export function EndAnalysis({ findings, ending, refusal, onEnd, onClose }: EndAn
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[34rem]">
       <div className="p-5">
-        <h2 id={id}>{ready ? 'Hand in this analysis?' : 'End this attempt?'}</h2>
+        <h2 id={id}>{ready ? 'Submit this analysis?' : 'End this attempt?'}</h2>
         <p className="mt-2 text-ink-2">
           {ready
-            ? 'Handing in stops the clock and ends the attempt. Nothing of it can be changed afterwards, unless it is returned.'
-            : 'It cannot be handed in yet. Giving up keeps your drafts and counts for nothing, and cannot be taken back.'}
+            ? 'Submitting stops the clock and ends the attempt. You can’t edit the analysis afterwards unless it’s returned to you.'
+            : 'Your analysis isn’t ready to submit. If you give up, your drafts are kept but the attempt doesn’t count. This can’t be undone.'}
         </p>
         {worthSaying.length > 0 && <CheckList findings={worthSaying} />}
         {refusal && (
@@ -39,14 +39,14 @@ export function EndAnalysis({ findings, ending, refusal, onEnd, onClose }: EndAn
         <p className="mt-4 flex flex-wrap gap-2">
           {ready && (
             <Button look="primary" data-first-focus disabled={ending !== null} onClick={() => onEnd('handed-in')}>
-              {ending === 'handed-in' ? 'Handing in' : 'Hand in and end'}
+              {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
             </Button>
           )}
           <Button look={ready ? 'ghost' : 'plain'} disabled={ending !== null} onClick={() => onEnd('abandoned')}>
             Give up
           </Button>
           <Button look={ready ? 'plain' : 'primary'} data-first-focus={ready ? undefined : true} onClick={onClose}>
-            Go on
+            Keep working
           </Button>
         </p>
       </div>

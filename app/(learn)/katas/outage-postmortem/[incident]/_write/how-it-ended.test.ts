@@ -12,7 +12,7 @@ const review = { id: 'r', outcome: 'returned', selfAssessed: false, by: 'I', rea
 it('leads to the drafts where the deadline found nothing that could be handed in', () => {
   const { sentence, see } = howItEnded(ended('expired'), null);
   expect(sentence).toBe(
-    'Time ran out. The last draft was empty or could not be handed in; what was written stands in your history.',
+    'Time ran out. Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.',
   );
   expect(see).toBe('/attempts/a1');
 });
@@ -22,9 +22,9 @@ it('leads to the drafts of what was given up', () => {
 });
 
 it.each<[WritingState, RegExp]>([
-  [{ kind: 'incomplete' }, /not reviewed/],
+  [{ kind: 'incomplete' }, /won’t be reviewed/],
   [{ kind: 'waiting' }, /waiting/],
-  [{ kind: 'returned', review }, /handed in again/],
+  [{ kind: 'returned', review }, /resubmit/],
   [{ kind: 'accepted', review: { ...review, outcome: 'accepted' } }, /Accepted/],
 ])('leads to what was handed in, %j', (state, sentence) => {
   expect(howItEnded(ended('handed-in'), { id: 'w1', state })).toEqual({

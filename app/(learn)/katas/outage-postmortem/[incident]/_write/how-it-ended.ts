@@ -11,20 +11,20 @@ export function howItEnded(
   if (handedIn !== null) return { sentence: handedInSentence(handedIn.state), see: `/writings/${handedIn.id}` };
   const sentence =
     state.kind === 'ended' && state.end === 'abandoned'
-      ? 'Given up. Its drafts are in your history.'
-      : 'Time ran out. The last draft was empty or could not be handed in; what was written stands in your history.';
+      ? 'You gave up. Your drafts are in your history.'
+      : 'Time ran out. Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.';
   return { sentence, see: `/attempts/${id}` };
 }
 
 function handedInSentence(state: WritingState): string {
   switch (state.kind) {
     case 'incomplete':
-      return 'Time ran out before it was finished: it was handed in as it stood, and is not reviewed.';
+      return 'Time ran out. Your analysis was submitted unfinished and won’t be reviewed.';
     case 'waiting':
-      return 'Handed in, and waiting.';
+      return 'Submitted and awaiting review.';
     case 'accepted':
       return 'Accepted.';
     case 'returned':
-      return 'Returned. It can be handed in again.';
+      return 'Returned. You can revise and resubmit it.';
   }
 }

@@ -6,10 +6,19 @@ import { smallIcon } from '../../../../../_ui/icon.ts';
 import { dayOf } from '../../../../../_ui/prose/incident-name.ts';
 import { Markdown } from '../../../[slug]/markdown.tsx';
 
+const extents: Record<Incident['sources'][number]['read'], string> = {
+  whole: 'in full',
+  'nearly whole': 'almost in full',
+  most: 'most of it',
+  'in part': 'in part',
+  opening: 'opening only',
+  excerpts: 'excerpts only',
+};
+
 const copies: Record<Incident['sources'][number]['copy'], string> = {
-  publisher: 'at its publisher',
+  publisher: 'on the publisher’s site',
   archive: 'in an archived copy',
-  retelling: 'retold by somebody else',
+  retelling: 'from a second-hand account',
 };
 
 export function IncidentFacts({ incident }: { incident: Incident }) {
@@ -22,7 +31,7 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
       </p>
       <p className="my-3">
         <a className={buttonClass()} href={url} target="_blank" rel="noopener noreferrer">
-          Read at {new URL(url).host.replace(/^www\./, '')} <ExternalLink {...smallIcon} />
+          Read on {new URL(url).host.replace(/^www\./, '')} <ExternalLink {...smallIcon} />
         </a>
       </p>
       {labels.map((label) => (
@@ -34,7 +43,7 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
       <div className="prose prose-close">
         <Markdown text={summary} />
       </div>
-      <h3 className="quiet-h">What we read</h3>
+      <h3 className="quiet-h">Sources we read</h3>
       <ul className="lines">
         {sources.map(({ what, url: source, read, copy }) => (
           <li key={`${what} ${source}`}>
@@ -47,13 +56,13 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
                 </a>
               )}
               <span className="text-ink-3">
-                , {read === 'whole' ? 'all of it' : read}, {copies[copy]}
+                , {extents[read]}, {copies[copy]}
               </span>
             </span>
           </li>
         ))}
       </ul>
-      <p className="mt-3 text-12 text-ink-3">The report was published {published}.</p>
+      <p className="mt-3 text-12 text-ink-3">Report published {published}.</p>
     </>
   );
 }

@@ -23,9 +23,7 @@ export function IncidentPane({ className, bodyRef, facts, prompt, hints, note, c
   const task = (
     <>
       {contentChanged && (
-        <p className="note note-ochre mb-4">
-          The prompt has changed since you started. Your attempt goes on as it was.
-        </p>
+        <p className="note note-ochre mb-4">The prompt has changed since you started. Your attempt isn’t affected.</p>
       )}
       <div className="prose prose-close">{prompt}</div>
     </>

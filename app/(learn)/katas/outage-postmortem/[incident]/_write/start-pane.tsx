@@ -47,25 +47,26 @@ export function StartPane({ className, kata, attempt, elsewhere, handedIn, count
           {elsewhere?.incident && (
             <p className="note mb-4 flex-wrap items-center">
               <span className="grow">
-                <b>Your analysis of {incidentName(elsewhere.incident)} is open.</b>{' '}
+                <b>Your analysis of {incidentName(elsewhere.incident)} is still open.</b>{' '}
                 {mayTime
-                  ? 'Starting the clock here ends that practice; its drafts stay in your history.'
-                  : 'End it before you begin another one.'}
+                  ? 'Starting the clock here ends that practice attempt. Its drafts stay in your history.'
+                  : 'End it before you start another.'}
               </span>
               <Link className={buttonClass()} href={`/katas/${kata.slug}/${elsewhere.incident}`}>
-                Go on with it
+                Continue attempt
               </Link>
             </p>
           )}
           {countsAlready && (
             <p className="note mb-4">
-              You have analysed this incident already. You may do so again; for the standard, an incident counts once.
+              You’ve already analysed this incident. You can do it again, but each incident counts only once towards the
+              standard.
             </p>
           )}
           <p className="text-13 text-ink-2">
-            An analysis takes {kata.limitMinutes} minutes when timed, for reading and writing together
-            {extraText(extraMinutes)}. The server’s clock counts; your work is saved as you type and handed in at the
-            end, also if this browser is gone.
+            A timed attempt gives you {kata.limitMinutes} minutes to read and write
+            {extraText(extraMinutes)}. The clock runs on the server. Your work is saved as you type and submitted when
+            time is up, even if you close the browser.
           </p>
           {refusal && (
             <p className="note note-ochre mt-3" role="alert">
@@ -78,10 +79,7 @@ export function StartPane({ className, kata, attempt, elsewhere, handedIn, count
               <h3>
                 Timed <Limit text={`${limitMinutes} min`} />
               </h3>
-              <p>
-                Against the clock. An analysis that is handed in within the time and accepted counts towards the
-                standard.
-              </p>
+              <p>Your analysis counts towards the standard if it’s submitted within the time limit and accepted.</p>
               <StartForm
                 mode="timed"
                 post={post}
@@ -96,7 +94,7 @@ export function StartPane({ className, kata, attempt, elsewhere, handedIn, count
               <h3>
                 Practice <Limit text="no limit" />
               </h3>
-              <p>At leisure. It is handed in and reviewed like any other, and counts for nothing.</p>
+              <p>No time limit. Your analysis is still reviewed, but doesn’t count towards the standard.</p>
               <StartForm
                 mode="practice"
                 post={post}
@@ -123,7 +121,7 @@ function LastAttempt({ last, handedIn }: { last: AttemptRow; handedIn: Pick<Writ
         <b>{attemptName(last)}.</b> {sentence}
       </span>
       <Link className={buttonClass()} href={see}>
-        See it
+        View details
       </Link>
     </p>
   );

@@ -32,9 +32,7 @@ export function WritePane({ className, bodyRef, sheetRef, work, writing, quotati
         <div className="mx-auto max-w-[41rem]" aria-live="polite">
           {over && <Over {...over} unsaved={draft.kept.sync.kind === 'ended' && draft.kept.sync.unsaved !== null} />}
           {recovered && !over && (
-            <p className="note mt-4">
-              This browser had kept changes that were not saved yet: they are in the answers below.
-            </p>
+            <p className="note mt-4">Restored unsaved changes from this browser. They appear in your answers below.</p>
           )}
         </div>
         <AnalysisSheet
@@ -54,16 +52,16 @@ function Over({ expired, handedIn, drafts, unsaved }: NonNullable<WritePaneProps
     <p className="note note-ochre mt-4 flex-wrap items-center" data-over={expired ? 'expired' : 'ended'}>
       <span className="grow">
         <b>{expired ? 'Time is up.' : 'This attempt has ended.'}</b> {whatBecame(expired, handedIn, drafts !== null)}{' '}
-        {unsaved && 'What you wrote after the last save was not taken: it is kept in this browser and shown below.'}
+        {unsaved && 'Changes since the last save weren’t included. They’re kept in this browser and shown below.'}
       </span>
       {handedIn && (
         <Link className={buttonClass({ look: 'primary' })} href={`/writings/${handedIn.id}`}>
-          See what was handed in
+          View analysis
         </Link>
       )}
       {drafts !== null && (
         <Link className={buttonClass({ look: 'primary' })} href={drafts}>
-          See what was written
+          View drafts
         </Link>
       )}
     </p>
@@ -71,9 +69,9 @@ function Over({ expired, handedIn, drafts, unsaved }: NonNullable<WritePaneProps
 }
 
 function whatBecame(expired: boolean, handedIn: Pick<WritingRow, 'state'> | null, lost: boolean): string {
-  if (lost) return 'The last draft was empty or could not be handed in: what was written stands in your history.';
-  if (handedIn === null) return expired ? 'What was saved is being handed in as it stands.' : '';
+  if (lost) return 'Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.';
+  if (handedIn === null) return expired ? 'Submitting your last saved draft.' : '';
   return handedIn.state.kind === 'incomplete'
-    ? 'Your analysis was handed in as it stood. It was not finished: it is kept, and not reviewed.'
-    : 'Your analysis was handed in as it stood.';
+    ? 'Your analysis was submitted unfinished. It’s saved but won’t be reviewed.'
+    : 'Your analysis was submitted as last saved.';
 }

@@ -31,7 +31,7 @@ export default async function ComparePage({ params }: { params: Promise<{ id: st
   const { added, removed } = compareLines(before.text, after.text);
   return (
     <main id="main" tabIndex={-1} className="compare">
-      <h1 className="sr-only">Two submissions compared</h1>
+      <h1 className="sr-only">Compare submissions</h1>
       <div className="compare-top">
         <Crumbs
           crumbs={[
@@ -58,6 +58,6 @@ export default async function ComparePage({ params }: { params: Promise<{ id: st
 
 function sideOf({ id, language, createdAt, source, state, attempt }: SubmissionDetail) {
   const outcome = state.kind === 'done' ? state.verdict.kind : null;
-  const name = `Submission of attempt ${attempt.number}`;
+  const name = `Submission from attempt ${attempt.number}`;
   return comparedSide({ name, href: `/submissions/${id}`, at: createdAt, language, outcome }, source);
 }

@@ -91,7 +91,7 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
   const known = quotation === 'asking' || quotation === 'later' ? null : quotation;
   const cell = (pane: Pane) => `pane pane-cell ${front === pane ? '' : 'pane-behind'}`;
   const panes: [Pane, string][] = [
-    ['said', 'What came back'],
+    ['said', 'Feedback'],
     ['write', 'Text'],
     ...(isAnalysis ? [['checks', 'Checks'] as [Pane, string]] : []),
   ];
@@ -103,7 +103,7 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
       aria-keyshortcuts="Control+Enter"
       onClick={() => void send()}
     >
-      {sending ? 'Handing in' : 'Hand in again'} <kbd className="max-wide:hidden">Ctrl ↵</kbd>
+      {sending ? 'Submitting' : 'Resubmit'} <kbd className="max-wide:hidden">Ctrl ↵</kbd>
     </Button>
   );
   return (
@@ -123,11 +123,11 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
         ))}
       </nav>
       <main id="main" className={`desk ${isAnalysis ? '' : 'desk-said'} min-h-0 flex-1 outline-none`} tabIndex={-1}>
-        <section className={cell('said')} aria-label="What came back">
+        <section className={cell('said')} aria-label="Feedback">
           <div className="pane-head">
-            <h2>What came back</h2>
+            <h2>Feedback</h2>
           </div>
-          <div className="pane-body" tabIndex={0} role="region" aria-label="What the reviewer said">
+          <div className="pane-body" tabIndex={0} role="region" aria-label="Reviewer’s comments">
             <HowItStands writing={writing} bare />
             {writing.rubric && (
               <div className="mt-5">
@@ -138,8 +138,8 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
         </section>
         <section className={`${cell('write')} desk-write`} aria-label="New version">
           <div className="pane-head bg-panel max-wide:flex-wrap max-wide:gap-y-0 max-wide:py-2">
-            <h1 className="grow text-13 max-wide:w-full">{name}, again</h1>
-            <SavedState kept={draft.kept} leisure="handed in" />
+            <h1 className="grow text-13 max-wide:w-full">{name}, new version</h1>
+            <SavedState kept={draft.kept} leisure="submitted" />
             {handIn('max-wide:hidden')}
           </div>
           <div className="pane-body" tabIndex={-1}>
@@ -148,7 +148,7 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
             </div>
             {refusal && (
               <p ref={alert} className="note note-ochre mx-auto mt-4 max-w-[41rem]" role="alert">
-                {refusal} Nothing is lost.
+                {refusal} Your text is still here.
               </p>
             )}
             {isAnalysis ? (
@@ -173,15 +173,9 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
         {isAnalysis && (
           <section className={cell('checks')} aria-label="Checks">
             <div className="pane-head">
-              <h2>Before you can hand in</h2>
+              <h2>Before you submit</h2>
             </div>
-            <div
-              className="pane-body"
-              ref={checks}
-              tabIndex={0}
-              role="region"
-              aria-label="What is checked, and the concepts"
-            >
+            <div className="pane-body" ref={checks} tabIndex={0} role="region" aria-label="Checklist and concepts">
               <CheckList findings={findings} />
               <h3 className="quiet-h">Concepts</h3>
               <ConceptList
