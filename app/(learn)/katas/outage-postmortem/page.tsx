@@ -41,17 +41,17 @@ export default async function ChoosePage() {
         <div className="min-w-0">
           <h1>{kata.title}</h1>
           <p className="mt-1 max-w-[68ch] text-ink-2">
-            {kata.summary} Choose one; {kata.limitMinutes} minutes for reading and writing when timed. Two analyses of
-            different incidents, accepted, meet the standard; so does, for its part,{' '}
-            <Link href={`/explanations/${slug}`}>one sentence about how to do it</Link>.
+            {kata.summary} Choose an incident. A timed attempt gives you {kata.limitMinutes} minutes to read and write.
+            Two accepted analyses of different incidents count towards requirement 4, and a{' '}
+            <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement 5.
           </p>
           {open && <OpenAnalysis attempt={open} />}
-          <IncidentTable title="The ones that people name" rows={rows.slice(0, named)} />
-          <IncidentTable title="Less often told" rows={rows.slice(named)} />
+          <IncidentTable title="Well known" rows={rows.slice(0, named)} />
+          <IncidentTable title="Lesser known" rows={rows.slice(named)} />
         </div>
-        <aside className="min-w-0" aria-label="What is asked">
+        <aside className="min-w-0" aria-label="Task">
           <div className="prose prose-close">
-            <Markdown text={prompt} />
+            <Markdown text={prompt} withContents />
           </div>
         </aside>
       </main>
