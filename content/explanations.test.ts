@@ -24,7 +24,7 @@ it.each([
   ['Take the larger counter. Then count the event itself.', 'Write exactly one sentence. You have 2.'],
   ['Take the larger counter.', 'Write at least 6 words. You have 4.'],
   ['word '.repeat(61), 'Write at most 60 words. You have 61.'],
-  ['w'.repeat(100_000), 'This is far too long. Write one sentence.'],
+  ['w'.repeat(100_000), 'This is too long for one sentence.'],
 ])('refuses %j', (text, message) => {
   expect(checkSentence(text)).toEqual({ kind: 'refused', message });
 });

@@ -43,7 +43,7 @@ export type SentenceCheck = { kind: 'ready'; words: number } | { kind: 'refused'
 
 /** Exactly one sentence; what may be one is taken for one, and the reviewer sees it. The messages are for the writer. */
 export function checkSentence(text: string): SentenceCheck {
-  if (text.length > explanationLimit) return { kind: 'refused', message: 'This is far too long. Write one sentence.' };
+  if (text.length > explanationLimit) return { kind: 'refused', message: 'This is too long for one sentence.' };
   const found = countSentences(text);
   if (found === 0) return { kind: 'refused', message: 'Write one sentence.' };
   if (found > 1) return { kind: 'refused', message: `Write exactly one sentence. You have ${found}.` };
