@@ -29,7 +29,7 @@ const print = (figures: readonly Figure[]) =>
 
 const katas = (await measuredKatas()).filter(({ slug }) => values.kata === undefined || slug === values.kata);
 if (katas.length === 0) {
-  say(`There is no open kata ${values.kata}.`);
+  say(`No open kata is named "${values.kata}".`);
   process.exit(2);
 }
 if (values.shortest) {
@@ -39,7 +39,7 @@ if (values.shortest) {
 if (values.against !== undefined) {
   const earlier = await checkOut(values.against);
   if (!earlier) {
-    say(`This repository has no commit "${values.against}" with a judge in it.`);
+    say(`This repository has no commit "${values.against}" that contains a judge.`);
     process.exit(2);
   }
   print(await measureAgainst(earlier, katas, say));

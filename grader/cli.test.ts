@@ -38,7 +38,7 @@ describe('the grade command', () => {
   test('passes a correct solution and prints what was done', async () => {
     const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toMatch(/^● Passed: all \d+ invariants held\.\n/);
+    expect(stdout).toMatch(/^● Passed: all \d+ rules held\.\n/);
     expect(stdout).toMatch(/1,000 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
   });
 
@@ -58,7 +58,7 @@ describe('the grade command', () => {
     const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^○ Failed: \d invariants? broken\.\n\nown-entry-counts-events at line \d+\n {2}\S.*\n\n {2} +at {2}node {2}event/,
+      /^○ Failed: \d rules? broken\.\n\nown-entry-counts-events at line \d+\n {2}\S.*\n\n {2} +at {2}node {2}event/,
     );
   });
 
@@ -70,16 +70,16 @@ describe('the grade command', () => {
 
   test.each([
     ['no arguments', [], 'Usage:'],
-    ['an unknown kata', ['paxos', 'x.ts'], 'There is no kata "paxos"'],
-    ['a missing file', ['logical-clocks', 'nowhere.ts'], 'nowhere.ts cannot be read: ENOENT.'],
-    ['an unknown language', ['logical-clocks', 'solution.py'], 'not by solution.py'],
+    ['an unknown kata', ['paxos', 'x.ts'], 'Cannot grade kata "paxos"'],
+    ['a missing file', ['logical-clocks', 'nowhere.ts'], 'Cannot read nowhere.ts: ENOENT.'],
+    ['an unknown language', ['logical-clocks', 'solution.py'], 'Cannot detect the language of solution.py'],
     ['a bad seed', ['logical-clocks', cli, '--seed', '-1'], '--seed'],
     [
       'a seed beyond 32 bits',
       ['logical-clocks', cli, '--seed', '4294967296'],
-      '--seed takes a whole number from 0 to 4294967295',
+      '--seed must be a whole number from 0 to 4294967295',
     ],
-    ['no schedules', ['logical-clocks', cli, '--schedules', '0'], '--schedules takes a whole number'],
+    ['no schedules', ['logical-clocks', cli, '--schedules', '0'], '--schedules must be a whole number'],
     ['an unknown flag', ['logical-clocks', cli, '--fast'], "Unknown option '--fast'"],
   ])('exits 2 for %s, with one line', async (_, args, message) => {
     const { code, stdout, stderr } = await grade(...args);
@@ -95,7 +95,7 @@ describe('the grade command', () => {
     await symlink('/dev/zero', link);
     for (const odd of [pipe, link]) {
       const { code, stderr } = await grade('logical-clocks', odd);
-      expect({ code, stderr }).toEqual({ code: 2, stderr: `${odd} cannot be read: it is no regular file.\n` });
+      expect({ code, stderr }).toEqual({ code: 2, stderr: `Cannot read ${odd}: not a regular file.\n` });
     }
   });
 

@@ -32,14 +32,14 @@ async function readCommand(args: string[]): Promise<Command> {
 
   const open = catalogue.filter((one) => one.status === 'open' && one.languages.length > 0).map(({ slug }) => slug);
   if (!open.includes(kata))
-    throw new UsageError(`There is no kata ${JSON.stringify(kata)} to grade; there is ${open.join(', ')}.`);
+    throw new UsageError(`Cannot grade kata ${JSON.stringify(kata)}. Choose one of: ${open.join(', ')}.`);
   const language = languages[extname(file).toLowerCase()];
   if (!language)
     throw new UsageError(
-      `The language is told by the file's ending, one of ${Object.keys(languages).join(', ')}; not by ${file}.`,
+      `Cannot detect the language of ${file}. Use one of these extensions: ${Object.keys(languages).join(', ')}.`,
     );
   const source = await readSource(file).catch((error: NodeJS.ErrnoException) => {
-    throw new UsageError(`${file} cannot be read: ${error.code ?? error.message}.`);
+    throw new UsageError(`Cannot read ${file}: ${error.code ?? error.message}.`);
   });
   const seed = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 0, seedSchema.maxValue ?? 0);
   const schedules =
@@ -50,7 +50,7 @@ async function readCommand(args: string[]): Promise<Command> {
 /** Rejects where there is no file to be read to its end: a pipe may have none. */
 async function readSource(file: string): Promise<string> {
   const stats = await stat(file);
-  if (!stats.isFile() && !stats.isDirectory()) throw new Error('it is no regular file');
+  if (!stats.isFile() && !stats.isDirectory()) throw new Error('not a regular file');
   return readFile(file, 'utf8');
 }
 
@@ -69,7 +69,7 @@ function parseFlags(args: string[]) {
 function wholeNumber(flag: string, text: string, least: number, most: number): number {
   const number = /^\d{1,10}$/.test(text) ? Number(text) : NaN;
   if (number >= least && number <= most) return number;
-  throw new UsageError(`${flag} takes a whole number from ${least} to ${most}, not ${JSON.stringify(text)}.`);
+  throw new UsageError(`${flag} must be a whole number from ${least} to ${most}, not ${JSON.stringify(text)}.`);
 }
 
 async function main(args: string[]): Promise<number> {

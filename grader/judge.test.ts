@@ -65,7 +65,7 @@ describe('a verdict', () => {
     const wrong = toySolution('let more = 0;\ntry {\n  more = performance.now();\n} catch {\n  more = 1;\n}');
     const verdict = await judge.grade(request(wrong.replace('this.n += n', 'this.n += n + more')));
     const message =
-      'The program reached for performance, which does not exist here: that throws an error, caught or not. What else went wrong may follow from that.';
+      'Your code used performance, which does not exist here, so it threw an error (which your code may have caught). This may be the cause of other failures.';
     expect(verdict).toMatchObject({ kind: 'failed', remarks: [{ message, line: 11 }] });
   });
 
@@ -85,14 +85,16 @@ describe('a verdict', () => {
     const sorting = toySolution().replace('numbers.reduce(', 'Object.freeze([...numbers]).sort().reduce(');
     expect(await judge.grade(request(sorting))).toMatchObject({
       kind: 'crashed',
-      error: expect.stringMatching(/^TypeError: .*\. What was handed over is frozen: change a copy of it\.$/) as string,
+      error: expect.stringMatching(
+        /^TypeError: .*\. Values passed to your code are frozen\. Change a copy instead\.$/,
+      ) as string,
     });
   });
 
   test('says that the clock stands still where a program that went by it failed', async () => {
     const ticking = toySolution().replace('this.n += n', 'this.n += n * Date.now()');
     const { remarks } = (await judge.grade(request(ticking))) as { remarks?: object[] };
-    expect(remarks).toEqual([{ message: 'Date stands still here: it tells the same time for ever.', line: 4 }]);
+    expect(remarks).toEqual([{ message: 'Date is frozen here: it always returns the same time.', line: 4 }]);
   });
 
   test('says where in the learner’s own source it crashed', async () => {
@@ -237,8 +239,8 @@ test('the judge knows its six walls, and those that this machine allows hold', a
     'No credentials',
     'Permission model',
     'Network namespace',
-    'Memory watched',
-    'Deadline watched',
+    'Memory limit',
+    'CPU time limit',
   ]);
   expect(walls.filter(({ name, holds }) => !holds && name !== 'Network namespace')).toEqual([]);
 });

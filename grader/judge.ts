@@ -112,7 +112,7 @@ export function createJudge(options: JudgeOptions): Judge {
 
   const kataOf = (slug: string): JudgedKata => {
     const kata = katas.find((one) => one.slug === slug);
-    if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} that could be judged`);
+    if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} to judge`);
     return kata;
   };
   const checkers = new Map<string, StaticChecker>();

@@ -75,7 +75,7 @@ let judging: JudgingSlots | undefined;
 async function findLost(): Promise<void> {
   const count = await sendLost(expiring);
   if (count > 0) judging?.lookNow();
-  if (count > 0) log(`worker: sent ${count} lost ${count === 1 ? 'job' : 'jobs'} again`);
+  if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
 }
 
 /** Whether a piece of news may mean that there is a job to take. Most are of drafts. */
@@ -101,7 +101,7 @@ async function start(): Promise<void> {
     retrying(attempt, {
       forMs: Infinity,
       signal: stopping.signal,
-      onFailure: (error, pauseMs) => log(`worker: not started yet (${error.message}); next try in ${pauseMs} ms`),
+      onFailure: (error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`),
     });
   // From here on other workers know that this one lives; nothing is taken before.
   await presence.begin();
@@ -156,13 +156,13 @@ async function stop(why: string): Promise<void> {
 const stopOn = (why: string) => () => {
   if (stopping.signal.aborted) return;
   stop(why).catch((error: unknown) => {
-    log(`worker ${workerId}: stopped badly: ${String(error)}`);
+    log(`worker ${workerId}: failed to stop cleanly: ${String(error)}`);
     process.exit(1);
   });
 };
 process.on('SIGINT', stopOn('SIGINT'));
 process.on('SIGTERM', stopOn('SIGTERM'));
-process.once('disconnect', stopOn('the process that started it is gone'));
+process.once('disconnect', stopOn('its parent process exited'));
 
 start().catch((error: unknown) => {
   if (stopping.signal.aborted) return;

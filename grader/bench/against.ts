@@ -32,10 +32,10 @@ export async function measureAgainst(
   ];
   const figures: Figure[] = [];
   for (const kata of katas) {
-    log(`${kata.slug}: ${submissionsTimed} submissions in turn`);
+    log(`${kata.slug}: ${submissionsTimed} sequential submissions`);
     figures.push(...(await measureCpu(contenders, kata)));
     if (kata.slug !== burst.kata) continue;
-    log(`${kata.slug}: ${burst.submissions} submissions at once`);
+    log(`${kata.slug}: ${burst.submissions} concurrent submissions`);
     for (const contender of contenders) figures.push(await measureBurst(contender, kata));
   }
   return figures;
@@ -67,7 +67,7 @@ async function measureCpu(contenders: readonly Contender[], kata: MeasuredKata):
   const medians = names.map((_, column) => median(rows.map((row) => row[column]!)));
   return [
     ...names.map((name, column) => ({ what: `CPU time, median: ${name}`, value: medians[column]!, unit: 'ms' })),
-    ...names.map((name, column) => ({ what: `beside ${names[0]}: ${name}`, value: medians[column]! / medians[0]!, unit: 'times' })).slice(1),
+    ...names.map((name, column) => ({ what: `relative to ${names[0]}: ${name}`, value: medians[column]! / medians[0]!, unit: 'times' })).slice(1),
     { what: 'verdicts that differ', value: differing, unit: `of ${submissionsTimed}` },
   ].map((figure) => ({ kata: kata.slug, ...figure })); // prettier-ignore
 }
@@ -86,7 +86,7 @@ async function measureBurst({ name, open }: Contender, kata: MeasuredKata): Prom
   const passed = verdicts.filter(({ kind }) => kind === 'passed').length;
   return {
     kata: kata.slug,
-    what: `last verdict of ${burst.submissions} at once (${passed} passed): ${name}`,
+    what: `last verdict of ${burst.submissions} concurrent submissions (${passed} passed): ${name}`,
     value: seconds,
     unit: 's',
   };

@@ -28,9 +28,9 @@ test('the table aligns figures to the right and says what is reached', () => {
       { kata: 'raft-election', what: 'simulated', value: 1234567, unit: 'events/s' },
     ]),
   ).toMatchInlineSnapshot(`
-    "kata           what                value  unit      to reach
-    -------------  --------------  ---------  --------  ------------  -------
-    raft-election  mutants killed        120  of 120    at least 120  reached
+    "kata           measurement         value  unit      target
+    -------------  --------------  ---------  --------  ------------  ---
+    raft-election  mutants killed        120  of 120    at least 120  met
     raft-election  simulated       1,234,567  events/s"
   `);
 });

@@ -30,9 +30,9 @@ export function table(figures: readonly Figure[]): string {
     shown(figure.value),
     figure.unit,
     figure.target ? `${figure.target.than} ${shown(figure.target.value)}` : '',
-    { true: 'reached', false: 'not reached', undefined: '' }[String(reached(figure)) as 'true' | 'false' | 'undefined'],
+    { true: 'met', false: 'not met', undefined: '' }[String(reached(figure)) as 'true' | 'false' | 'undefined'],
   ]);
-  const head = ['kata', 'what', 'value', 'unit', 'to reach', ''];
+  const head = ['kata', 'measurement', 'value', 'unit', 'target', ''];
   const widths = head.map((title, column) =>
     worst([title, ...rows.map((row) => row[column] as string)].map((cell) => cell.length)),
   );

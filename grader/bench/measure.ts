@@ -46,17 +46,17 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
     }
   }
   return [
-    { kata: kata.slug, what: `mutants killed for their invariant, five seeds × ${kata.mutants.length}`, value: killed, unit: `of ${judged}`, target: { value: judged, than: 'at least' } },
+    { kata: kata.slug, what: `mutants killed by the expected rule, five seeds × ${kata.mutants.length}`, value: killed, unit: `of ${judged}`, target: { value: judged, than: 'at least' } },
     { kata: kata.slug, what: 'first violation, median', value: median(firstMs), unit: 'ms' },
     { kata: kata.slug, what: 'first violation, worst', value: worst(firstMs), unit: 'ms', target: { value: 500, than: 'at most' } },
     { kata: kata.slug, what: 'first violation, median', value: median(firstSchedules), unit: 'schedules' },
     { kata: kata.slug, what: 'first violation, worst', value: worst(firstSchedules), unit: 'schedules' },
-    { kata: kata.slug, what: 'failing verdict, shrunk and told, median', value: median(verdictMs), unit: 'ms' },
-    { kata: kata.slug, what: 'failing verdict, shrunk and told, worst', value: worst(verdictMs), unit: 'ms' },
+    { kata: kata.slug, what: 'failing verdict, shrunk and explained, median', value: median(verdictMs), unit: 'ms' },
+    { kata: kata.slug, what: 'failing verdict, shrunk and explained, worst', value: worst(verdictMs), unit: 'ms' },
     { kata: kata.slug, what: 'counterexample, median', value: median(lengths), unit: 'events' },
     { kata: kata.slug, what: 'counterexample, worst', value: worst(lengths), unit: 'events' },
-    { kata: kata.slug, what: 'counterexample beside the shortest known, median', value: median(ratios), unit: 'times' },
-    { kata: kata.slug, what: 'counterexample beside the shortest known, worst', value: worst(ratios), unit: 'times', target: { value: 2, than: 'at most' } },
+    { kata: kata.slug, what: 'counterexample relative to the shortest known, median', value: median(ratios), unit: 'times' },
+    { kata: kata.slug, what: 'counterexample relative to the shortest known, worst', value: worst(ratios), unit: 'times', target: { value: 2, than: 'at most' } },
     ...(each ? rows : []),
   ]; // prettier-ignore
 }
@@ -76,7 +76,7 @@ export async function measureThroughput(judge: Judge, kata: MeasuredKata, childr
   return [
     { kata: kata.slug, what: `verdicts with ${children} children`, value: pooled, unit: 'per second' },
     { kata: kata.slug, what: 'verdicts with a fresh process each', value: spawned, unit: 'per second' },
-    { kata: kata.slug, what: 'warm children beside fresh processes', value: pooled / spawned, unit: 'times', target: { value: 10, than: 'at least' } },
+    { kata: kata.slug, what: 'warm children relative to fresh processes', value: pooled / spawned, unit: 'times', target: { value: 10, than: 'at least' } },
   ]; // prettier-ignore
 }
 

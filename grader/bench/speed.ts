@@ -34,8 +34,8 @@ function speedFigures(kata: MeasuredKata, over: string, speeds: readonly Speed[]
   return [
     { kata: kata.slug, what: `simulated over ${over}, best solution`, value: worst(clock), unit: 'events/s', ...target },
     { kata: kata.slug, what: `simulated over ${over}, median`, value: median(clock), unit: 'events/s' },
-    { kata: kata.slug, what: `the same per second of processor time, best solution`, value: worst(processor), unit: 'events/s' },
-    { kata: kata.slug, what: `the same per second of processor time, median`, value: median(processor), unit: 'events/s' },
+    { kata: kata.slug, what: `simulated per CPU second, best solution`, value: worst(processor), unit: 'events/s' },
+    { kata: kata.slug, what: `simulated per CPU second, median`, value: median(processor), unit: 'events/s' },
   ]; // prettier-ignore
 }
 
@@ -82,8 +82,8 @@ export async function measureBareLoop(judge: Judge, kata: MeasuredKata): Promise
     if (byProcessor !== undefined) ratios.push(alone / byProcessor);
   }
   return [
-    { kata: kata.slug, what: 'the same handlers in a bare loop, per second of processor time, best solution', value: worst(bare), unit: 'events/s' },
-    { kata: kata.slug, what: 'the same handlers in a bare loop, per second of processor time, median', value: median(bare), unit: 'events/s' },
-    { kata: kata.slug, what: `a bare loop beside the sandbox over ${inSchedules(10_000)}, median`, value: median(ratios), unit: 'times' },
+    { kata: kata.slug, what: 'same handlers in a bare loop, per CPU second, best solution', value: worst(bare), unit: 'events/s' },
+    { kata: kata.slug, what: 'same handlers in a bare loop, per CPU second, median', value: median(bare), unit: 'events/s' },
+    { kata: kata.slug, what: `bare loop relative to the sandbox over ${inSchedules(10_000)}, median`, value: median(ratios), unit: 'times' },
   ]; // prettier-ignore
 }

@@ -7,7 +7,7 @@ export type Steps<Result> = Generator<void, Result>;
 /** Does work that need not wait. Throws where it must. */
 export function atOnce<Result>(steps: Steps<Result>): Result {
   const step = steps.next();
-  if (!step.done) throw new Error('This has to wait for the guest, and nobody here can');
+  if (!step.done) throw new Error('These steps must wait for the guest, but the caller is synchronous');
   return step.value;
 }
 

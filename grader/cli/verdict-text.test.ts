@@ -49,7 +49,7 @@ const failed: Verdict = {
 
 test('a failure shows its line, its message and its events as a table, and nothing that drives a terminal', () => {
   expect(verdictText(failed, { colours: false })).toBe(
-    `○ Failed: 1 invariant broken.
+    `○ Failed: 1 rule broken.
 
 clock-goes-up at line 12
   Process 1 received ␛[31mm0 and its clock went back.
@@ -69,11 +69,11 @@ test('colours are used only where they are wanted', () => {
 test.each([
   [
     { kind: 'exhausted', resource: 'time', limit: 5_000 },
-    '○ Stopped: more than 5000 ms of processor time. An endless loop?',
+    '○ Stopped: more than 5000 ms of CPU time. Check for an infinite loop.',
   ],
   [{ kind: 'crashed', error: 'TypeError: no', line: 3 }, '○ Crashed at line 3: TypeError: no'],
   [{ kind: 'rejected', reason: 'syntax', message: 'No.', line: 1, column: 2 }, '○ Not judged at line 1, column 2: No.'],
-  [{ kind: 'internal-error', id: 'x' }, '○ Internal error: the judge failed, not your solution. Its number is x.'],
+  [{ kind: 'internal-error', id: 'x' }, '○ Internal error: the judge failed, not your solution. Reference: x.'],
 ] as const)('%o begins with its kind', (ending, first) => {
   expect(verdictText({ ...provenance, ...ending } as Verdict, { colours: false }).split('\n')[0]).toBe(first);
 });

@@ -23,13 +23,13 @@ function body(verdict: Verdict, paint: Paint): string[] {
   switch (verdict.kind) {
     case 'passed':
       return [
-        `${paint('green', '● Passed')}: all ${verdict.invariants} invariants held.`,
+        `${paint('green', '● Passed')}: all ${verdict.invariants} rules held.`,
         ...verdict.bonus.map((id) => `  Bonus held: ${id}`),
         ...verdict.bonusViolations.flatMap((violation) => ['', ...violationLines(violation, paint)]),
       ];
     case 'failed':
       return [
-        `${paint('red', '○ Failed')}: ${counted(verdict.violations.filter(({ bonus }) => !bonus).length, 'invariant')} broken.`,
+        `${paint('red', '○ Failed')}: ${counted(verdict.violations.filter(({ bonus }) => !bonus).length, 'rule')} broken.`,
         ...(verdict.remarks ?? []).flatMap(({ message, line }) => [
           '',
           `${shown(message)}${line ? ` See line ${line}.` : ''}`,
@@ -52,23 +52,21 @@ function body(verdict: Verdict, paint: Paint): string[] {
       return [`${paint('red', '○ Not judged')}${position}: ${shown(verdict.message)}`];
     }
     case 'internal-error':
-      return [
-        `${paint('yellow', '○ Internal error')}: the judge failed, not your solution. Its number is ${verdict.id}.`,
-      ];
+      return [`${paint('yellow', '○ Internal error')}: the judge failed, not your solution. Reference: ${verdict.id}.`];
   }
 }
 
 const exhaustion = (resource: 'time' | 'memory' | 'output', limit: number): string =>
   ({
-    time: `more than ${limit} ms of processor time.`,
+    time: `more than ${limit} ms of CPU time.`,
     memory: `more than ${limit} MiB of memory.`,
     output: `more than ${limit} KiB of output, messages and state.`,
   })[resource];
 
 function endlessText(endless: Extract<Verdict, { kind: 'exhausted' }>['endless']): string {
-  if (!endless) return ' An endless loop?';
+  if (!endless) return ' Check for an infinite loop.';
   const { name, line, schedule } = endless;
-  return ` ${name ? `${shown(name)}()` : 'A function'}, which begins at line ${line}, did not come to its end in schedule ${schedule}.`;
+  return ` ${name ? `${shown(name)}()` : 'A function'}, which starts at line ${line}, never returned in schedule ${schedule}.`;
 }
 
 function violationLines(violation: Violation, paint: Paint): string[] {
@@ -97,7 +95,7 @@ function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): s
     paint('dim', line(header)),
     ...rows.map((cells, index) => (from + index === violatedAt ? paint('red', line(cells)) : line(cells))),
     ...(trace.events.length > rows.length
-      ? [paint('dim', `  ${trace.events.length - rows.length} further events are not shown.`)]
+      ? [paint('dim', `  ${trace.events.length - rows.length} more events are not shown.`)]
       : []),
   ];
 }

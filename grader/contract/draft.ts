@@ -9,7 +9,7 @@ import { languageSchema, sourceLimitBytes } from './request.ts';
 export const draftLimitBytes = 256 * 1024;
 
 /** Of source, a draft takes what can be handed in. The editor keeps the rest, and says so at once. */
-export const sourceTooLarge = `This is more than ${sourceLimitBytes / 1024} KiB, the most that can be handed in: it is kept in this browser alone.`;
+export const sourceTooLarge = `This draft is over the ${sourceLimitBytes / 1024} KiB limit, so it can’t be submitted and is saved only in this browser.`;
 
 /** What the kata wants beside its code or instead of it, in the kata's own shape: flat, and what each field must be is said where it is handed in. */
 export const proseSchema = z.record(z.string().max(40), z.union([z.string(), z.null(), z.array(z.string()).max(50)]));

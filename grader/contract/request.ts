@@ -12,7 +12,10 @@ export const gradeRequestSchema = z.object({
   kata: z.string(),
   language: languageSchema,
   source: z.string(),
-  /** Default: a hash of suite and source, so that the same submission always gets the same verdict. */
+  /**
+   * Default: a hash of suite and source, keyed by the installation's secret (`grade` at a terminal uses no key). Within one installation,
+   * the same submission always gets the same verdict.
+   */
   seed: seedSchema.optional(),
   /** Default: the kata's budget. */
   schedules: z.number().int().min(1).max(10_000_000).optional(),

@@ -62,7 +62,7 @@ export function subjectOf(guest: Guest): Subject {
       if (typeof answer === 'object' && answer !== null) {
         const then = touch(() => (answer as { then?: unknown }).then);
         if (typeof then === 'function')
-          throw new Crash(`${name} returned a promise; it must return its result at once`);
+          throw new Crash(`${name} returned a promise; it must return its result synchronously`);
       }
       return answer;
     },

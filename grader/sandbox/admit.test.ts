@@ -44,17 +44,19 @@ describe('a submission at the door', () => {
   test.each([
     ['a default export', 'export default class Counter {}', 'A default export has no name: write export class Counter.'],
     ['a module of the old kind', 'class Counter {}\nmodule.exports = { Counter };', 'module.exports does nothing here: write export class Counter.'],
-    ['nothing', 'class Counter {}', 'It is there: write export before it.'],
+    ['nothing', 'class Counter {}', 'Add export before the declaration of Counter.'],
     ['another name', 'export class MyCounter {}', 'MyCounter is exported; did you mean Counter?'],
   ])('is told what to write instead of %s', async (_, source, advice) => {
     const { message } = (await admitted(source)) as { message: string };
-    expect(message).toMatch(/ are not exported\. /);
+    expect(message).toMatch(/^Your code must export .+ and .+\. /);
     expect(message.endsWith(` ${advice}`)).toBe(true);
   }); // prettier-ignore
 
   test('is told which exports are missing', async () => {
     const { message } = (await admitted('export const label = 1')) as { message: string };
-    expect(message).toBe("The contract's Counter (a class), total (a function), steps (an array) are not exported.");
+    expect(message).toBe(
+      'Your code must export a class named Counter, a function named total and an array named steps.',
+    );
   });
 
   test('always becomes strict-mode code inside its wrapper', async () => {

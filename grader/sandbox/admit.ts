@@ -57,18 +57,18 @@ const neutralise = (source: string): string =>
   source.replace(/^#!/, '//').replaceAll('sourceMappingURL=', 'sourceMappingURL:');
 
 /** What parser, reader and engine each fail at, sooner or later. */
-export const tooDeep = 'The source is nested too deeply, or takes too much, to be parsed.';
+export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
 
 const tooLarge = (bytes: number): Rejection => ({
   kind: 'rejected',
   reason: 'too-large',
-  message: `The source is ${bytes.toLocaleString('en')} bytes long; at most ${sourceLimitBytes.toLocaleString('en')} are read.`,
+  message: `Your code is ${bytes.toLocaleString('en')} bytes long; the limit is ${sourceLimitBytes.toLocaleString('en')}.`,
 });
 
 function misparsed(parsed: Exclude<Parsed, { kind: 'parsed' }>): Rejection {
   if (parsed.kind === 'unparsable') return { kind: 'rejected', reason: 'syntax', message: tooDeep };
   const message = parsed.text.startsWith('Top-level await')
-    ? 'Top-level await is not available here: a module has to be ready at once.'
+    ? 'Top-level await is not available here: your module must load synchronously.'
     : sentence(parsed.text);
   return {
     kind: 'rejected',
@@ -154,5 +154,5 @@ function refusedImport(found: Import, code: string, positions: SourcePositions):
 function importMessage(found: Import): string {
   if (found.type === 'import-meta') return 'import.meta is not available here.';
   const what = found.specifier ? JSON.stringify(found.specifier.slice(0, 60)) : 'A module';
-  return `${what} cannot be imported: all that a solution needs is in the language or handed to it. Type-only imports are fine.`;
+  return `${what} cannot be imported: everything you need is built into the language or passed to your code. Type-only imports are fine.`;
 }

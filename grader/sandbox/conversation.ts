@@ -43,7 +43,7 @@ export async function converse(
     const { error: thrown, ...at } = describeThrownOut(error);
     return {
       kind: 'crashed',
-      error: `A promise that nobody waited for was rejected. ${thrown}`,
+      error: `Unhandled promise rejection. ${thrown}`,
       ...at,
       schedules: progress.schedules,
       console: work.kind === 'run' ? await printed(ask) : '',
@@ -83,7 +83,7 @@ function outcomeOf(reply: RealmReply, schedules: number, console: string): Child
     case 'crashed':
       return { ...reply, schedules, console };
     default:
-      throw new Error(`The realm answered ${reply.kind} where it was to conclude`);
+      throw new Error(`The realm answered ${reply.kind} instead of concluding`);
   }
 }
 

@@ -156,7 +156,7 @@ function commonEnding(outcome: Reached | undefined, positions: SourcePositions, 
       return { kind: 'rejected', reason: 'syntax', message, ...at };
     }
     default:
-      throw new Error(`The sandbox answered ${outcome?.kind ?? 'nothing'} to another question`);
+      throw new Error(`Unexpected reply from the sandbox: ${outcome?.kind ?? 'nothing'}`);
   }
 }
 
@@ -186,7 +186,9 @@ function crash(
 ): Crash {
   if (thrown.error === allocationFailed) return { kind: 'exhausted', resource: 'memory', limit: limits.memoryMib };
   const told = printable(positions.rewrite(thrown.error), errorUnitsMax);
-  const error = changesFrozen.test(told) ? `${told}. What was handed over is frozen: change a copy of it.` : told;
+  const error = changesFrozen.test(told)
+    ? `${told}. Values passed to your code are frozen. Change a copy instead.`
+    : told;
   const at = thrown.line === undefined ? undefined : positions.original(thrown.line, thrown.column ?? 1);
   return at ? { kind: 'crashed', error, line: at.line } : { kind: 'crashed', error };
 }

@@ -45,7 +45,7 @@ describe('whose fault it is that a helper gave no answer', () => {
   test('the operator is told of both tries', async () => {
     expect(await scripted([exhausted], [lost]).helper.ask('a')).toEqual({
       kind: 'broken',
-      notes: ['more than 9 of time', 'killed'],
+      notes: ['exceeded the time limit of 9', 'killed'],
     });
   });
 });

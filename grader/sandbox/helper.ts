@@ -111,6 +111,6 @@ export function createHelper<Text, Answer, Process extends HelperProcess<Text, A
 }
 
 const noteOf = (attempt: Exclude<Attempt<unknown>, { kind: 'answered' }>): string =>
-  attempt.kind === 'lost' ? attempt.note : `more than ${attempt.limit} of ${attempt.resource}`;
+  attempt.kind === 'lost' ? attempt.note : `exceeded the ${attempt.resource} limit of ${attempt.limit}`;
 
 const textOf = (error: unknown): string => (error instanceof Error ? String(error.stack) : String(error));

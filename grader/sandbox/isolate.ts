@@ -25,7 +25,7 @@ export async function loadScript(
     const entry = (await compiled.run(context, { reference: true })) as Entry;
     const description = await ask(entry, { kind: 'describe' });
     if (description.kind !== 'described')
-      throw new Error(`The suite cannot say what it judges: ${JSON.stringify(description)}`);
+      throw new Error(`The suite failed to describe itself: ${JSON.stringify(description)}`);
     return {
       script: {
         code,

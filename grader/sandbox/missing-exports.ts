@@ -12,9 +12,11 @@ interface Module {
 
 /** One or two sentences. `missing` has a name at least. */
 export function missingExports(missing: readonly string[], module: Module): string {
-  const described = missing.map((name) => `${name} (a ${module.wanted[name]})`.replace('(a array)', '(an array)'));
+  const described = missing.map(
+    (name) => `${module.wanted[name] === 'array' ? 'an' : 'a'} ${module.wanted[name]} named ${name}`,
+  );
   const advice = missing.map((name) => adviceFor(name, module)).find((sentence) => sentence !== undefined);
-  const complaint = `The contract's ${described.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not exported.`;
+  const complaint = `Your code must export ${new Intl.ListFormat('en-GB').format(described)}.`;
   return advice ? `${complaint} ${advice}` : complaint;
 }
 
@@ -25,7 +27,7 @@ function adviceFor(name: string, { code, exported, wanted }: Module): string | u
   if (/^var \w+ = __commonJS\(/m.test(code)) return `module.exports does nothing here: write ${written}.`;
   if (exported.includes('default')) return `A default export has no name: write ${written}.`;
   if (new RegExp(`^(?:async )?(?:class|function|const|let|var) ${name}\\b`, 'm').test(code))
-    return 'It is there: write export before it.';
+    return `Add export before the declaration of ${name}.`;
   const others = exported.filter((other) => !(other in wanted));
   const alike = others.find((other) => akin(other, name)) ?? (others.length === 1 ? others[0] : undefined);
   return alike === undefined ? undefined : `${alike.slice(0, 60)} is exported; did you mean ${name}?`;

@@ -39,7 +39,7 @@ export function openParserProcess(allowance = parserAllowance): ParserProcess {
   thread.on('error', (error) => ended(String(error.stack)));
   const gone = new Promise<void>((resolve) => {
     thread.once('exit', () => {
-      ended('its thread is gone');
+      ended('its thread exited');
       resolve();
     });
   });
@@ -52,7 +52,7 @@ export function openParserProcess(allowance = parserAllowance): ParserProcess {
   };
   const attempt = async (text: ParserText): Promise<Attempt<Parsed>> => {
     const pid = servicePid;
-    if (pid === undefined) return { kind: 'lost', note: 'the parser ended before it was asked' };
+    if (pid === undefined) return { kind: 'lost', note: 'the parser exited before it got the request' };
     const reached = await within(pid, allowance, () => {
       thread.postMessage(text);
       return inbox.next();
@@ -60,7 +60,7 @@ export function openParserProcess(allowance = parserAllowance): ParserProcess {
     if (reached.kind === 'exhausted') return reached;
     if (reached.kind === 'stalled') return { kind: 'lost', note: `the parser stalled: ${reached.note}` };
     if (reached.kind === 'ended') return deathOf(reached, allowance);
-    if (reached.kind !== 'answered') return { kind: 'lost', note: 'the parser said that it was ready' };
+    if (reached.kind !== 'answered') return { kind: 'lost', note: 'the parser sent an unexpected ready message' };
     const held = await readUsage(pid);
     return { ...reached, spent: held === undefined || held.residentMib > spentMib };
   };
@@ -89,4 +89,4 @@ const deathOf = (
 ): Attempt<Parsed> =>
   code
     ? { kind: 'exhausted', resource: 'memory', limit: memoryMib }
-    : { kind: 'lost', note: `the parser ended with ${signal ?? code}: ${note}` };
+    : { kind: 'lost', note: `the parser exited with ${signal ?? code}: ${note}` };

@@ -44,7 +44,7 @@ function malformed({ errors: [first] }: esbuild.TransformFailure): Parsed {
   const at = first?.location;
   return {
     kind: 'malformed',
-    text: first?.text ?? 'The source could not be parsed',
+    text: first?.text ?? 'Your code could not be parsed',
     ...(at ? { line: at.line, columnBytes: at.column, lineText: at.lineText } : {}),
   };
 }

@@ -53,7 +53,8 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     let getsOn = (): void => undefined;
     const onLine = (line: string) => {
       const reply = parseReply(line);
-      if (!reply) end.resolve({ kind: 'died', note: `It wrote what is no reply: ${line.slice(0, 200)}` });
+      if (!reply)
+        end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
       else if (reply.kind === 'progress') {
         getsOn();
         onProgress?.(reply.schedules, reply.of);

@@ -70,7 +70,10 @@ export function openStaticProcess(file: string, allowance = staticAllowance): St
           ? { kind: 'exhausted', resource: 'memory', limit: heapMib }
           : { kind: 'lost', note: `the static checks ended with ${reached.how}: ${lastWords()}` };
       default:
-        return { kind: 'lost', note: 'note' in reached ? reached.note : 'the static checks said that they were ready' };
+        return {
+          kind: 'lost',
+          note: 'note' in reached ? reached.note : 'the static checks sent an unexpected ready message',
+        };
     }
   };
   const kill = async () => {

@@ -19,7 +19,7 @@ export async function inspectWalls(facts: ProbeFacts): Promise<Wall[]> {
       holds: facts.realmHoles.length === 0,
       note:
         facts.realmHoles.length === 0
-          ? 'Every intrinsic is frozen; code cannot be made from text.'
+          ? 'All built-ins are frozen, and strings cannot be evaluated as code.'
           : `Found: ${facts.realmHoles.join(', ')}.`,
     },
     {
@@ -28,37 +28,37 @@ export async function inspectWalls(facts: ProbeFacts): Promise<Wall[]> {
       note:
         strangers.length === 0
           ? 'The sandbox process has only the time zone in its environment.'
-          : `In its environment: ${strangers.join(', ')}.`,
+          : `Unexpected environment variables: ${strangers.join(', ')}.`,
     },
     {
       name: 'Permission model',
       holds: !facts.mayWrite && !facts.mayStartProcesses,
       note:
         facts.mayWrite || facts.mayStartProcesses
-          ? 'The sandbox process may write files or start processes.'
-          : 'It can neither write files nor start processes.',
+          ? 'The sandbox process can write files or start processes.'
+          : 'The sandbox process cannot write files or start processes.',
     },
     {
       name: 'Network namespace',
       holds: facts.networkInterfaces === 0,
       note:
         facts.networkInterfaces === 0
-          ? 'The sandbox process sees no network interface.'
-          : 'This system allows no empty network namespace; the sandbox process sees the network, the isolate inside it does not.',
+          ? 'The sandbox process has no network interfaces.'
+          : 'This system does not allow an empty network namespace. The sandbox process can reach the network, but the isolate inside it cannot.',
     },
     {
-      name: 'Memory watched',
+      name: 'Memory limit',
       holds: own !== undefined && own.residentMib > 1,
       note: own
         ? `Resident memory is read from ${usageSource.name} every ${usageSource.pauseMs} ms.`
         : 'Resident memory cannot be read.',
     },
     {
-      name: 'Deadline watched',
+      name: 'CPU time limit',
       holds: own !== undefined && own.cpuMs > 0,
       note: own
-        ? `Processor time is read from ${usageSource.name} every ${usageSource.pauseMs} ms.`
-        : 'Processor time cannot be read.',
+        ? `CPU time is read from ${usageSource.name} every ${usageSource.pauseMs} ms.`
+        : 'CPU time cannot be read.',
     },
   ];
 }

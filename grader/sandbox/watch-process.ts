@@ -86,7 +86,7 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     if (idleMs > allowance.idleMs)
       return {
         kind: 'stalled',
-        note: `${cpuMs} ms of processor time used, next to none in the last ${allowance.idleMs} ms`,
+        note: `${cpuMs} ms of CPU time used, almost none in the last ${allowance.idleMs} ms`,
       };
   }
   return undefined;

@@ -15,5 +15,5 @@ export async function bury(job: JudgingJob, records: Records, alert: (line: stri
       : { kind: 'run', id: job.id, report: internalErrorReport(about) },
   );
   if (written)
-    alert(`ALERT internal-error ${job.id}: no attempt to judge ${nameOf(job)} (${task.kata}) came to an end`);
+    alert(`ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`);
 }

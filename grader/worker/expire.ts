@@ -45,13 +45,14 @@ export async function expire({ attempt: id }: DeadlineJob, { database, boss, now
       }
       const enqueue = async (within: Prisma.TransactionClient, job: JudgingJob): Promise<void> => {
         const sent = await boss.send(judgingQueue, job, { id: job.id, db: fromPrisma(within) });
-        if (sent === null) throw new Error(`The queue refused the job of ${job.kind} ${job.id}.`);
+        if (sent === null) throw new Error(`The queue refused the job for ${job.kind} ${job.id}.`);
         await within.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify(job)})`;
       };
       const { deadlineAt } = attempt;
       const rest = await handInRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue });
-      if (rest.kind === 'incomplete') throw new Error(`a deadline takes prose as it is, and yet: ${rest.message}`);
-      if (rest.refused !== null) log(`worker: attempt ${id}: its prose stays a draft: ${rest.refused}`);
+      if (rest.kind === 'incomplete')
+        throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
+      if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);
       await transaction.attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
       await transaction.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify({ kind: 'attempt', id })})`;
       return { kind: 'expired', submission: rest.submission, writing: rest.writing };

@@ -34,13 +34,13 @@ export async function judgeJob(job: JudgingJob, { judge, records, workerId, log 
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, records));
     const written = await retrying(() => records.finish(finished, cpuMs), {
       forMs: databaseAwayMs,
-      onFailure: (error) => log(`worker: ${nameOf(job)} is judged and waits for the database: ${error.message}`),
+      onFailure: (error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`),
     });
     const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
     log(
       written
         ? `worker: ${nameOf(job)} ${task.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
-        : `worker: ${nameOf(job)} had its outcome already`,
+        : `worker: ${nameOf(job)} already has a result`,
     );
   } catch (error) {
     // The page shows it waiting again while it waits again. Should this fail, taking the job puts it right.

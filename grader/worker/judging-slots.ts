@@ -58,10 +58,10 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
     try {
       const parsed = judgingJobSchema.safeParse(job.data);
       if (parsed.success) await judging.judge(parsed.data);
-      else log(`worker: a job that is none was dropped: ${job.id}`);
+      else log(`worker: dropped a malformed job: ${job.id}`);
       await boss.complete(judgingQueue, job);
     } catch (error) {
-      log(`worker: job ${job.id} failed and is tried again: ${String(error)}`);
+      log(`worker: job ${job.id} failed and will be retried: ${String(error)}`);
       await pause(pauseAfterFailureMs);
       await boss.fail(judgingQueue, job, { message: String(error) });
     } finally {

@@ -31,7 +31,7 @@ export function createPresence(databaseUrl: string, ownId: string, log: (line: s
       const { rows } = await connecting.query<{ held: boolean }>(`select pg_try_advisory_lock(${lockOf}) as held`, [
         ownId,
       ]);
-      if (rows[0]?.held !== true) throw new Error('the lock of the connection before is still held');
+      if (rows[0]?.held !== true) throw new Error('the previous connection still holds the lock');
     } catch (error) {
       await connecting.end().catch(() => {});
       throw error;
@@ -47,7 +47,7 @@ export function createPresence(databaseUrl: string, ownId: string, log: (line: s
     retrying(connect, {
       forMs: Infinity,
       signal: ending.signal,
-      onFailure: (error, pauseMs) => log(`worker: no database (${error.message}); next try in ${pauseMs} ms`),
+      onFailure: (error, pauseMs) => log(`worker: database unavailable (${error.message}); retrying in ${pauseMs} ms`),
     });
 
   return {

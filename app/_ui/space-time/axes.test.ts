@@ -31,7 +31,7 @@ describe('the order of lanes', () => {
 
 test('partitions are told by their sides, or by who is not heard', () => {
   expect(words({ nodes: 3, events: [], cuts: [...both(0, 1, 5), ...both(0, 2, 5)] })).toEqual(['0 | 1 2']);
-  expect(words({ nodes: 3, ids: [7, 8, 9], events: [], cuts: [{ from: 2, to: 0, since: 1, until: 4 }, { from: 2, to: 1, since: 1, until: 4 }] })).toEqual(['9 is not heard']); // prettier-ignore
+  expect(words({ nodes: 3, ids: [7, 8, 9], events: [], cuts: [{ from: 2, to: 0, since: 1, until: 4 }, { from: 2, to: 1, since: 1, until: 4 }] })).toEqual(['9 can’t send']); // prettier-ignore
 });
 
 test('a partition that widens is told anew from then on', () => {

@@ -65,5 +65,5 @@ export function describeTrace(trace: Trace, violatedAt?: number): string {
     violatedAt !== undefined && trace.events[violatedAt]
       ? ` The rule breaks at ${momentOf(trace, violatedAt)}: ${describeEvent(trace, violatedAt)}.`
       : '';
-  return `${lanes}, ${trace.events.length} events, time downward from ${span}.${broken}`;
+  return `${lanes}, ${trace.events.length} events, time runs downward from ${span}.${broken}`;
 }

@@ -143,7 +143,7 @@ test('words say what happened, beside events and lines of the cone only', () => 
 });
 
 test('an event is spoken with what came of it, by the node’s own id', () => {
-  expect(spokenEvent(twoLeaders, 8)).toBe('Node 0 receives the vote of node 1, 173 ms. 2 of 3 votes: leader of term 1'); // prettier-ignore
+  expect(spokenEvent(twoLeaders, 8)).toBe('Node 0 receives a vote from node 1, 173 ms. 2 of 3 votes: leader of term 1'); // prettier-ignore
   const named = { ...twoLeaders, ids: [11, 20, 31] };
   expect(spokenEvent(named, 5)).toBe('Node 20 receives RequestVote from node 11, 168 ms. Votes for node 11');
   expect(layoutSpaceTime(named, mini).heads.map(({ text }) => text)).toEqual(['Node 11', 'Node 20', 'Node 31']);

@@ -54,7 +54,7 @@ function signsIn({ lanes, cone, events, rivals, messages, cuts }: SpaceTimeLayou
     ['ring', 'compare with this event', pair !== undefined && pair.sign !== 'charge'],
     ['ringed-charge', 'the first charge', pair?.sign === 'charge'],
     ['refused', records.size > 0 ? 'refused or failed' : 'refused', messages.some(({ tone, fate }) => tone === 'refuse' && fate === 'received')],
-    ['flying', 'on its way', fates.has('flying')],
+    ['flying', 'in flight', fates.has('flying')],
     ['lost', 'lost', fates.has('lost')],
     ['cut', 'cut off', cuts.length > 0],
     ['paused', 'paused', lanes.some(({ pauses }) => pauses.length > 0)],

@@ -33,14 +33,14 @@ export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
   return sides.map((side) => side.toSorted((a, b) => a - b)).toSorted((a, b) => a[0]! - b[0]!);
 }
 
-/** "0 | 1 2"; where some direction is left: "2 is not heard", "2 hears nothing", "0 → 2 cut". */
+/** "0 | 1 2"; where some direction is left: "2 can’t send", "2 can’t receive", "0 → 2 cut". */
 export function partitionInWords(trace: Trace, { sides, cuts }: Partition): string {
   const name = (node: number) => nodeName(trace, node);
   if (sides.length > 1) return sides.map((side) => side.map(name).join(' ')).join(' | ');
   const count = (end: 'from' | 'to', node: number) => cuts.filter((cut) => cut[end] === node).length;
   const { from, to } = cuts[0]!;
-  if (cuts.length > 1 && count('from', from) === cuts.length) return `${name(from)} is not heard`;
-  if (cuts.length > 1 && count('to', to) === cuts.length) return `${name(to)} hears nothing`;
+  if (cuts.length > 1 && count('from', from) === cuts.length) return `${name(from)} can’t send`;
+  if (cuts.length > 1 && count('to', to) === cuts.length) return `${name(to)} can’t receive`;
   const both = cuts.length === 2 && cuts.some((other) => other.from === to && other.to === from);
   if (both) return `${name(from)} | ${name(to)}`;
   return cuts.length === 1 ? `${name(from)} → ${name(to)} cut` : 'links cut';

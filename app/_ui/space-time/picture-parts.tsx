@@ -119,7 +119,7 @@ export const PictureHeads = memo(function PictureHeads({ layout }: { layout: Spa
 export const PictureLegend = memo(function PictureLegend({ layout, width, id }: { layout: SpaceTimeLayout; width: number; id: string }) {
   const legend = useMemo(() => legendOf(layout, width), [layout, width]);
   return (
-    <svg className="st picture-legend" width={width} height={legend.height} role="group" aria-label="Signs in the picture">
+    <svg className="st picture-legend" width={width} height={legend.height} role="group" aria-label="Diagram legend">
       <LegendMarks legend={legend} id={id} />
     </svg>
   );

@@ -29,7 +29,7 @@ export function PointedAt({ trace, pointed, relations }: PointedAtProps) {
         </>
       ) : (
         <p className="text-ink-3 print:hidden">
-          Point at an event to see what came before it, after it, and at the same time.
+          Point at an event to see what happened before it, after it and concurrently.
         </p>
       )}
     </div>

@@ -106,9 +106,7 @@ export function SpaceTime({
       {held === undefined && <PointedAt trace={trace} pointed={pointed} relations={relations} />}
       {list && (
         <details className="mt-1 text-13">
-          <summary className="w-fit text-ink-2 hover:text-ink">
-            The same as a list of {trace.events.length} events
-          </summary>
+          <summary className="w-fit text-ink-2 hover:text-ink">Show as a list</summary>
           <EventList trace={trace} causes={causes} violatedAt={violatedAt} />
         </details>
       )}

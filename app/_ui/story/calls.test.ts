@@ -17,7 +17,7 @@ test('payments are a row per call, at the moment it takes effect', () => {
 
 test('a call whose handler was killed is answered, but unheard', () => {
   const events = paidTwice.events.map((event, index) => (index === 13 ? { ...event, sent: undefined } : event));
-  expect(callRowsOf({ ...paidTwice, events }).at(-1)?.answer).toBe('unheard');
+  expect(callRowsOf({ ...paidTwice, events }).at(-1)?.answer).toBe('not received');
 });
 
 test('an election has no calls', () => expect(callRowsOf(twoLeaders)).toEqual([]));

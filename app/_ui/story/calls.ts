@@ -21,6 +21,6 @@ export function callRowsOf(trace: Trace): CallRow[] {
     if (kind !== 'receive' || !message || !isAsked(trace, message)) return [];
     const answer = sent?.[0];
     const from = lanes[message.from]!.split(' ').at(-1)!;
-    return [{ event, at, from, call: askInWords(message), answer: answer ? resultOf(answer) : 'unheard' }];
+    return [{ event, at, from, call: askInWords(message), answer: answer ? resultOf(answer) : 'not received' }];
   });
 }

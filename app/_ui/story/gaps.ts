@@ -23,7 +23,7 @@ export function gapNotes({ omitted = [] }: Trace, index: number): string[] {
   const missing = sumOf(omitted.filter(({ before }) => before <= index));
   if (missing === 0) return [];
   const events = missing === 1 ? '1 earlier event is' : `${missing.toLocaleString('en-US')} earlier events are`;
-  return [`${events} not kept: what only they could tell, such as a call under way, is missing here.`];
+  return [`${events} omitted, so some state may be missing here, such as a pending call.`];
 }
 
 const sumOf = (gaps: readonly Omitted[]): number => gaps.reduce((sum, { events }) => sum + events, 0);

@@ -6,12 +6,12 @@ import type { Scene } from './scene.ts';
 import type { PartsReader } from './state.ts';
 
 export const sourceTelling = ({ trace }: Scene): KataTelling => ({
-  event: () => ({ deed: 'The source is read', outcome: '', label: [], brief: '' }),
+  event: () => ({ deed: 'The source is checked', outcome: '', label: [], brief: '' }),
   message: () => null,
   breach(_, index) {
     const { lines } = trace.events[index]!.state;
     if (lines === undefined) return breach('no valid table', 'no valid table');
-    return breach(`${inLine(lines, 6)} lines`, `${inLine(lines, 6)} lines of code,`, 'to be under 30');
+    return breach(`${inLine(lines, 6)} lines`, `${inLine(lines, 6)} lines of code,`, 'must be under 30');
   },
 });
 
@@ -20,7 +20,7 @@ export const sourceState =
   (index) => ({
     parts: [
       {
-        title: 'Handed in',
+        title: 'Submitted',
         columns: [''],
         rows: Object.entries(trace.events[index]!.state).map(([name, value]) => ({
           name,

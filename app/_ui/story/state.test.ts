@@ -27,7 +27,7 @@ describe('after two nodes have won one term', () => {
   });
 
   test('the node that voted twice is found by its votes', () => {
-    expect(part(view, 'Votes in term 1')).toEqual(['given to 0 0 and 2! 2', 'held from 0 and 1 none 2 and 1*']);
+    expect(part(view, 'Votes in term 1')).toEqual(['given to 0 0 and 2! 2', 'received from 0 and 1 none 2 and 1*']);
   });
 
   test('messages under way stand with since when', () => {
@@ -53,9 +53,9 @@ test('the judge’s votes, timers, the console and a cut network are shown where
   const event = { ...last, timers: [241, 407], console: 'won\u001b[31m term 1\u202e', ledger: { ...last.ledger, votes: { given: [2], held: [2, 1] } } }; // prettier-ignore
   const cuts = [{ from: 0, to: 2, since: 170 }, { from: 2, to: 0, since: 170 }, { from: 1, to: 2, since: 170 }, { from: 2, to: 1, since: 170, until: 200 }]; // prettier-ignore
   const view = stateReaderOf({ ...twoLeaders, cuts, events: [...twoLeaders.events.slice(0, 13), event] })(13);
-  expect(view.parts.find(({ title }) => title.startsWith('Votes'))!.title).toContain('the judge counted');
+  expect(view.parts.find(({ title }) => title.startsWith('Votes'))!.title).toContain('counted by the judge');
   expect(part(view, 'Timers')).toEqual(['due at none none 241 and 407 ms*']);
-  expect(view.notes).toContain('The network is cut: 0 and 1 | 2.');
+  expect(view.notes).toContain('The network is partitioned: 0 and 1 | 2.');
   expect(view.console).toBe('won term 1⟨U+202E⟩');
 });
 
@@ -63,7 +63,7 @@ describe('after a customer has paid twice', () => {
   const view = stateReaderOf(paidTwice)(13);
 
   test('the money comes first, with its sum', () => {
-    expect(part(view, 'Money moved')).toEqual(['ch_1 17 ms B 19.99 EUR', 'ch_2 26 ms* A* 19.99 EUR*', 'in all for order-81   39.98 EUR!']); // prettier-ignore
+    expect(part(view, 'Money moved')).toEqual(['ch_1 17 ms B 19.99 EUR', 'ch_2 26 ms* A* 19.99 EUR*', 'total for order-81   39.98 EUR!']); // prettier-ignore
   });
 
   test('the record stands beside what it was, and who wrote over whom is marked', () => {
@@ -72,7 +72,7 @@ describe('after a customer has paid twice', () => {
   });
 
   test('each request says what it waits for', () => {
-    expect(part(view, 'Requests')).toEqual(['A waits for create 19.99 EUR, since 12 ms', 'B waits for update: completed, since 20 ms']); // prettier-ignore
+    expect(part(view, 'Requests')).toEqual(['A waiting for create 19.99 EUR since 12 ms', 'B waiting for update: completed since 20 ms']); // prettier-ignore
   });
 });
 
@@ -81,14 +81,14 @@ test('clocks stand beside what the judge counts only where that differs', () => 
   const trace: Trace = { nodes: 2, events: [clock(0, 0, [1, 0]), clock(1, 1, [1, 1], { lamport: 1, vector: [0, 1] })] };
   expect(stateReaderOf(trace)(0).parts).toHaveLength(1);
   expect(part(stateReaderOf(trace)(1), 'Clocks')).toEqual(['Lamport 1 1*', 'vector [1,0] [1,1]*!']);
-  expect(part(stateReaderOf(trace)(1), 'As the judge')).toEqual(['Lamport 1 1', 'vector [1,0] [0,1]']);
+  expect(part(stateReaderOf(trace)(1), 'Expected by the judge')).toEqual(['Lamport 1 1', 'vector [1,0] [0,1]']);
 });
 
 test('a record that has expired says when, and how long it had to live when it was written', () => {
   const later = { ...paidTwice.events[0]!, at: 90_000_000, sent: [] };
   const view = stateReaderOf({ ...paidTwice, events: [...paidTwice.events, later] })(14);
   expect(part(view, 'Store').at(-1)).toBe('expires in 24 h none');
-  expect(view.notes).toEqual(['The record of order-81 expired at 24 h.']);
+  expect(view.notes).toEqual(['The record for order-81 expired at 24 h.']);
 });
 
 test('a simulation’s message that nobody receives stays in flight', () => {
@@ -105,7 +105,7 @@ test('a simulation’s message that nobody receives stays in flight', () => {
 
 test('a disk that caught up after a message was sent does not pass for saved in time', () => {
   const { notes } = stateReaderOf(twoLeaders, { rule: 'durable-before-send', causes: [3] })(3);
-  expect(notes).toEqual(['The table shows the disk after this event, not at the moment when node 0 sent its message.']);
+  expect(notes).toEqual(['The table shows the disk after this event, not when node 0 sent its message.']);
 });
 
 test('an update that keeps a record’s expiry does not mark it as changed', () => {

@@ -22,12 +22,12 @@ describe('two leaders of one term', () => {
       'Receives RequestVote from node 0: adopts term 1, votes for node 0',
       'Receives RequestVote from node 0: refuses: has voted for itself',
       'Crashes: memory lost; its vote was not on disk',
-      'Receives the vote of node 1: 2 of 3 votes: leader of term 1',
+      'Receives a vote from node 1: 2 of 3 votes: leader of term 1',
       'Receives RequestVote from node 2: refuses: has voted for itself',
       'Restarts from disk: term 1, no vote',
       'Receives a refusal from node 2: no change',
       'Receives RequestVote from node 2: votes for node 2, though it had voted for 0',
-      'Receives the vote of node 1: second leader of term 1 with 2 of 3 votes',
+      'Receives a vote from node 1: second leader of term 1 with 2 of 3 votes',
     ]);
   });
 
@@ -68,26 +68,26 @@ describe('a customer who pays twice', () => {
     expect(story(paidTwice, paidTwiceCited).slice(6)).toEqual([
       'Receives A’s insert claim: answers true',
       'Receives B’s insert claim: answers false',
-      'Hears insert → true: calls create 19.99 EUR with no downstream key',
-      'Hears insert → false: calls create 19.99 EUR without a claim',
+      'Receives insert → true: calls create 19.99 EUR with no downstream key',
+      'Receives insert → false: calls create 19.99 EUR without a claim',
       'Receives B’s create 19.99 EUR: 19.99 EUR charged, answers ch_1',
-      'Hears create → ch_1: calls update: completed',
+      'Receives create → ch_1: calls update: completed',
       'Receives B’s update: completed: answers true',
-      'Receives A’s create 19.99 EUR: 19.99 EUR once more: 39.98 EUR in all',
+      'Receives A’s create 19.99 EUR: 19.99 EUR again: 39.98 EUR total',
     ]);
   });
 
   test('can be understood from the picture’s labels alone', () => {
     expect(labels(paidTwice, paidTwiceCited).filter((label) => label !== '')).toEqual([
       'key order-81, 19.99 EUR',
-      'the same, sent again',
+      'same request again',
       'A’s claim',
-      'refused to B',
+      'refuses B',
       'no downstream key',
       'charges without a claim',
       '19.99 EUR charged',
       'record completed / 201, ch_1',
-      '19.99 EUR once more: / 39.98 EUR in all',
+      '19.99 EUR again: / 39.98 EUR total',
     ]);
   });
 });
@@ -102,7 +102,7 @@ test('a clock that is wrong stands beside what it should be', () => {
 test('a source that breaks a rule by itself has no process that did anything', () => {
   const trace: Trace = { nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: { lines: 41 } }] };
   expect(story(trace, { violatedAt: 0, rule: 'handler-under-30-lines' })).toEqual([
-    'The source is read: 41 lines of code, to be under 30',
+    'The source is checked: 41 lines of code, must be under 30',
   ]);
 });
 
@@ -119,7 +119,7 @@ describe('the picture names the cause', () => {
 
   test('of a second leader whose own vote was spent', () => {
     const trace = changed(twoLeaders, { 13: { ledger: { votes: { given: [0, 2], held: [2, 1] } } } });
-    expect(labels(trace, twoLeadersCited)[13]).toBe('second leader of term 1 / after voting twice in it');
+    expect(labels(trace, twoLeadersCited)[13]).toBe('second leader of term 1 / after voting twice');
   });
 
   test('of a late election, if a refusal moved the timer', () => {

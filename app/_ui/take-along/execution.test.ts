@@ -82,8 +82,8 @@ describe('an execution as a file', () => {
 
 describe('a file that is no execution is told what is wrong with it', () => {
   it.each([
-    ['cut off anywhere', text.slice(0, 700), 'This file is cut off: its end is missing. Export or copy it again.'],
-    ['cut off after a brace', text.slice(0, text.indexOf('},') + 1), /cut off/],
+    ['cut off anywhere', text.slice(0, 700), 'This file is truncated. Export or copy it again.'],
+    ['cut off after a brace', text.slice(0, text.indexOf('},') + 1), /truncated/],
     ['empty', ' \n', 'This file is empty.'],
     ['another text', 'ms,node\n1,2', 'This file is not JSON.'],
     [
@@ -113,6 +113,6 @@ describe('a file that is no execution is told what is wrong with it', () => {
   });
 
   it('in an encoding of another time', () => {
-    expect(reasonFor(Buffer.from('{"message":"é"}', 'latin1'))).toBe('This file is not text in UTF-8 or UTF-16.');
+    expect(reasonFor(Buffer.from('{"message":"é"}', 'latin1'))).toBe('This file is not UTF-8 or UTF-16 text.');
   });
 });

@@ -27,8 +27,8 @@ export function ExportList({ execution, look, name, onDone }: Exported & { onDon
   };
   const copy = async (text: string) => onDone((await copyText(text)) ? 'Copied' : 'Not copied');
   const files = [
-    { title: 'Picture', type: 'SVG', save: () => save('svg', pictureOf(execution, look).text, 'image/svg+xml') },
-    { title: 'Picture', type: 'PNG', save: () => void pixelsOf(execution, look).then((pixels) => save('png', pixels)) },
+    { title: 'Diagram', type: 'SVG', save: () => save('svg', pictureOf(execution, look).text, 'image/svg+xml') },
+    { title: 'Diagram', type: 'PNG', save: () => void pixelsOf(execution, look).then((pixels) => save('png', pixels)) },
     { title: 'Story', type: 'text', text: () => storyText(execution), save: () => save('txt', storyText(execution)) },
     {
       title: 'Execution',

@@ -33,18 +33,16 @@ const executionSchema = z
 
 export function readExecution(file: Uint8Array | string): ReadExecution {
   const text = typeof file === 'string' ? file.replace(/^\ufeff/, '') : fileText(file);
-  if (text === null) return refused('This file is not text in UTF-8 or UTF-16.');
+  if (text === null) return refused('This file is not UTF-8 or UTF-16 text.');
   if (text.trim() === '') return refused('This file is empty.');
   const value = parsed(text);
   if (value === undefined)
-    return refused(
-      isCutOff(text) ? 'This file is cut off: its end is missing. Export or copy it again.' : 'This file is not JSON.',
-    );
+    return refused(isCutOff(text) ? 'This file is truncated. Export or copy it again.' : 'This file is not JSON.');
   const envelope = envelopeSchema.safeParse(value);
   if (!envelope.success) return refused(`This file is not an execution: its format is not “${format}”.`);
   if (envelope.data.version > version)
     return refused(
-      `This file was written by a newer Quorum Dojo, in version ${envelope.data.version} of the format. This one reads version ${version}.`,
+      `This file was written by a newer Quorum Dojo, in version ${envelope.data.version} of the format. This installation reads version ${version}.`,
     );
   const execution = executionSchema.safeParse(value);
   if (!execution.success) return refused(firstIssue(execution.error));

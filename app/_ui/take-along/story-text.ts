@@ -22,7 +22,7 @@ export function storyText(execution: Execution): string {
     '',
     ...story(execution),
     '',
-    violatedAt === undefined ? source : `(1) is an event of the sentence, → where it broke. ${source}.`,
+    violatedAt === undefined ? source : `(1) marks an event cited above; → marks the violation. ${source}.`,
     '',
   ].join('\n');
 }
@@ -46,7 +46,7 @@ interface Row {
 function story(execution: Execution): string[] {
   const shown = upToTheBreak(execution);
   const left = execution.trace.events.length - shown.trace.events.length;
-  const later = left > 0 ? ['', `${counted(left, 'event')} after the broken rule left out.`] : [];
+  const later = left > 0 ? ['', `${counted(left, 'event')} after the violation omitted.`] : [];
   return [...aligned(rowsOf(shown, execution.invariant)), ...later];
 }
 
@@ -59,7 +59,7 @@ function rowsOf({ trace, causes, violatedAt }: Shown, rule?: string): Row[] {
   return lines.flatMap((line, place): Row[] => {
     const missing = gapBefore(trace, lines, place);
     const row = rowOf(line);
-    return missing === null ? [row] : [{ at: '', who: '', what: `(${missing}, not kept)`, broken: false }, row];
+    return missing === null ? [row] : [{ at: '', who: '', what: `(${missing} omitted)`, broken: false }, row];
   });
 
   function rowOf(line: Line): Row {

@@ -25,7 +25,7 @@ const rowsOf = (markup: string) =>
 it('payments are told call by call, and what the sentence cites has its row and its number', () => {
   const rows = rowsOf(renderToStaticMarkup(<EventTable trace={trace} caption="" causes={[1, 3]} violatedAt={3} />));
   expect(rows.slice(0, 2)).toEqual([
-    ['ms', 'From', 'Call', 'Answer'],
+    ['ms', 'From', 'Call', 'Result'],
     ['8', 'A', 'insert claim (cause 1)1', 'true'],
   ]);
   expect(rows).toHaveLength(3);

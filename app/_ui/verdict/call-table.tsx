@@ -18,7 +18,7 @@ export function CallTable({ trace, caption, causes = [], violatedAt, marked, onP
           </th>
           <th scope="col">From</th>
           <th scope="col">Call</th>
-          <th scope="col">Answer</th>
+          <th scope="col">Result</th>
         </tr>
       </thead>
       <tbody>

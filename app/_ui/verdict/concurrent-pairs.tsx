@@ -31,7 +31,7 @@ export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
   return (
     <>
       <h3 className="quiet-h" id={`${id}-head`}>
-        {counted(pairs.length, 'concurrent pair')}, as your code answered
+        {counted(pairs.length, 'concurrent pair')} returned by your code
       </h3>
       {pairs.length > 0 && (
         <div

@@ -12,7 +12,7 @@ export function ElectionTable({ trace, caption, causes = [], violatedAt, marked,
       <thead>
         <tr>
           <th scope="col" className="num">
-            At
+            Time
           </th>
           <th scope="col" className="num">
             Node

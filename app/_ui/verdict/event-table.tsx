@@ -37,7 +37,7 @@ function StateTable({ trace, caption, causes = [], violatedAt, marked, onPoint, 
       <thead>
         <tr>
           <th scope="col" className="num">
-            {trace.events.every(({ at }, index) => at === index) ? 'Tick' : 'At'}
+            {trace.events.every(({ at }, index) => at === index) ? 'Tick' : 'Time'}
           </th>
           <th scope="col" className="num">
             <span className={relations && 'sr-only'}>{laneNoun(trace)}</span>
@@ -88,7 +88,7 @@ function StateTable({ trace, caption, causes = [], violatedAt, marked, onPoint, 
                     <>
                       <span className="contradicted">{text}</span>
                       <span className="judge">
-                        <span className="sr-only">, the judge counts </span>
+                        <span className="sr-only">, the judge expected </span>
                         {judge}
                       </span>
                     </>

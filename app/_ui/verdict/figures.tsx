@@ -1,7 +1,7 @@
 /** The row of numbers under a verdict's heading, and the table of what its schedules reached. */
 import type { ReactNode } from 'react';
 import type { Verdict } from '../../../grader/contract/verdict.ts';
-import { count } from './words.ts';
+import { count, coverageLabel } from './words.ts';
 
 export function Figures({ verdict }: { verdict: Verdict }) {
   if (verdict.schedules === 0) return null;
@@ -41,11 +41,11 @@ export function Coverage({ coverage }: { coverage: Verdict['coverage'] }) {
   if (rows.length === 0) return null;
   return (
     <>
-      <h3 className="quiet-h">What these schedules reached</h3>
+      <h3 className="quiet-h">What these schedules covered</h3>
       <dl className="reached">
         {rows.map(([name, times]) => (
           <div key={name}>
-            <dt>{name}</dt>
+            <dt>{coverageLabel(name)}</dt>
             <dd>{count(times)}</dd>
           </div>
         ))}

@@ -24,7 +24,7 @@ export function JudgingView({ progress, connection }: { progress: Progress; conn
       </span>
       {connection === 'lost' && (
         <p className="note note-ochre mt-4" role="status">
-          The connection is lost. Judging goes on; the page asks again by itself.
+          Connection lost. Judging continues, and this page will reconnect automatically.
         </p>
       )}
     </div>
@@ -34,7 +34,7 @@ export function JudgingView({ progress, connection }: { progress: Progress; conn
 function describe(progress: Progress): { word: string; sentence: string; part: number } {
   switch (progress.kind) {
     case 'sending':
-      return { word: 'Handing in', sentence: 'On its way to the judge.', part: 0 };
+      return { word: 'Submitting', sentence: 'Sending your code to the judge.', part: 0 };
     case 'queued':
       return { word: 'Queued', sentence: placeInLine(progress), part: 0 };
     case 'running':

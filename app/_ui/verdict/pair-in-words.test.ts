@@ -27,18 +27,18 @@ const between = (one: number, another: number) => pairInWords(trace, causality(t
 describe('two events of a run', () => {
   it('are told by which messages one could cause the other, in whichever order they are chosen', () => {
     const way =
-      'process 0 sent at tick 0 what process 1 received at tick 2, then process 1 sent at tick 4 what process 2 received at tick 5';
+      'process 0 sent a message at tick 0 that process 1 received at tick 2, then process 1 sent a message at tick 4 that process 2 received at tick 5';
     expect(between(0, 5)).toBe(`Tick 0 happened before tick 5: ${way}.`);
     expect(between(5, 0)).toBe(between(0, 5));
   });
 
   it('of one process need no message', () => {
-    expect(between(1, 5)).toBe('Tick 1 happened before tick 5: both are process 2’s.');
+    expect(between(1, 5)).toBe('Tick 1 happened before tick 5: both belong to process 2.');
   });
 
   it('are concurrent because neither process had heard so much of the other', () => {
     expect(between(3, 4)).toBe(
-      'Neither happened before the other. At tick 4, process 1 knew of process 0 only up to tick 0, and at tick 3, process 0 knew nothing of process 1.',
+      'Neither happened before the other. At tick 4, process 1 knew about process 0 only up to tick 0, and at tick 3, process 0 knew nothing about process 1.',
     );
   });
 

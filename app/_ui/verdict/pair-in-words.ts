@@ -21,22 +21,22 @@ export function pairInWords(trace: Trace, direct: Causality, one: number, anothe
       : [hop(trace, index, next)];
   });
   return hops.length === 0
-    ? `${moments}: both are ${laneInside(trace, first)}’s.`
+    ? `${moments}: both belong to ${laneInside(trace, first)}.`
     : `${moments}: ${hops.join(', then ')}.`;
 }
 
-/** "process 0 sent at tick 5 what process 2 received at tick 9" */
+/** "process 0 sent a message at tick 5 that process 2 received at tick 9" */
 const hop = (trace: Trace, send: number, receive: number): string =>
-  `${laneInside(trace, send)} sent at ${momentOf(trace, send)} what ${laneInside(trace, receive)} received at ${momentOf(trace, receive)}`;
+  `${laneInside(trace, send)} sent a message at ${momentOf(trace, send)} that ${laneInside(trace, receive)} received at ${momentOf(trace, receive)}`;
 
-/** "at tick 12, process 2 knew of process 0 only up to tick 3" */
+/** "at tick 12, process 2 knew about process 0 only up to tick 3" */
 function notKnown(trace: Trace, direct: Causality, knower: number, event: number): string {
   const { node } = trace.events[event]!;
   const known = Math.max(...[...causalPast(direct, knower)].filter((index) => trace.events[index]!.node === node), -1);
   const what =
     known < 0
-      ? `nothing of ${laneInside(trace, event)}`
-      : `of ${laneInside(trace, event)} only up to ${momentOf(trace, known)}`;
+      ? `nothing about ${laneInside(trace, event)}`
+      : `about ${laneInside(trace, event)} only up to ${momentOf(trace, known)}`;
   return `at ${momentOf(trace, knower)}, ${laneInside(trace, knower)} knew ${what}`;
 }
 

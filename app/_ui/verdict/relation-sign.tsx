@@ -5,7 +5,7 @@ export const relationWords: Record<Relation, string> = {
   past: 'before',
   future: 'after',
   concurrent: 'concurrent',
-  self: 'this one',
+  self: 'this event',
 };
 
 export function RelationSign({ relation }: { relation: Relation }) {

@@ -22,8 +22,8 @@ export function RelationsTold({ trace, direct, relations, event, held, other }: 
   if (event === null || !trace.events[event])
     return (
       <p className="text-ink-3 print:hidden">
-        Point at an event to see what came before it, after it, and at the same time. Click or ↵ keeps it; a second
-        event then tells you how the two are related.
+        Point at an event to see what happened before it, after it and concurrently. Click or press ↵ to pin it, then
+        point at another to compare them.
       </p>
     );
   const number = (relation: Relation) => relations.filter((one) => one === relation).length;
@@ -31,7 +31,7 @@ export function RelationsTold({ trace, direct, relations, event, held, other }: 
     <>
       <p className="truncate">
         {visibleText(`${describeEvent(trace, event)}, ${momentOf(trace, event)}`)}
-        {held && <span className="text-ink-3"> · kept</span>}
+        {held && <span className="text-ink-3"> · pinned</span>}
       </p>
       <p className="flex flex-wrap gap-x-3">
         <Count relation="past" words={`${count(number('past'))} before it`} />

@@ -6,7 +6,7 @@ import { visibleText } from './visible-text.ts';
 export function Remarks({ remarks, ...links }: { remarks: readonly Remark[] | undefined } & LineLinks) {
   if (!remarks?.length) return null;
   return (
-    <ul className="note note-shu my-3 flex-col gap-2" aria-label="Worth knowing first">
+    <ul className="note note-shu my-3 flex-col gap-2" aria-label="Notes on your code">
       {remarks.map(({ message, line }, index) => (
         <li key={index}>
           <p>{visibleText(message)}</p>

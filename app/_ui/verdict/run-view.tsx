@@ -47,11 +47,11 @@ function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }>
   return (
     <>
       <p className="explain mt-2">
-        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun(trace).toLowerCase())}, as your
-        code made them. A run is compared with no rule and never recorded.
+        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun(trace).toLowerCase())}. A run
+        isn’t judged or recorded.
       </p>
       {complaints.length > 0 && (
-        <ul className="note note-shu mt-3 flex-col gap-1" aria-label="Not as the contract says">
+        <ul className="note note-shu mt-3 flex-col gap-1" aria-label="Contract mismatches">
           {complaints.map((complaint, index) => (
             <li key={index}>{visibleText(complaint)}</li>
           ))}
@@ -62,7 +62,7 @@ function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }>
         <RunTrace
           trace={trace}
           pairs={pairs}
-          heading={`Events${idle > 0 ? `, without ${counted(idle, 'timer')} that changed nothing` : ''}`}
+          heading={`Events${idle > 0 ? `, excluding ${counted(idle, 'timer')} that changed nothing` : ''}`}
         />
       )}
     </>

@@ -91,7 +91,7 @@ function Passed({ verdict, ...links }: BodyProps<'passed'>) {
       <p className="explain mt-2">{summarisePassed(verdict)}</p>
       {verdict.bonus.length > 0 && (
         <p className="mt-1 text-13 text-ink-2">
-          Bonus: <span className="invariant">{verdict.bonus.join(', ')}</span> held too.
+          Bonus: <span className="invariant">{verdict.bonus.join(', ')}</span> also held.
         </p>
       )}
       <Figures verdict={verdict} />
@@ -99,9 +99,9 @@ function Passed({ verdict, ...links }: BodyProps<'passed'>) {
       {verdict.sample.events.length > 0 && (
         <figure>
           <figcaption className="quiet-h">
-            One typical schedule, {counted(verdict.sample.events.length, 'event')}
+            A typical schedule, {counted(verdict.sample.events.length, 'event')}
           </figcaption>
-          <SpaceTime trace={verdict.sample} title="One typical schedule" />
+          <SpaceTime trace={verdict.sample} title="A typical schedule" />
           <StepThrough submission={links.submission} name={sampleName} first={false} />
         </figure>
       )}
@@ -115,7 +115,7 @@ function UpToTheThrow({ counterexample, submission }: { counterexample: Countere
   return (
     <>
       <StepThrough submission={submission} name={crashName} first />
-      <Execution name="The execution up to it" {...{ counterexample, telling, active, setActive }} />
+      <Execution name="Execution up to the error" {...{ counterexample, telling, active, setActive }} />
     </>
   );
 }

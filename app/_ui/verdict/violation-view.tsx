@@ -36,7 +36,7 @@ export function ViolationView({ violation, submission, first = false, ...links }
       {line !== undefined && <Place line={line} {...links} />}
       <StepThrough submission={submission} name={invariant} first={first} />
       <Execution
-        name={`Counterexample of ${invariant}`}
+        name={`Counterexample for ${invariant}`}
         rule={invariant}
         {...{ counterexample, telling, active, setActive }}
       />
@@ -94,13 +94,13 @@ export function Execution({ name, rule, counterexample, telling, active, setActi
       </figure>
       <p className="mt-2 text-12 text-ink-3">
         {counted(trace.events.length, 'event')}
-        {missing > 0 && `, ${missing.toLocaleString('en-US')} more not kept`}
+        {missing > 0 && `, ${missing.toLocaleString('en-US')} more omitted`}
         {shrunkFrom > counterexample.trace.events.length && `, shrunk from ${counted(shrunkFrom, 'event')}`}
         {after + idle > 0 && (
           <>
             {', '}
             <button type="button" className="line-link" aria-pressed={whole} onClick={() => setWhole(!whole)}>
-              {whole ? 'only what led to the broken rule' : `and ${leftOut(idle, after)}`}
+              {whole ? 'show only what led to the violation' : `and ${leftOut(idle, after)}`}
             </button>
           </>
         )}
@@ -122,7 +122,7 @@ export function Execution({ name, rule, counterexample, telling, active, setActi
 /** What one must know to read the diagram and the table of this very execution. */
 function remarkOn(trace: Trace): string {
   if (!isElection(trace))
-    return isContradicted(trace) ? 'Underlined: what your code said; beside it, what the judge counts.' : '';
+    return isContradicted(trace) ? 'Your code’s value is underlined, next to the expected value.' : '';
   const others = [...playedByJudge(trace)].map((node) => nodeName(trace, node));
   const played = others.length > 0 ? `The judge plays ${nodesNamed(others)}.` : '';
   const unsaved = isUnsaved(electionRows(trace)) ? 'Underlined: in memory, but not on disk.' : '';

@@ -9,10 +9,10 @@ export const count = (value: number): string => number.format(value);
 /** "1 event", "3 events", "3 processes" */
 export const counted = (value: number, noun: string): string =>
   `${count(value)} ${noun}${value === 1 ? '' : noun.endsWith('s') ? 'es' : 's'}`;
-/** "3 idle timers and 2 events after the broken rule" */
+/** "3 idle timers and 2 events after the violation" */
 export function leftOut(idle: number, after: number): string {
   const timers = idle > 0 ? [counted(idle, 'idle timer')] : [];
-  const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : count(after)} after the broken rule`] : [];
+  const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : count(after)} after the violation`] : [];
   return [...timers, ...later].join(' and ');
 }
 /** "node 1", "nodes 0, 1 and 2" */
@@ -47,7 +47,7 @@ export function headingOf(outcome: Verdict | RunReport): string {
     case 'rejected':
       return 'Not accepted';
     case 'internal-error':
-      return 'Our fault';
+      return 'Internal error';
   }
 }
 
@@ -61,7 +61,7 @@ export function explainEnding(ended: Ending): string {
     case 'rejected':
       return `${visibleText(ended.message)} Nothing was judged.`;
     case 'internal-error':
-      return 'The judge failed, not your code. It is retried by itself and costs you no time.';
+      return 'The judge failed, not your code. It retries automatically, and you don’t lose any time.';
   }
 }
 
@@ -69,18 +69,18 @@ function explainEndless(
   { name, schedule }: NonNullable<Extract<Ending, { kind: 'exhausted' }>['endless']>,
   limit: number,
 ): string {
-  const who = name ? `${visibleText(name)}()` : 'A function of yours';
-  return `${who} did not come to its end in schedule ${count(schedule)}, and used all of your code’s ${count(limit)} ms of processor time.`;
+  const who = name ? `${visibleText(name)}()` : 'One of your functions';
+  return `${who} never returned in schedule ${count(schedule)} and used all ${count(limit)} ms of CPU time.`;
 }
 
 function explainExhausted(resource: keyof typeof exhaustedHeadings, limit: number): string {
   switch (resource) {
     case 'time':
-      return `Your code used all of its ${count(limit)} ms of processor time. Is there a loop or a recursion that does not end?`;
+      return `Your code used all ${count(limit)} ms of CPU time. Check for an infinite loop or recursion.`;
     case 'memory':
-      return `Your code held more than ${count(limit)} MiB. Is there a list that only grows?`;
+      return `Your code used more than ${count(limit)} MiB of memory. Check for a list that keeps growing.`;
     case 'output':
-      return `Your code’s output, messages and state filled more than ${count(limit)} KiB. Is there a list or a text that only grows?`;
+      return `Your code’s output, messages and state exceeded ${count(limit)} KiB. Check for a list or string that keeps growing.`;
   }
 }
 
@@ -95,3 +95,12 @@ export function lineOf(outcome: Verdict | RunReport): { line: number; column?: n
 export function summarisePassed({ invariants, schedules, events }: Extract<Verdict, { kind: 'passed' }>): string {
   return `${counted(invariants, 'rule')} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
 }
+
+const coverageLabels = new Map([
+  ['Charges asked for', 'Charge calls'],
+  ['Failure modes tried', 'Failure modes tested'],
+  ['Pairs whose stamps deny their order', 'Pairs whose stamps contradict their order'],
+]);
+
+/** The label for a coverage key. Keys are stored in verdicts and cannot change, but most read well as they are. */
+export const coverageLabel = (key: string): string => coverageLabels.get(key) ?? key;

@@ -29,7 +29,7 @@ export const CallTable = memo(function CallTable(props: StoryProps & { calls: re
             </th>
             <th scope="col">From</th>
             <th scope="col">Call</th>
-            <th scope="col">Answer</th>
+            <th scope="col">Result</th>
           </tr>
         </thead>
         <tbody>
@@ -42,7 +42,7 @@ export const CallTable = memo(function CallTable(props: StoryProps & { calls: re
                 {missing !== null && (
                   <tr>
                     <td colSpan={4} className="story-gap">
-                      {missing}, not kept
+                      {missing} omitted
                     </td>
                   </tr>
                 )}

@@ -60,7 +60,7 @@ function headOf(execution: Execution) {
         </Status>
       );
     case 'sample':
-      return 'One typical schedule';
+      return 'A typical schedule';
   }
 }
 

@@ -19,7 +19,7 @@ export function EmptyExecution({ execution, rule, crumbs }: Pick<ViewerProps, 'e
       <main id="main" tabIndex={-1} className="grid flex-1 place-items-center outline-none">
         <div className="flex max-w-[30rem] items-center gap-5 p-4">
           <EmptyRing />
-          <p className="text-ink-2">There is nothing to step through: it ended before its first event.</p>
+          <p className="text-ink-2">There is nothing to step through: the execution ended before its first event.</p>
         </div>
       </main>
     </div>

@@ -22,7 +22,7 @@ export function Peek({ narration, event, front, onFront }: PeekProps) {
   return (
     <div className="peek">
       {open && (
-        <nav className="peek-tabs" aria-label="Beside the picture">
+        <nav className="peek-tabs" aria-label="Execution details">
           {(['story', 'state'] as const).map((one) => (
             <button
               key={one}
@@ -40,7 +40,7 @@ export function Peek({ narration, event, front, onFront }: PeekProps) {
         type="button"
         className="peek-line"
         aria-expanded={open}
-        aria-label={open ? 'Back to the picture' : undefined}
+        aria-label={open ? 'Back to diagram' : undefined}
         onClick={() => onFront(open ? 'picture' : 'story')}
       >
         <b>{names.head(trace.events[event]!.node)}</b>

@@ -13,7 +13,7 @@ export const StatePane = memo(function StatePane({ shown, event }: { shown: Show
   const read = useMemo(() => stateReaderOf(shown.trace, shown), [shown]);
   const { parts, notes, flights, console } = useMemo(() => read(event), [read, event]);
   return (
-    <div className="pane-body" tabIndex={0} role="region" aria-label="State, in tables">
+    <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
       {tablesOf(parts).map((table) => (
         <StateTable key={table.map(({ title }) => title).join()} parts={table} />
       ))}
@@ -26,7 +26,7 @@ export const StatePane = memo(function StatePane({ shown, event }: { shown: Show
       <Flights flights={flights} />
       {console !== '' && (
         <>
-          <h3 className="quiet-h">Console of this event</h3>
+          <h3 className="quiet-h">Console output for this event</h3>
           <pre className="console">{console}</pre>
         </>
       )}
@@ -39,7 +39,7 @@ function Flights({ flights }: { flights: readonly Flight[] }) {
     <>
       <h3 className="quiet-h">In flight</h3>
       {flights.length === 0 ? (
-        <p className="text-12 text-ink-3">No message.</p>
+        <p className="text-12 text-ink-3">No messages.</p>
       ) : (
         <ul className="flights">
           {flights.map(({ what, from, to, since }, index) => (

@@ -51,7 +51,7 @@ function Cell({ text, changed, odd, broken }: StateCell) {
     <td className={looks || undefined}>
       <span className={text.length <= shortMost ? 'short' : undefined}>{text}</span>
       {changed && <span className="sr-only">, changed</span>}
-      {odd && <span className="sr-only">, contradicted</span>}
+      {odd && <span className="sr-only">, inconsistent</span>}
       {broken && <span className="sr-only">, breaks the rule</span>}
     </td>
   );

@@ -30,8 +30,8 @@ export const Stepper = memo(function Stepper({ narration, lines, place, past, cu
       <div className="stepper-buttons">
         <Button
           size="square"
-          aria-label="To the start"
-          title="To the start, Home"
+          aria-label="Go to start"
+          title="Go to start, Home"
           aria-disabled={place <= 0}
           onClick={moves.start}
         >
@@ -58,8 +58,8 @@ export const Stepper = memo(function Stepper({ narration, lines, place, past, cu
         {violatedAt !== undefined && (
           <Button
             size="square"
-            aria-label="To the violation"
-            title="To the violation, V"
+            aria-label="Go to violation"
+            title="Go to violation, V"
             aria-disabled={broken}
             onClick={moves.violation}
           >
@@ -105,6 +105,6 @@ const KeyHints = ({ violation }: { violation: boolean }) => (
         </span>
       </>
     )}
-    <kbd>T</kbd> turn
+    <kbd>T</kbd> rotate
   </p>
 );

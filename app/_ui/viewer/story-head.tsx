@@ -20,7 +20,7 @@ export const StoryHead = memo(function StoryHead({ count, byCall, extent, hasSho
     <div className="pane-head">
       <h2 className="grow">{counted(count, byCall && extent === 'short' ? 'call' : 'event')}</h2>
       {(hasShort || byCall) && (
-        <span className="segmented segmented-small" role="group" aria-label="Which events">
+        <span className="segmented segmented-small" role="group" aria-label="Filter events">
           {(['short', 'all'] as const).map((one) => (
             <button key={one} type="button" aria-pressed={extent === one} onClick={() => moves.show(one)}>
               {names[one]}

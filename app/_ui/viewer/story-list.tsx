@@ -78,7 +78,7 @@ const StoryRow = memo(function StoryRow({ line, row, rows, current, led, aside, 
       aria-current={current ? 'step' : undefined}
       className={broken ? 'led broken' : led ? 'led' : aside ? 'aside' : undefined}
     >
-      {missing !== null && <p className="story-gap">{missing}, not kept</p>}
+      {missing !== null && <p className="story-gap">{missing} omitted</p>}
       <button type="button" tabIndex={current ? 0 : -1} aria-expanded={line.kind === 'fold' ? false : undefined}>
         {line.kind === 'event' ? <Event event={line.index} narration={narration} /> : <Fold line={line} />}
       </button>

@@ -20,8 +20,8 @@ interface ViewMenuProps {
 export function ViewMenu({ look, moves, exported }: ViewMenuProps) {
   const [outcome, setOutcome] = useExportOutcome();
   const views = [
-    { title: 'Causes lit', key: 'C', on: look.cone, toggle: look.toggleCauses },
-    { title: 'Time to the right', key: 'T', on: look.direction === 'right', toggle: look.turn },
+    { title: 'Highlight causes', key: 'C', on: look.cone, toggle: look.toggleCauses },
+    { title: 'Horizontal timeline', key: 'T', on: look.direction === 'right', toggle: look.turn },
     { title: 'Full screen', key: 'F', on: look.isFull, toggle: look.toggleFull },
   ];
   const steps = [

@@ -28,7 +28,7 @@ export const ViewerBar = memo(function ViewerBar({ crumbs, title, copied, onCopy
   return (
     <header className="topbar viewer-bar">
       <Brand compact />
-      <nav className="crumbs grow" aria-label="Where you are">
+      <nav className="crumbs grow" aria-label="Breadcrumb">
         {first && (
           <Link href={first.href} className="flex items-center gap-1 truncate wide:hidden">
             <ChevronLeft {...icon} />
@@ -58,10 +58,10 @@ export const ViewerBar = memo(function ViewerBar({ crumbs, title, copied, onCopy
         )}
         <span className="max-wide:sr-only" aria-live="polite">
           {copied === 'no'
-            ? 'Copy link to this moment'
+            ? 'Copy link to this step'
             : copied === 'yes'
               ? 'Link copied'
-              : 'Not copied: copy the address'}
+              : 'Not copied: use the address bar'}
         </span>
       </Button>
     </header>

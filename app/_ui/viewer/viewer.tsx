@@ -97,11 +97,11 @@ export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps
       </ViewerBar>
       <Claim execution={execution} rule={rule} onPick={moves.to} />
       <main id="main" tabIndex={-1} className="viewer-panes outline-none">
-        <section className="pane viewer-story" aria-label="The execution in words">
+        <section className="pane viewer-story" aria-label="Execution events">
           <StoryHead count={lines.length} byCall={calls !== null} {...{ extent, hasShort, moves }} />
           {calls && extent === 'short' ? <CallTable calls={calls} {...told} /> : <StoryList {...told} />}
         </section>
-        <section className="pane viewer-picture" aria-label="The execution as a picture">
+        <section className="pane viewer-picture" aria-label="Execution diagram">
           <Drawn
             {...drawn}
             lines={all}
@@ -113,7 +113,7 @@ export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps
             className="flex-1"
           />
         </section>
-        <section className="pane viewer-state" aria-label="State of the nodes">
+        <section className="pane viewer-state" aria-label="Node state">
           <div className="pane-head">
             <h2 className="grow">{`After step ${count(place + 1)}, at ${narration.when(cursor)}`}</h2>
           </div>
@@ -130,7 +130,7 @@ export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps
 
 const titles: Record<Execution['kind'], string> = {
   violation: 'Counterexample',
-  crash: 'Execution up to the throw',
+  crash: 'Execution up to the error',
   sample: 'Typical schedule',
 };
 

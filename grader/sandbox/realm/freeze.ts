@@ -1,5 +1,11 @@
 /// <reference lib="esnext.iterator" />
-/** Freezes all that every script can reach, and what no property path leads to but syntax does. */
+/**
+ * Freezes everything a script can reach, whether through properties or only through syntax.
+ *
+ * Frozen prototypes have two measured costs, so keep both patterns out of the judge's hot paths: `list[list.length] = x` takes eight times
+ * as long, and a function that spreads two lists into one loses its compiled code each time. Freezing property by property instead would
+ * cost more, in `for`, spread and `Set`.
+ */
 
 /** Freezes the global object, the hidden intrinsics, the values behind getters, and everything reachable from them. */
 export function freezeEverything(behindGetters: readonly unknown[]): void {

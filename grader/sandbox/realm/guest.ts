@@ -59,7 +59,7 @@ export function wrongKind(
       found === kind ||
       (kind === 'class' && found === 'constructor function') ||
       (kind === 'function' && found === 'constructor function');
-    if (!fits) return `${name} has to be ${article(kind)}, and is ${article(found)}.`;
+    if (!fits) return `${name} must be ${article(kind)}, but it is ${article(found)}.`;
   }
   return undefined;
 }

@@ -29,7 +29,7 @@ export function installPlatform(errors: Errors): Platform {
     Object.defineProperty(holder, name, {
       get() {
         const error = new ReferenceError(`${name} does not exist here.${advice(want)}`);
-        note(name, `The program reached for ${name}, which does not exist here: that throws an error, caught or not.${advice(want)} What else went wrong may follow from that.`, error);
+        note(name, `Your code used ${name}, which does not exist here, so it threw an error (which your code may have caught).${advice(want)} This may be the cause of other failures.`, error);
         throw error;
       },
     }); // prettier-ignore
@@ -39,7 +39,7 @@ export function installPlatform(errors: Errors): Platform {
     offer: (instead) => void (offered = instead),
     askedForTime() {
       if (remarks.has('Date')) return;
-      note('Date', `Date stands still here: it tells the same time for ever.${advice('the time')}`, new Error());
+      note('Date', `Date is frozen here: it always returns the same time.${advice('the time')}`, new Error());
     },
     remarks: () => [...remarks.values()],
   };

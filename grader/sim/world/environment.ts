@@ -76,7 +76,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
       guard.refuse(noDelayMessage(milliseconds, callback));
     if (typeof callback !== 'function')
       guard.refuse(
-        `setTimer was called with ${described(callback)} as its callback: it takes the milliseconds, then a function.`,
+        `setTimer was called with ${described(callback)} as its callback: pass the delay in milliseconds, then a function.`,
       );
     const timer = host.setTimer(slot, milliseconds as number, callback as () => unknown);
     guard.inside = false;
@@ -126,16 +126,16 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
 
 function noPeerMessage(to: unknown, itself: boolean, ids: readonly number[], index: number): string {
   const peers = ids.filter((_, other) => other !== index).sort((a, b) => a - b);
-  const known = peers.length === 0 ? 'This node has none' : `Its peers are ${peers.join(', ')}`;
+  const known = peers.length === 0 ? 'This node has no peers' : `Its peers are ${peers.join(', ')}`;
   return itself
-    ? `send was called with ${described(to)} as the receiver, which is the node’s own id: a node sends to its peers alone. ${known}.`
-    : `send was called with ${described(to)} as the receiver, which is no peer. ${known}.`;
+    ? `send was called with ${described(to)} as the receiver, which is the node’s own id: a node can only send to its peers. ${known}.`
+    : `send was called with ${described(to)} as the receiver, which is not a peer. ${known}.`;
 }
 
 const noDelayMessage = (milliseconds: unknown, callback: unknown): string =>
   typeof milliseconds === 'function' && typeof callback === 'number'
-    ? 'setTimer was called with a function first: it takes the milliseconds, then the callback.'
-    : `setTimer was called with ${described(milliseconds)} as its delay, which is no number of milliseconds from 0.`;
+    ? 'setTimer was called with a function first: pass the delay in milliseconds, then the callback.'
+    : `setTimer was called with ${described(milliseconds)} as its delay: pass a non-negative number of milliseconds.`;
 
 /** Where an id stands; -1 for anything else. */
 function indexOf(ids: readonly number[], id: unknown): number {

@@ -27,9 +27,9 @@ export class Guard {
 
   /** A node calls its environment. Throws where it may not. */
   enter(node: number, call: string): void {
-    if (this.active !== node) this.refuse(`${call} was called outside of the node’s handlers.`);
+    if (this.active !== node) this.refuse(`${call} was called outside the node’s handlers.`);
     // By a getter of what that call was reading, or after the stack had run out within it.
-    if (this.inside) this.refuse(`${call} was called before another call of the environment had come to its end.`);
+    if (this.inside) this.refuse(`${call} was called before another call to the environment had returned.`);
     this.inside = true;
   }
 
@@ -38,7 +38,7 @@ export class Guard {
     if (!isThenable(value)) return;
     const by = Reflect.get(holder, key) as unknown;
     this.misuse ??= {
-      message: `${handler} returned a promise. Handlers of this kata are synchronous: write it without async and await.`,
+      message: `${handler} returned a promise. Handlers in this kata are synchronous: remove async and await.`,
       by,
     };
   }

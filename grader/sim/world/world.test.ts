@@ -168,16 +168,16 @@ describe('a node', () => {
 describe('misuse of the environment ends the execution with a sentence', () => {
   let kept: Environment | undefined;
   test.each<[string, Make, string]>([
-    ['a receiver that is no peer', (environment) => ({ start: () => environment.send(7, 1) }), 'send was called with 7 as the receiver, which is no peer. Its peers are 1.'],
-    ['the node itself', (environment) => ({ start: () => environment.send(environment.id, 1) }), 'send was called with 0 as the receiver, which is the node’s own id: a node sends to its peers alone. Its peers are 1.'],
+    ['a receiver that is no peer', (environment) => ({ start: () => environment.send(7, 1) }), 'send was called with 7 as the receiver, which is not a peer. Its peers are 1.'],
+    ['the node itself', (environment) => ({ start: () => environment.send(environment.id, 1) }), 'send was called with 0 as the receiver, which is the node’s own id: a node can only send to its peers. Its peers are 1.'],
     ['no message', (environment) => ({ start: () => environment.send(environment.peers[0]!, 'hello') }), 'send was called with something that is no number.'],
-    ['caught or not', (environment) => ({ start: () => { try { environment.send(7, 1); } catch { /* hidden */ } } }), 'send was called with 7 as the receiver, which is no peer. Its peers are 1.'],
-    ['a promise', () => ({ start: async () => undefined }), 'start() returned a promise. Handlers of this kata are synchronous: write it without async and await.'],
-    ['somebody else’s environment', (environment) => ({ start: () => void (kept ? kept.now() : (kept = environment)) }), 'now was called outside of the node’s handlers.'],
-    ['a call from within what another call reads', (environment) => ({ start: () => environment.disk.save({ valueOf: () => environment.now() } as never) }), 'now was called before another call of the environment had come to its end.'],
-    ['a delay that is none', (environment) => ({ start: () => void environment.setTimer(undefined as never, () => undefined) }), 'setTimer was called with undefined as its delay, which is no number of milliseconds from 0.'],
-    ['a callback before its delay', (environment) => ({ start: () => void environment.setTimer((() => undefined) as never, 150 as never) }), 'setTimer was called with a function first: it takes the milliseconds, then the callback.'],
-    ['timers without end', (environment) => ({ start() { const again = (): void => void environment.setTimer(0, again); again(); } }), 'More than 60,000 events within 0 virtual ms: timers are set faster than time passes.'],
+    ['caught or not', (environment) => ({ start: () => { try { environment.send(7, 1); } catch { /* hidden */ } } }), 'send was called with 7 as the receiver, which is not a peer. Its peers are 1.'],
+    ['a promise', () => ({ start: async () => undefined }), 'start() returned a promise. Handlers in this kata are synchronous: remove async and await.'],
+    ['somebody else’s environment', (environment) => ({ start: () => void (kept ? kept.now() : (kept = environment)) }), 'now was called outside the node’s handlers.'],
+    ['a call from within what another call reads', (environment) => ({ start: () => environment.disk.save({ valueOf: () => environment.now() } as never) }), 'now was called before another call to the environment had returned.'],
+    ['a delay that is none', (environment) => ({ start: () => void environment.setTimer(undefined as never, () => undefined) }), 'setTimer was called with undefined as its delay: pass a non-negative number of milliseconds.'],
+    ['a callback before its delay', (environment) => ({ start: () => void environment.setTimer((() => undefined) as never, 150 as never) }), 'setTimer was called with a function first: pass the delay in milliseconds, then the callback.'],
+    ['timers without end', (environment) => ({ start() { const again = (): void => void environment.setTimer(0, again); again(); } }), 'More than 60,000 events within 0 virtual ms: your code sets timers too often.'],
   ])('%s', (_, make, message) => {
     expect(play(make).ending).toMatchObject({ kind: 'misused', message });
   }); // prettier-ignore

@@ -206,7 +206,7 @@ export class World<M, D> implements Host<M, D> {
     this.#begin(slot, 'timer', null);
     try {
       this.#lastCallback = callback;
-      guard.returned(callback(), 'The callback of a timer', timer, 'callback');
+      guard.returned(callback(), 'A timer callback', timer, 'callback');
     } catch (thrown) {
       return this.#threw(thrown);
     }
@@ -300,4 +300,4 @@ const nothing: readonly never[] = [{} as never].slice(1);
 const stopped: Ending = { kind: 'stopped' };
 
 const floodMessage = (at: number): string =>
-  `More than 60,000 events within ${Math.round(at)} virtual ms: timers are set faster than time passes.`;
+  `More than 60,000 events within ${Math.round(at)} virtual ms: your code sets timers too often.`;

@@ -17,7 +17,7 @@ describe('a wrong clock', () => {
 
   test('is told by what it followed where the judge, who counts from the start, has another one', () => {
     const event = received({ lamport: 4 }, { lamport: 0 }, { lamport: 5 });
-    expect(label('lamport-exceeds-both', event, after({ lamport: 2 }))).toBe('Lamport 4, after 2 and a message of 0');
+    expect(label('lamport-exceeds-both', event, after({ lamport: 2 }))).toBe('Lamport 4, after 2 and a message with 0');
   });
 
   test('is not told from a right one that only followed a wrong one', () => {

@@ -26,9 +26,9 @@ const ofManyRuns =
     clockAnd(tick, brief, what);
 
 export const brokenClocks: Breaches<Tick> = {
-  'every-kind-occurs': ofManyRuns('a kind missing', 'a kind never occurs'),
+  'every-kind-occurs': ofManyRuns('kind missing', 'an event kind is missing'),
   'any-process-may-come-next': ofManyRuns('not random', 'turns are not random'),
-  'every-pair-exchanges-messages': ofManyRuns('a pair silent', 'one pair never talks'),
+  'every-pair-exchanges-messages': ofManyRuns('silent pair', 'one pair never talks'),
   'queued-messages-arrive': ofManyRuns('queue lost', 'queued messages vanish'),
   'randomness-decides': ofManyRuns('not random', 'not decided by random()'),
   'lamport-advances-by-one': (tick) => lamport(tick, (lamportOf(tick.earlier?.state) ?? 0) + 1),
@@ -40,28 +40,28 @@ export const brokenClocks: Breaches<Tick> = {
   'concurrent-pairs-are-concurrent': (tick) =>
     clockAnd(tick, 'concurrent?', tick.other === null ? 'paired with itself' : `“concurrent” with tick ${tick.other}`),
   'concurrent-pairs-complete': (tick) => clockAnd(tick, 'pair missed', 'concurrent pair missed'),
-  'pairs-in-order-once': (tick) => clockAnd(tick, 'listed wrongly', `listed wrongly with ${tick.other ?? '–'}`),
+  'pairs-in-order-once': (tick) => clockAnd(tick, 'bad listing', `wrongly listed with ${tick.other ?? '–'}`),
   'answers-well-formed': (tick) => clockAnd(tick, 'unreadable', 'its pairs are unreadable'),
   'verify-reports-every-fault': (tick) => clockAnd(tick, 'not reported', 'verify() finds no fault'),
-  'verify-reports-only-faults': (tick) => clockAnd(tick, 'reported', 'reported without fault'),
-  'trace-left-as-given': (tick) => clockAnd(tick, 'changed', 'changed by its reader'),
-  'stamps-never-change': (tick) => clockAnd(tick, 'changes old', `changes tick ${tick.other ?? '–'}’s stamp`),
-  'message-left-as-received': (tick) => clockAnd(tick, 'changes it', 'changes the message'),
+  'verify-reports-only-faults': (tick) => clockAnd(tick, 'reported', 'wrongly reported'),
+  'trace-left-as-given': (tick) => clockAnd(tick, 'changed', 'input trace modified'),
+  'stamps-never-change': (tick) => clockAnd(tick, 'stamp changed', `changes tick ${tick.other ?? '–'}’s stamp`),
+  'message-left-as-received': (tick) => clockAnd(tick, 'modified', 'changes the message'),
   'stamp-is-clock-after-event': ({ event }) =>
-    breach('wrong stamp', `stamped ${stampInShort(event.state.stamp)},`, `though at ${stampInShort(event.state)}`),
+    breach('wrong stamp', `stamped ${stampInShort(event.state.stamp)},`, `but clock ${stampInShort(event.state)}`),
   'clocks-start-at-zero': ({ event }) =>
     breach('not at zero', `starts at ${stampInShort(event.state)},`, 'not at zero'),
-  'delivered-once': ({ other }) => breach('once more', 'receives once more', `what came at tick ${other ?? '–'}`),
+  'delivered-once': ({ other }) => breach('duplicate', 'receives it again,', `first at tick ${other ?? '–'}`),
   'never-to-its-sender': ({ event }) => breach('to itself', event.kind === 'receive' ? 'gets its own message' : 'sends to itself'), // prettier-ignore
-  'message-names-both-ends': () => breach('wrong ends', 'its message names', 'the wrong ends'),
-  'message-numbers-are-unique': ({ event }) => breach('same number', `message ${numberIn(event.state, 'message') ?? event.message?.id ?? '–'}: a number`, 'that is in use'), // prettier-ignore
-  'receive-follows-send': () => breach('never sent', 'receives a message', 'that nobody sent'),
+  'message-names-both-ends': () => breach('wrong from/to', 'message has the wrong', 'sender or receiver'),
+  'message-numbers-are-unique': ({ event }) => breach('same number', `message ${numberIn(event.state, 'message') ?? event.message?.id ?? '–'}: number`, 'already in use'), // prettier-ignore
+  'receive-follows-send': () => breach('never sent', 'receives a message', 'that was never sent'),
   'one-event-per-tick': ({ event }) =>
     event.kind === 'start'
       ? breach('no event', 'no event in this tick')
       : breach('two in a tick', 'more than one event', 'in this tick'),
-  'same-sequence-same-trace': () => breach('not again', 'the same numbers again', 'give another event'),
-  'stamps-well-formed': () => breach('no clock', 'shows what is no clock'),
+  'same-sequence-same-trace': () => breach('not repeatable', 'same random numbers,', 'different event'),
+  'stamps-well-formed': () => breach('invalid clock', 'has an invalid clock'),
   'trace-well-formed': () => breach('unreadable', 'unreadable in the trace'),
 };
 
@@ -72,7 +72,7 @@ function lamport({ event, earlier }: Tick, expected: number): Breach {
   const own = `Lamport ${lamportOf(event.state)}`;
   if (lamportOf(event.ledger ?? event.state) === expected) return breach(own, `${own},`, `should be ${expected}`);
   const carried = lamportOf(event.message?.body);
-  return breach(own, `${own}, after ${lamportOf(earlier?.state) ?? 0}`, ...(carried === null ? [] : [`and a message of ${carried}`])); // prettier-ignore
+  return breach(own, `${own}, after ${lamportOf(earlier?.state) ?? 0}`, ...(carried === null ? [] : [`and a message with ${carried}`])); // prettier-ignore
 }
 
 function vector({ event, earlier }: Tick, expected: readonly number[] | null): Breach | null {

@@ -14,7 +14,7 @@ export function clocksState(scene: Scene): PartsReader {
     const states = statesAfter(index);
     const wrong = states.some((state) => 'event' in state && state.event.ledger !== undefined);
     const own = part('Clocks', columns, states, (state, read) => ownCell(state, read));
-    const counted = part('As the judge counts', columns, states, (state, read) => countedCell(state, read));
+    const counted = part('Expected by the judge', columns, states, (state, read) => countedCell(state, read));
     return { parts: wrong ? [own, counted] : [own], notes: [] };
   };
 }

@@ -12,19 +12,19 @@ export const brokenRoles: Breaches<Moment> = {
     const { given, held } = moment.scene.votes[moment.index]!;
     // The tally leaves out a node's own second vote, and would look like a miscounted majority.
     const isSpent = given.includes(selfOf(moment)) && !held.includes(selfOf(moment));
-    const how = isSpent ? 'after voting twice in it' : `with ${tallyOf(moment)}`;
+    const how = isSpent ? 'after voting twice' : `with ${tallyOf(moment)}`;
     return breach('second leader', `second leader of term ${moment.is.term}`, how);
   },
   'one-vote-per-term': (moment) => {
     const to = sentTo(moment, 'grants')[0];
     const given = moment.scene.votes[moment.index]!.given;
     const whom = to === undefined ? 'itself' : `node ${to}`;
-    return breach('votes again', `votes for ${whom}, too:`, `${given.length > 2 ? 'another' : 'second'} vote in term ${termLed(moment)}`); // prettier-ignore
+    return breach('votes again', `also votes for ${whom}:`, `${given.length > 2 ? 'another' : 'second'} vote in term ${termLed(moment)}`); // prettier-ignore
   },
   'vote-granted-when-free': (moment) => {
     const asker = moment.event.message && moment.scene.names.id(moment.event.message.from);
     const voted = asker !== undefined && moment.scene.votes[moment.index]!.given.includes(asker);
-    return breach(`refuses ${asker ?? ''}`, `refuses node ${asker ?? '–'}`, voted ? 'after voting for it' : 'with its vote still free'); // prettier-ignore
+    return breach(`refuses ${asker ?? ''}`, `refuses node ${asker ?? '–'}`, voted ? 'after voting for it' : 'though it has not voted'); // prettier-ignore
   },
   'vote-needs-up-to-date-log': votesForOlderLog,
   'vote-kept-within-term': ({ is }) => breach('forgets vote', 'forgets its vote', `within term ${is.term ?? '–'}`),
@@ -54,12 +54,12 @@ function votesForOlderLog(moment: Moment): Breach {
   return says(
     asks.term === votes.term
       ? `entry ${asks.index}, its own has ${votes.index}`
-      : `of term ${asks.term}, its own of ${votes.term}`,
+      : `term ${asks.term}, its own has ${votes.term}`,
   );
 }
 
 const givesUp = (errand: Errand | undefined): string =>
-  errand === 'asks' ? 'for a rival of its term' : errand === 'refuses' ? 'after a refusal' : 'as its time runs out';
+  errand === 'asks' ? 'for a rival in its term' : errand === 'refuses' ? 'after a refusal' : 'when it times out';
 
 /** The term that a heartbeat or a vote of this event speaks of; the node's own elsewhere. */
 function termLed({ event, is }: Moment): number | string {
@@ -74,7 +74,7 @@ function endsLeadership(moment: Moment): Breach {
   if (was?.role === 'leader') {
     if (is.term !== was.term) return breach('new election', 'leader stands again:', standsAs(is));
     const rival = event.message && errandOf(event.message) === 'beats';
-    return breach('steps down', 'steps down', rival ? 'for a second leader' : 'with nothing wrong');
+    return breach('steps down', 'steps down', rival ? 'for a second leader' : 'for no reason');
   }
   const leader = leaderBefore(moment);
   if (leader === null || is.term === was?.term) return neverALeader();

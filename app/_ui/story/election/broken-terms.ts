@@ -11,13 +11,13 @@ const roles: ReadonlySet<unknown> = new Set(['Follower', 'Candidate', 'Leader'])
 export const brokenTerms: Breaches<Moment> = {
   'term-never-falls': ({ was, is, event }) => {
     const from = was?.term ?? diskOf(event)?.term ?? '–';
-    return breach(`back to ${is.term}`, 'its term falls', `from ${from} to ${is.term ?? '–'}`);
+    return breach(`back to ${is.term}`, 'its term drops', `from ${from} to ${is.term ?? '–'}`);
   },
   'higher-term-adopted': ({ is, event }) => {
     const term = event.message && termOf(event.message);
     if (typeof term === 'number' && term > (is.term ?? 0))
       return breach(`stays in ${is.term}`, `stays in term ${is.term}`, `despite term ${term}`);
-    if (is.role !== 'follower') return breach('no follower', `stays ${is.role}`, `despite term ${is.term}`);
+    if (is.role !== 'follower') return breach('not follower', `stays ${is.role}`, `despite term ${is.term}`);
     return breach('old vote kept', 'keeps its old vote', `in the new term ${is.term}`);
   },
   'older-term-refused': (moment) => {
@@ -25,14 +25,14 @@ export const brokenTerms: Breaches<Moment> = {
     const to = sentTo(moment, 'grants')[0];
     if (to !== undefined) return breach('older term', `votes in older term ${term}`, `for node ${to}`);
     if (sentTo(moment, 'accepts').length > 0)
-      return breach('older term', `heartbeat of old term ${term}`, 'is accepted');
+      return breach('older term', 'accepts a heartbeat', `from old term ${term}`);
     const changed = moment.was?.role === moment.is.role ? 'changes its vote' : `becomes ${moment.is.role}`;
-    return breach('older term', changed, `by a message of term ${term}`);
+    return breach('older term', changed, `on a term ${term} message`);
   },
   'reply-carries-current-term': ({ event, is }) => {
     const reply = event.sent?.find(({ type }) => type?.endsWith('Reply'));
     const term = reply && termOf(reply);
-    if (term === is.term) return breach('rejects leader', 'rejects the heartbeat', 'of its own term');
+    if (term === is.term) return breach('rejects leader', 'rejects the heartbeat', 'for its own term');
     return breach('wrong term', `answers with term ${term ?? '–'}`, `while in term ${is.term ?? '–'}`);
   },
   'durable-before-send': (moment) => {
@@ -47,12 +47,12 @@ export const brokenTerms: Breaches<Moment> = {
   'saved-vote-is-of-saved-term': (moment) => {
     const disk = diskOf(moment.event);
     const whom = disk?.vote === selfOf(moment) ? 'itself' : `node ${inLine(disk?.vote, 5)}`;
-    return breach('false on disk', 'false vote on disk:', `for ${whom}, term ${disk?.term ?? '–'}`);
+    return breach('wrong on disk', 'wrong vote on disk:', `for ${whom}, term ${disk?.term ?? '–'}`);
   },
   'state-well-formed': ({ event: { state } }) =>
     roles.has(state.state)
       ? breach('log changed', 'its log has changed')
-      : breach('no such state', `state is ${inLine(JSON.stringify(state.state), 15)}`),
+      : breach('invalid state', `state is ${inLine(JSON.stringify(state.state), 15)}`),
   'messages-well-formed': malformed,
   'candidacy-starts-new-term': falseStart,
 };
@@ -62,7 +62,7 @@ function malformed(moment: Moment): Breach {
   for (const { body } of moment.event.sent ?? []) {
     const sender = member(body, 'leaderId') ?? member(body, 'candidateId');
     if (sender !== undefined && sender !== selfOf(moment))
-      return breach('wrong name', 'speaks in the name', `of node ${inLine(sender, 8)}`);
+      return breach('wrong sender', 'claims to be', `node ${inLine(sender, 8)}`);
   }
   return breach('malformed', 'sends a message that', 'breaks the contract');
 }
@@ -74,7 +74,7 @@ function falseStart(moment: Moment): Breach {
   const [unasked] = leftOut(moment, 'asks');
   if (unasked !== undefined) return breach(`not asked: ${unasked}`, `does not ask node ${unasked}:`, standsAs(is));
   if (is.term !== (was?.term ?? 0) + 1) return breach('wrong term', `${before}, now`, standsAs(is));
-  if (is.vote !== selfOf(moment)) return breach('no own vote', 'no vote for itself, yet', standsAs(is));
+  if (is.vote !== selfOf(moment)) return breach('no self-vote', 'no vote for itself, yet', standsAs(is));
   const { body } = event.sent?.find((one) => errandOf(one) === 'asks') ?? {};
-  return breach('false log', 'false log in request:', logEndInWords(body) ?? 'no entry');
+  return breach('wrong log', 'wrong log in request:', logEndInWords(body) ?? 'no entry');
 }

@@ -11,33 +11,33 @@ const mostWithoutElection = 320;
 const compared = 9;
 
 /** The trace ends with the last event that happened; the six seconds after it are empty. */
-export const neverALeader = (): Breach => breach('never a leader', 'then never a leader');
+export const neverALeader = (): Breach => breach('no leader', 'no leader after this');
 
 export const brokenTiming: Breaches<Moment> = {
   'election-not-early': (moment) => {
     const reset = resetOf(moment);
-    if (!reset) return breach('too early', 'elected at its start:', standsAs(moment.is));
+    if (!reset) return breach('too early', 'election on startup:', standsAs(moment.is));
     return breach('too early', 'candidate too early:', sinceReset(moment, reset));
   },
   'election-not-late': (moment) => {
     const reset = resetOf(moment);
-    if (!reset) return breach('no election', 'then no election');
+    if (!reset) return breach('no election', 'no election after this');
     const stands = moment.is.term !== moment.was?.term && moment.is.role !== 'follower';
     if (stands) return breach('too late', 'candidate too late:', sinceReset(moment, reset));
-    return breach('no election', 'no election within the', `${mostWithoutElection} ms after ${resetInWords(reset)}`);
+    return breach('no election', 'no election in the', `${mostWithoutElection} ms after ${resetInWords(reset)}`);
   },
   'election-timeout-drawn-anew': (moment) => {
     const gaps = gapsBetweenElections(moment);
     if (gaps.length === 0) return null;
     const [least, most] = [Math.min(...gaps), Math.max(...gaps)];
     const apart = most - least < 1 ? inMs(most) : `${Math.round(least)}–${Math.round(most)} ms`;
-    return breach('no new delay', `always ${apart} apart:`, standsAs(moment.is));
+    return breach('same timeout', `always ${apart} apart:`, standsAs(moment.is));
   },
   'heartbeat-interval': (moment) => {
     const last = earlierWhere(moment, beats);
     if (!beats(moment)) return last && breach('no heartbeat', 'no heartbeat', `for ${gap(last, moment)}`);
     if (last && moment.event.at - last.event.at < leastBetweenHeartbeats)
-      return breach('too soon', 'next heartbeat already', `after ${gap(last, moment)}`);
+      return breach('too soon', 'next heartbeat', `after only ${gap(last, moment)}`);
     return breach('no heartbeat', 'then no more heartbeats');
   },
   'heartbeat-on-winning': (moment) =>
@@ -67,7 +67,7 @@ function resetInWords({ event, was, is }: Moment): string {
   if (was?.role === 'leader' && is.role !== 'leader') return 'leading';
   if (event.message && errandOf(event.message) === 'beats') return 'heartbeat';
   if (event.message && errandOf(event.message) === 'asks') return 'its vote';
-  return 'the last';
+  return 'last one';
 }
 
 function gapsBetweenElections(moment: Moment): number[] {

@@ -68,7 +68,7 @@ function wordsFor(moment: Moment): EventWords {
     case 'drop':
       return said('A message to it is lost');
     case 'duplicate':
-      return said('A message to it is doubled');
+      return said('A message to it is duplicated');
     case 'local':
     case 'send':
       return said('Acts', changes(moment).join(', '));

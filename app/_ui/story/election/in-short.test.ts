@@ -17,7 +17,7 @@ test('what one event sent is one phrase per kind, with all its receivers', () =>
   expect(said(votes(2, true))).toBe('grants 2');
   expect(said(votes(2, false))).toBe('refuses 2');
   expect(said(asks(1), beats(1))).toBe('asks 1, then heartbeat to 1');
-  expect(said(answers(1, true), answers(2, false))).toBe('confirms to 1, then rejects 2');
+  expect(said(answers(1, true), answers(2, false))).toBe('ack to 1, then rejects 2');
   expect(sentInShort(event({}), same)).toBe('');
 });
 
@@ -34,7 +34,7 @@ test('an event is named by what arrived, or by what it was', () => {
   expect(arrived(votes(1, true))).toBe('granted by 0');
   expect(arrived(votes(1, false))).toBe('refused by 0');
   expect(arrived(beats(1))).toBe('heartbeat from 0');
-  expect(arrived(answers(1, true))).toBe('confirmed by 0');
+  expect(arrived(answers(1, true))).toBe('ack from 0');
   expect(arrived(answers(1, false))).toBe('rejected by 0');
   expect(eventInShort(event({ kind: 'crash' }), same)).toBe('crash');
 });

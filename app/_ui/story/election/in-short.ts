@@ -15,7 +15,7 @@ const words: Readonly<Record<Errand, Short>> = {
   grants: { received: 'granted by', sends: 'grants' },
   refuses: { received: 'refused by', sends: 'refuses' },
   beats: { received: 'heartbeat from', sends: 'heartbeat to' },
-  accepts: { received: 'confirmed by', sends: 'confirms to' },
+  accepts: { received: 'ack from', sends: 'ack to' },
   rejects: { received: 'rejected by', sends: 'rejects' },
   other: { received: 'message from', sends: 'sends to' },
 };

@@ -37,7 +37,7 @@ export function electionMessage(message: TraceMessage, foreign: boolean): Messag
     case 'beats':
       return { label: ofTerm('heartbeat'), brief: 'heartbeat' };
     case 'accepts':
-      return { label: inTerm('heard'), brief: 'heard' };
+      return { label: inTerm('ack'), brief: 'ack' };
     case 'rejects':
       return { label: inTerm('rejected'), brief: 'rejected' };
     case 'other':

@@ -26,8 +26,8 @@ test('the story says when a partition begins and ends, and no fold hides that', 
   const told = linesOf(trace, new Set()).flatMap((line) => (line.kind === 'event' ? outcomes(trace)[line.index] : []));
   expect(told).toEqual([
     'no change',
-    'no change; by now the network is cut: 0 | 1',
-    'no change; by now the network is whole again',
+    'no change; by now the network is partitioned: 0 | 1',
+    'no change; by now the network has healed',
   ]);
 });
 

@@ -10,7 +10,7 @@ export function networkRemarks(trace: Trace, names: Names): ReadonlyMap<number, 
   const remarks = new Map<number, string[]>();
   const remark = (index: number, words: string) => remarks.set(index, [...(remarks.get(index) ?? []), words]);
   for (const index of eventsAfterCutChanges(trace)) {
-    const cut = cutInWords(trace, names, trace.events[index]!.at) ?? 'The network is whole again.';
+    const cut = cutInWords(trace, names, trace.events[index]!.at) ?? 'The network has healed.';
     remark(index, `by now ${cut.charAt(0).toLowerCase()}${cut.slice(1, -1)}`);
   }
   const passages = passagesOf(trace, new Set());

@@ -28,7 +28,7 @@ export function electionNotes(scene: Scene, states: readonly LaneState[], counte
     if (state.kind === 'up') notes.push(unsavedNote(name, state.event));
   }
   notes.push(logsNote(trace.events[index], names));
-  if (states.some(({ kind }) => kind === 'hidden')) notes.push('The judge plays the nodes without a state: only their messages are known.');
+  if (states.some(({ kind }) => kind === 'hidden')) notes.push('The judge plays the nodes that show no state, so only their messages appear.');
   return notes.filter((note) => note !== null).slice(0, mostNotes);
 } // prettier-ignore
 
@@ -38,7 +38,7 @@ function savedLateNote({ rule, causes, trace, names }: Scene, index: number): st
   const event = trace.events[index]!;
   const lost = unsaved(event);
   if (diskOf(event) === null || lost.term || lost.vote) return null;
-  return `The table shows the disk after this event, not at the moment when ${names.inText(event.node)} sent its message.`;
+  return `The table shows the disk after this event, not when ${names.inText(event.node)} sent its message.`;
 }
 
 /** For a request that the logs decide. */
@@ -47,12 +47,12 @@ function logsNote(event: TraceEvent | undefined, names: Names): string | null {
   if (event?.kind !== 'receive' || message?.type !== 'RequestVote') return null;
   const [asks, votes] = [logEndInWords(message.body), logEndInWords(ledger?.disk)];
   if (!asks || !votes || asks === votes) return null;
-  return `The log of ${names.inText(message.from)} ends with ${asks}, that of ${names.inText(event.node)} with ${votes}.`;
+  return `The log of ${names.inText(message.from)} ends with ${asks}; ${names.inText(event.node)}’s ends with ${votes}.`;
 }
 
 function unsavedNote(name: string, event: TraceEvent): string | null {
   const [memory, disk, lost] = [standingOf(event), diskOf(event), unsaved(event)];
-  if (disk && lost.term) return `${name} is in term ${memory.term}; its disk says ${disk.term}. A crash would take it back.`;
+  if (disk && lost.term) return `${name} is in term ${memory.term}; its disk says ${disk.term}. A crash would roll it back.`;
   if (!disk || !lost.vote) return null;
   const saved = typeof disk.vote === 'number' ? `a vote for ${disk.vote}` : 'no vote';
   return `${name} says that it voted for ${memory.vote as number}; its disk has ${saved}. A crash would let it vote again.`;

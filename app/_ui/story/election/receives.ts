@@ -9,11 +9,11 @@ import { said } from './said.ts';
 
 const arrived: Readonly<Record<Errand, string>> = {
   asks: 'RequestVote from',
-  grants: 'the vote of',
+  grants: 'a vote from',
   refuses: 'a refusal from',
   beats: 'a heartbeat from',
-  accepts: 'the answer to a heartbeat from',
-  rejects: 'a rejected heartbeat from',
+  accepts: 'a heartbeat reply from',
+  rejects: 'a heartbeat rejection from',
   other: 'a message from',
 };
 
@@ -29,7 +29,7 @@ export function receives(moment: Moment, message: TraceMessage): EventWords {
     return said(deed, tally, [tally], tally);
   }
   if (errand === 'grants' && is.role === 'leader' && changed.length === 0)
-    return said(deed, 'no change', ['leads already'], 'leads already');
+    return said(deed, 'no change', ['already leader'], 'already leader');
   return said(deed, changed.join(', ') || 'no change', changed, changeInShort(moment));
 }
 

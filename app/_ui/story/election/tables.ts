@@ -22,10 +22,10 @@ export function votesTable(states: readonly LaneState[], counted: Counted, byJud
       return { text: enumerated(votes) || 'none', changed, broken: side === 'given' && votes.length > 1 };
     });
   return {
-    title: `Votes ${which}, as ${byJudge ? 'the judge counted them' : 'its messages tell'}`,
+    title: `Votes ${which}, ${byJudge ? 'counted by the judge' : 'based on messages'}`,
     rows: [
       { name: 'given to', cells: cells('given') },
-      { name: 'held from', cells: cells('held') },
+      { name: 'received from', cells: cells('held') },
     ],
   };
 }

@@ -22,17 +22,17 @@ function unlikeBefore(moment: PaymentMoment): Breach {
   const before = isAnswer ? answerInWords(other.event.state.answer, other.event.state.body) : stored?.record?.response;
   if (!before || before === answered(moment))
     return breach(
-      'another answer',
-      `another answer than ${isAnswer ? `${letterOf(moment, other.event)}’s` : 'it had'}:`,
+      'answer differs',
+      `differs from ${isAnswer ? `${letterOf(moment, other.event)}’s` : 'before'}:`,
       `${answered(moment)}, other body`,
     );
   if (isAnswer && other.event.state.answer === event.state.answer && textIn(event.state.body, 'id') === null)
     return breach(
-      'without its id',
+      'id missing',
       `answers ${answered(moment)} without`,
       `${inLine(textIn(other.event.state.body, 'id') ?? 'the id', 10)}, unlike ${letterOf(moment, other.event)}`,
     );
-  const whose = isAnswer ? `unlike ${letterOf(moment, other.event)}’s` : 'stored was';
+  const whose = isAnswer ? `unlike ${letterOf(moment, other.event)}’s` : 'store has';
   return yetAnswers(moment, `${whose} ${before},`, `not ${before}`);
 }
 
@@ -49,7 +49,7 @@ function unfounded(moment: PaymentMoment): Breach {
 function noSuchCharge(moment: PaymentMoment): Breach {
   const { event, scene } = moment;
   const id = textIn(event.state.body, 'id');
-  if (id === null) return yetAnswers(moment, 'without a charge’s id,', 'no charge id');
+  if (id === null) return yetAnswers(moment, 'without a charge id,', 'no charge id');
   const move = scene.moves.find(({ charge }) => charge === id);
   const ordered = orderedBy(event);
   if (move && move.key !== event.state.key) return paidFor(moment, move.by);
@@ -59,7 +59,7 @@ function noSuchCharge(moment: PaymentMoment): Breach {
 }
 
 const paidFor = (moment: PaymentMoment, letter: string): Breach =>
-  yetAnswers(moment, `with the charge of ${letter},`, `charge of ${letter}`);
+  yetAnswers(moment, `with ${letter}’s charge,`, `${letter}’s charge`);
 
 const endings: Readonly<Record<string, [fact: string, brief: string]>> = {
   CARD_DECLINED: ['card was declined, yet', 'card declined'],
@@ -73,11 +73,11 @@ function despiteCharge(moment: PaymentMoment): Breach {
   const ended = earlier.findLast(({ kind, message }) => kind === 'receive' && message?.from === scene.processor);
   if (!ended?.message) {
     const isPending = earlier.some((one) => chargeAsked(one));
-    return isPending ? yetAnswers(moment, 'its charge runs, yet', 'charge runs') : yetAnswers(moment, 'its key is free, yet', 'key is free'); // prettier-ignore
+    return isPending ? yetAnswers(moment, 'charge pending, yet', 'charge pending') : yetAnswers(moment, 'its key is free, yet', 'key is free'); // prettier-ignore
   }
   const result = resultOf(ended.message);
   if (isError(ended.message)) return yetAnswers(moment, ...(endings[result] ?? ['its charge failed, yet', 'charge failed'])); // prettier-ignore
-  if (textIn(event.state.body, 'id')) return yetAnswers(moment, 'instead of 200 or 201,', 'no such status');
+  if (textIn(event.state.body, 'id')) return yetAnswers(moment, 'instead of 200 or 201,', 'wrong status');
   return yetAnswers(moment, `${result} was charged, yet`, 'was charged');
 }
 
@@ -89,8 +89,8 @@ function afterDeclined(moment: PaymentMoment): Breach {
 /** What a row of the submission's own table says is not in the trace. */
 const unlikeTheTable = (moment: PaymentMoment): Breach =>
   'answer' in moment.event.state
-    ? yetAnswers(moment, 'unlike its own table,', 'not as claimed')
-    : breach('not as claimed', 'unlike its own table');
+    ? yetAnswers(moment, 'contradicts its table,', 'not as claimed')
+    : breach('not as claimed', 'contradicts its table');
 
 export const brokenAnswers: Breaches<PaymentMoment> = {
   'answer-names-a-charge': noSuchCharge,
@@ -98,7 +98,7 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
   'answers-well-formed': (moment) =>
     typeof moment.event.state.answer === 'string'
       ? breach('unreadable', 'an unreadable answer')
-      : yetAnswers(moment, 'not in the contract:', 'no such status'),
+      : yetAnswers(moment, 'not in the contract:', 'wrong status'),
   'different-keys-are-different-payments': (moment) => paidFor(moment, otherLetter(moment)),
   'every-request-answered': ({ event, other }) =>
     breach('no answer', 'no answer', ...(other ? [`for ${Math.round((event.at - other.event.at) / 60_000)} minutes`] : [])), // prettier-ignore
@@ -106,8 +106,8 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
   'processor-failure-is-5xx': despiteCharge,
   'declined-is-final': afterDeclined,
   'headers-do-not-matter': (moment) => yetAnswers(moment, 'only headers differ, yet', 'same body'),
-  'member-order-does-not-matter': (moment) => yetAnswers(moment, 'the same members, yet', 'same body'),
-  'same-body-is-the-same-request': (moment) => yetAnswers(moment, 'the very same body, yet', 'same body'),
+  'member-order-does-not-matter': (moment) => yetAnswers(moment, 'the same fields, yet', 'same body'),
+  'same-body-is-the-same-request': (moment) => yetAnswers(moment, 'identical body, yet', 'same body'),
   'in-flight-duplicate-refused-or-waits': (moment) =>
     moment.other && 'answer' in moment.other.event.state
       ? unlikeBefore(moment)
@@ -118,5 +118,5 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
   'failure-modes-hold': unlikeTheTable,
   'four-failure-modes': unlikeTheTable,
   'never-rejects': () => breach('rejects', 'rejects', 'instead of answering'),
-  'stale-claim-recovered': (moment) => yetAnswers(moment, 'claim left behind, yet', 'claim left'),
+  'stale-claim-recovered': (moment) => yetAnswers(moment, 'claim abandoned, yet', 'stale claim'),
 };

@@ -23,18 +23,18 @@ export const brokenCalls: Breaches<PaymentMoment> = {
   'charge-is-what-was-asked': unlikeTheOrder,
   'one-create-at-a-time': (moment) => {
     const { other, event } = moment;
-    const whose = !other || other.event.node === event.node ? 'its own' : `${letterOf(moment, other.event)}’s`;
-    return yetCharges(moment, `${whose} charge runs, yet`, 'charges, too');
+    const whose = !other || other.event.node === event.node ? 'own' : `${letterOf(moment, other.event)}’s`;
+    return yetCharges(moment, `${whose} charge pending, yet`, 'also charges');
   },
   'no-reprocessing': (moment) => yetCharges(moment, 'after the final answer,', 'charges again'),
-  'other-body-refused': either('the body differs, yet', 'other body'),
-  'unavailable-is-503': either('store unavailable, yet', 'without store'),
+  'other-body-refused': either('the body differs, yet', 'body differs'),
+  'unavailable-is-503': either('store unavailable, yet', 'store down'),
   'left-claim-keeps-its-body': (moment) => {
     const claimed = moment.other && orderedBy(moment.other.event);
-    return yetCharges(moment, `claim is for ${claimed ? inMoney(claimed) : 'another'},`, 'other’s claim');
+    return yetCharges(moment, `claim is for ${claimed ? inMoney(claimed) : 'another'},`, 'not its claim');
   },
   'missing-key-refused': withoutKey,
-  'keys-live-24-hours': () => breach('key forgotten', 'its key is forgotten', 'before 24 hours are over'),
+  'keys-live-24-hours': () => breach('key forgotten', 'its key is forgotten', 'before 24 hours are up'),
   'young-claim-left-alone': (moment) => {
     const by = moment.event.message ? moment.scene.names.short(moment.event.message.from) : 'another';
     return breach('taken over', `only ${timeOf(ageOfClaim(moment), 'payments')} old,`, `claim taken over by ${by}`);
@@ -61,13 +61,13 @@ function movedAgain({ scene, index }: PaymentMoment): Breach | null {
   if (!move) return null;
   const all = scene.moves.filter(({ key, event }) => key === move.key && event <= index);
   const money = move.money ? inMoney(move.money) : 'money';
-  return breach('paid twice', `${money} once more:`, `${sumInMoney(all.flatMap((one) => one.money ?? []))} in all`);
+  return breach('paid twice', `${money} again:`, `${sumInMoney(all.flatMap((one) => one.money ?? []))} total`);
 }
 
 function withoutKey(moment: PaymentMoment): Breach {
   if (chargeAsked(moment.event)) return yetCharges(moment, 'without a key,', 'no key');
   const { key, answer } = moment.event.state;
-  if (answer === undefined) return breach('no key', 'has no key,', 'and claims it');
+  if (answer === undefined) return breach('no key', 'has no key,', 'yet inserts a claim');
   return breach(key ? 'has a key' : 'no key', key ? 'has a key, yet' : 'has no key, yet', `answers ${inLine(answer, 8)}`);
 } // prettier-ignore
 
@@ -91,7 +91,11 @@ function malformed({ event }: PaymentMoment): Breach {
   const isCreate = name === 'create';
   if (isCreate && textIn(call?.body, 'cardToken') === null) return breach('no cardToken', 'without a cardToken,', `calls ${name}`); // prettier-ignore
   if (!isCreate && !textIn(call?.body, 'key')) return breach('empty key', 'with an empty key,', `calls ${name}`);
-  return breach('wrong call', created === null ? 'with wrong arguments,' : 'with a wrong createdAt,', `calls ${name}`);
+  return breach(
+    'invalid call',
+    created === null ? 'with wrong arguments,' : 'with a wrong createdAt,',
+    `calls ${name}`,
+  );
 }
 
 /** By the times that the handlers wrote into the record, where the call says which claim it expects. */

@@ -22,12 +22,12 @@ export function moneyTable(moves: readonly Move[], index: number): StatePart {
 function chargeRow({ event, charge, at, by, money }: Move, index: number): StateRow {
   const cell = (text: string): StateCell => ({ text, changed: event === index });
   const amount = money ? inMoney(money) : '–';
-  return { name: charge || 'unheard of', cells: [cell(moment(at, 'payments')), cell(by), cell(amount)] };
+  return { name: charge || 'id unknown', cells: [cell(moment(at, 'payments')), cell(by), cell(amount)] };
 }
 
 function sumRow(moves: readonly Move[], key: string): StateRow {
   const same = moves.filter((one) => one.key === key);
   const twice = same.some(({ at }, place) => place > 0 && at - same[place - 1]!.at < keyLivesMs);
   const text = sumInMoney(same.flatMap(({ money }) => money ?? []));
-  return { name: `in all for ${keyInShort(key, 20)}`, cells: [{ text: '' }, { text: '' }, { text, broken: twice }] };
+  return { name: `total for ${keyInShort(key, 20)}`, cells: [{ text: '' }, { text: '' }, { text, broken: twice }] };
 }

@@ -42,7 +42,7 @@ export function orderInWords({ trace, starts }: PaymentsScene, index: number): O
   }
   if (same.amount !== state.amount) return order(amount, 'the same key,', `but ${amount}`);
   if (same.card !== state.card) return order('another card', 'the same key,', 'but another card');
-  if (state.members !== undefined) return order('sent again', 'the same, sent again,', 'members in another order');
-  if (state.headers !== undefined) return order('sent again', 'the same, sent again', 'with other headers');
-  return order('sent again', 'the same, sent again');
+  if (state.members !== undefined) return order('sent again', 'same request again,', 'fields reordered');
+  if (state.headers !== undefined) return order('sent again', 'same request again', 'with different headers');
+  return order('sent again', 'same request again');
 }

@@ -16,15 +16,15 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
       return { deed: `Arrives (${order.label.join(' ')})`, outcome, ...order };
     }
     case 'receive':
-      return { deed: `Hears ${heardInWords(event)}`, outcome, ...words };
+      return { deed: `Receives ${heardInWords(event)}`, outcome, ...words };
     case 'timer':
-      return { deed: 'Has slept', outcome, ...words };
+      return { deed: 'Wakes up', outcome, ...words };
     case 'crash': {
       const call = inLine(event.state.waitingFor, 8);
-      return { deed: 'Its server is killed', outcome: `before ${call} is answered`, label: ['server killed', `before ${call} answers`], brief: 'killed' }; // prettier-ignore
+      return { deed: 'Its server is killed', outcome: `before ${call} returns`, label: ['server killed', `before ${call} returns`], brief: 'killed' }; // prettier-ignore
     }
     default:
-      return 'answer' in event.state ? ends(event) : { deed: 'Goes on', outcome, ...words };
+      return 'answer' in event.state ? ends(event) : { deed: 'Continues', outcome, ...words };
   }
 }
 
@@ -62,11 +62,11 @@ function ends({ state }: TraceEvent): EventWords {
     const error = textIn(state, 'error') ?? 'an error';
     return { deed: 'Rejects', outcome: inLine(error, 80), label: ['rejects:', inLine(error, 24)], brief: 'rejects' };
   }
-  if (answer === 'none') return { deed: 'Is given up', outcome: 'no answer', label: ['no answer'], brief: 'no answer' };
+  if (answer === 'none') return { deed: 'Times out', outcome: 'no answer', label: ['no answer'], brief: 'no answer' };
   if (typeof answer === 'string')
-    return { deed: 'Answers', outcome: inLine(answer, 120), label: ['answers what nobody', 'can read'], brief: 'unreadable' };
+    return { deed: 'Answers', outcome: inLine(answer, 120), label: ['sends an unreadable', 'response'], brief: 'unreadable' };
   const words = answerInWords(answer, body);
-  const label = [`answers ${words}`, ...(lost === true ? ['but that is lost'] : [])];
-  const outcome = lost === true ? 'lost on its way' : body === undefined ? '' : inLine(body, 80);
+  const label = [`answers ${words}`, ...(lost === true ? ['but it is lost'] : [])];
+  const outcome = lost === true ? 'lost in transit' : body === undefined ? '' : inLine(body, 80);
   return { deed: `Answers ${words}`, outcome, label, brief: words };
 } // prettier-ignore

@@ -37,7 +37,7 @@ export function requestsAfter(scene: PaymentsScene): (index: number) => StatePar
     rows: lanes.map(({ lane, events, pendingAfter }) => {
       // What it answered stays, whatever wakes up or comes back later.
       const latest = Math.min(latestUpTo(events, index), endOf.get(lane) ?? Infinity);
-      const text = latest < 0 ? 'not here yet' : doing(scene, latest, pendingAfter(index));
+      const text = latest < 0 ? 'not arrived yet' : doing(scene, latest, pendingAfter(index));
       return { name: names.short(lane), cells: [{ text, changed: latest === index }] };
     }),
   });
@@ -49,9 +49,9 @@ function doing({ trace }: PaymentsScene, latest: number, waitsFor: readonly Aske
   if (state.answer === 'none') return 'never answered';
   if (typeof state.answer === 'string') return inLine(state.answer, 60);
   if ('answer' in state) return `answered ${answerInWords(state.answer, state.body)}${state.lost === true ? ', lost' : ''}`; // prettier-ignore
-  if (waitsFor.length === 0) return 'at work';
+  if (waitsFor.length === 0) return 'running';
   const since = moment(trace.events[waitsFor[0]!.from]!.at, 'payments');
-  return `waits for ${waitsFor.map(({ message }) => askInWords(message)).join(' and ')}, since ${since}`;
+  return `waiting for ${waitsFor.map(({ message }) => askInWords(message)).join(' and ')} since ${since}`;
 }
 
 /** By the asking message's id, the event in which its answer was heard. */

@@ -16,7 +16,7 @@ export function storeEvent(scene: PaymentsScene, index: number, message: TraceMe
   const write = scene.writeAt.get(index);
   if (!write) {
     const refused = answer !== undefined && resultOf(answer) === 'false';
-    return { deed, outcome, label: refused ? [`refused to ${letter}`] : [], brief: refused ? 'refused' : '' };
+    return { deed, outcome, label: refused ? [`refuses ${letter}`] : [], brief: refused ? 'refused' : '' };
   }
   const { record, before } = write;
   if (!record) return { deed, outcome, label: ['record deleted', `by ${letter}`], brief: 'deleted' };
@@ -40,9 +40,9 @@ function moved({ trace, moves, moveAt }: PaymentsScene, index: number): Outcome 
   const { money, key } = moveAt.get(index)!;
   const amount = money ? inMoney(money) : 'money';
   const sofar = moves.filter((one) => one.event <= index && one.key === key);
-  const all = sofar.length > 1 ? `${sumInMoney(sofar.flatMap((one) => one.money ?? []))} in all` : null;
+  const all = sofar.length > 1 ? `${sumInMoney(sofar.flatMap((one) => one.money ?? []))} total` : null;
   const answer = event.sent?.[0];
-  const unheard = !answer ? 'nobody hears of it' : isError(answer) ? `but ${failureOf(answer).label}` : null;
+  const unheard = !answer ? 'reply not received' : isError(answer) ? `but ${failureOf(answer).label}` : null;
   const outcome = [`${amount} charged`, all, answerInText(event)].filter((part) => part !== null).join(', ');
   return { outcome, label: [`${amount} charged`, all ?? unheard].filter((line) => line !== null), brief: amount };
 }
@@ -58,6 +58,6 @@ function unmoved(event: TraceEvent): Outcome {
 
 function answerInText({ sent }: TraceEvent): string {
   const answer = sent?.[0];
-  if (!answer) return 'nobody hears the answer';
+  if (!answer) return 'the reply is never received';
   return isError(answer) ? failureOf(answer).label : `answers ${resultOf(answer)}`;
 }

@@ -27,14 +27,14 @@ function notesAfter({ trace, moves, moveAt, writeAt }: PaymentsScene, index: num
   const notes: string[] = [];
   const { record, before } = writeAt.get(index) ?? {};
   if (record && before && before.by !== record.by)
-    notes.push(`Request ${record.by} wrote over the record of request ${before.by}.`);
+    notes.push(`Request ${record.by} overwrote request ${before.by}’s record.`);
   notes.push(...expiryNotes(writeAt.values(), index, trace.events[index]?.at ?? 0));
   const move = moveAt.get(index);
   if (!move) return notes;
   const earlier = moves.find(({ event, key }) => event < index && key === move.key);
   if (earlier && move.at - earlier.at < keyLivesMs)
-    notes.push(`Money had moved for this key already, at ${moment(earlier.at, 'payments')}.`);
-  if (!trace.events[index]!.sent?.length) notes.push('The money has moved, and nobody hears of it.');
+    notes.push(`Money had already moved for this key at ${moment(earlier.at, 'payments')}.`);
+  if (!trace.events[index]!.sent?.length) notes.push('The money has moved, but the handler never finds out.');
   return notes;
 }
 
@@ -42,5 +42,5 @@ function notesAfter({ trace, moves, moveAt, writeAt }: PaymentsScene, index: num
 function expiryNotes(writes: Iterable<Write>, index: number, at: number): string[] {
   const last = [...writes].findLast(({ event }) => event <= index);
   if (!last?.record || living(last.record, at)) return [];
-  return [`The record of ${keyInShort(last.key, 28)} expired at ${moment(last.record.expires!, 'payments')}.`];
+  return [`The record for ${keyInShort(last.key, 28)} expired at ${moment(last.record.expires!, 'payments')}.`];
 }

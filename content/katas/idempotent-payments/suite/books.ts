@@ -222,7 +222,7 @@ export function createBooks(schedule: Schedule): Books {
       owners.delete(before.key);
       const was = kept.get(before.key);
       if (!was || at >= was.until) return;
-      overwrites.push({ call, was, words: 'nothing: the key was deleted' });
+      overwrites.push({ call, was, words: 'deleted it' });
       kept.delete(before.key);
     },
 
@@ -259,10 +259,10 @@ export function createBooks(schedule: Schedule): Books {
 const sameAnswer = (one: StoredResponse | null, other: StoredResponse | null): boolean =>
   one === null || other === null ? one === other : sameResponse(one, other);
 
-/** What a completed record was made, in words that complete "made it …". */
+/** What a request did to a completed record, in words that complete "request B …". */
 function wordsFor({ status, response }: Entry): string {
-  if (status === 'in_progress') return 'in_progress';
-  return response ? `an answer with status ${response.status}` : 'completed without an answer';
+  if (status === 'in_progress') return 'set it back to in_progress';
+  return response ? `overwrote its response with status ${response.status}` : 'removed its response';
 }
 
 /** Calls of one handler that are all written down. */

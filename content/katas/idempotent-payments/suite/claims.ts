@@ -59,7 +59,8 @@ function readClaim(subject: Subject, value: unknown, row: number): Claim {
   const what = `failureModes[${row}]`;
   const parts = readParts(subject, what, value, ['fault', 'response', 'retryResponse', 'charges', 'because']);
   const fault = faultNames.find((name) => name === parts.fault);
-  if (!fault) throw new Malformed(`${what}.fault is ${described(parts.fault)}, which is none of the contract's faults`);
+  if (!fault)
+    throw new Malformed(`${what}.fault is ${described(parts.fault)}, which is not one of the contract’s faults`);
   const { because, charges } = parts;
   if (typeof because !== 'string' || because.trim() === '')
     throw new Malformed(`${what}.because is ${described(because)}, not a sentence`);
@@ -106,12 +107,13 @@ const aboutTheCharge = faultNames.filter((name) => /charge|in-flight/.test(name)
 const cameAbout = ({ fault, history }: Tested): boolean =>
   !aboutTheCharge.includes(fault) || history.calls.some(({ name, request }) => name === 'create' && request === 0);
 
-const told = (status: number | null): string => (status === null ? 'no answer' : String(status));
+const told = (status: number | null): string => (status === null ? 'no response' : String(status));
 
 export const failureModesHold = invariant<Tested>({
   id: 'failure-modes-hold',
   title: 'Every row of the failure-mode table is true',
-  explanation: 'Of this very handler. A false claim is worse than a missing one: somebody will rely on it.',
+  explanation:
+    'Each row must describe your own handler. A false claim is worse than a missing one, because someone will rely on it.',
   source: 'the contract: “Every row must hold”',
   check(tested): Finding | null {
     const { table, fault, history } = tested;
@@ -121,13 +123,13 @@ export const failureModesHold = invariant<Tested>({
       const [first, second] = history.runs as [Run, Run];
       const row = `Row ${claim.row + 1} of failureModes (${fault})`;
       if (!cameAbout(tested))
-        return finding`${row} cannot be tried: the handler of request A, which came ${when(first.startedIn, first.arrivedAt)}, never called create.`;
+        return finding`${row} cannot be tested: the handler of request A, which arrived ${when(first.startedIn, first.arrivedAt)}, never called create.`;
       if (claim.response !== outcome.response)
-        return finding`${row} says that the first request's answer is ${told(claim.response)}. ${Name(first)} came to ${told(outcome.response)} ${when(first.endedIn, first.endedAt)}.`;
+        return finding`${row} says that the first request gets ${told(claim.response)}. ${Name(first)} got ${told(outcome.response)} ${when(first.endedIn, first.endedAt)}.`;
       if (claim.retryResponse !== outcome.retryResponse)
-        return finding`${row} says that the second request's answer is ${told(claim.retryResponse)}. ${Name(second)} came to ${told(outcome.retryResponse)} ${when(second.endedIn, second.endedAt)}.`;
+        return finding`${row} says that the second request gets ${told(claim.retryResponse)}. ${Name(second)} got ${told(outcome.retryResponse)} ${when(second.endedIn, second.endedAt)}.`;
       if (claim.charges !== outcome.charges)
-        return finding`${row} says that money moves ${times(claim.charges)}. It moved ${times(outcome.charges)}, as the ledger said ${when(second.endedIn, second.endedAt)}.`;
+        return finding`${row} says that money moves ${times(claim.charges)}. It moved ${times(outcome.charges)}, according to the ledger ${when(second.endedIn, second.endedAt)}.`;
     }
     return null;
   },
@@ -137,15 +139,15 @@ const times = (count: number): string => (count === 1 ? 'once' : `${count} times
 
 export const fourFailureModes = invariant<Tested>({
   id: 'four-failure-modes',
-  title: 'A failure-mode table of four different faults',
-  explanation: 'Whoever runs this service wants to know what it does when things go wrong, and why that is safe.',
+  title: 'The failure-mode table covers four different faults',
+  explanation: 'The people who run this service need to know what it does when things go wrong, and why that is safe.',
   source: 'the contract: “Rows for at least four different faults”',
   check({ table, history }) {
     const shown = new Citation(Math.max(0, history.happenings.length - 1), 'one of the contract’s faults is shown');
     if (table.malformed !== null) return finding`The table cannot be read: ${table.malformed} (${shown}).`;
     const faults = new Set(table.claims.map(({ fault }) => fault));
     if (faults.size >= faultsMin) return null;
-    return finding`The table has rows for ${faults.size} different faults, and at least ${faultsMin} are asked for (${shown}).`;
+    return finding`The table has rows for ${faults.size} different faults, but needs at least ${faultsMin} (${shown}).`;
   },
 });
 

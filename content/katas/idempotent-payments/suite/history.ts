@@ -113,7 +113,7 @@ export interface Completion {
 export interface Overwrite {
   call: Call;
   was: Completion;
-  /** In words that complete "made it …". */
+  /** In words that complete "request B …". */
   words: string;
 }
 

@@ -298,7 +298,7 @@ describe('what is found', () => {
     if (result.kind === 'crashed') throw new Error(result.error);
     const [worst] = result.violations;
     expect(worst?.message).toBe(
-      'The charge of request A timed out at 128 ms after it had moved the money, and request B moved it again at 10.3 s, without a downstream idempotencyKey.',
+      'The charge for request A timed out at 128 ms after it had moved the money, and request B moved it again at 10.3 s, without a downstream idempotencyKey.',
     );
     const { schedule, trace, causes, violatedAt } = worst!.counterexample;
     expect(schedule.map(({ kind }) => kind)).toEqual(['request', 'request', 'charge-fails']);

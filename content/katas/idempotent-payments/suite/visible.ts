@@ -19,9 +19,10 @@ export function* visible(subject: Subject): Steps<RunResult> {
   const history = yield* playSchedule(shown, subject, silent);
   const complaints = history.runs.flatMap((run): string[] => {
     const { end } = run;
-    if (end.kind === 'rejected') return [`${Name(run)} was not answered: its handler rejected with ${end.error}.`];
-    if (end.kind === 'misanswered') return [`${Name(run)}'s answer cannot be read: the ${end.words}.`];
-    if (end.kind === 'unanswered') return [`${Name(run)} had no answer within ${clock(run.endedAt - run.arrivedAt)}.`];
+    if (end.kind === 'rejected') return [`${Name(run)} got no response: its handler rejected with ${end.error}.`];
+    if (end.kind === 'misanswered') return [`${Name(run)}’s response cannot be read: the ${end.words}.`];
+    if (end.kind === 'unanswered')
+      return [`${Name(run)} got no response within ${clock(run.endedAt - run.arrivedAt)}.`];
     return [];
   });
   return { kind: 'ran', trace: traceOf(history), complaints };

@@ -42,7 +42,7 @@ export function keyText({ plan }: Run): string {
   const key = plan.key ?? '';
   if (/[\p{M}\uff00-\uffef]/u.test(key))
     return `"${key.replace(/[\p{M}\uff00-\uffef]/gu, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
-  return key.length <= 40 ? JSON.stringify(key) : `"${key.slice(0, 8)}…${key.slice(-8)}" of ${key.length} characters`;
+  return key.length <= 40 ? JSON.stringify(key) : `"${key.slice(0, 8)}…${key.slice(-8)}" (${key.length} characters)`;
 }
 
 /** "201 with the body {…}", cut where it is long. */

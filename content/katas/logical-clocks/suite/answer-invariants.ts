@@ -7,8 +7,8 @@ import { stampText } from './stamp.ts';
 const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);
 const again = (answer: Answer, read: ReadPairs) => {
-  if (read === answer.second) return ' when asked a second time about an equal trace';
-  return read === answer.afterAnother ? ' when it was asked about another trace before' : '';
+  if (read === answer.second) return ' when called a second time with an equal trace';
+  return read === answer.afterAnother ? ' after an earlier call with a different trace' : '';
 };
 
 /** The first answer that breaks the rule, of all. */
@@ -17,32 +17,32 @@ const ofAny = (check: (answer: Answer, read: ReadPairs) => Finding | null) => (a
 
 export const traceLeftAsGiven = invariant<Answer>({
   id: 'trace-left-as-given',
-  title: 'A trace that is asked about stays as it was',
-  explanation: 'Whoever asks goes on using it.',
+  title: 'The input trace is not modified',
+  explanation: 'The caller still needs it afterwards.',
   source: 'the contract: `readonly TraceEvent[]`',
   check: ({ asked, changedLine }) =>
-    changedLine === null ? null : finding`After ${asked} the trace it was given differs from what was handed over, first in ${theEvent(changedLine)}.`, // prettier-ignore
+    changedLine === null ? null : finding`${asked} modified the trace it was given, starting with ${theEvent(changedLine)}.`, // prettier-ignore
 });
 
 export const answersWellFormed = invariant<Answer>({
   id: 'answers-well-formed',
-  title: 'An answer is a list of pairs of indices',
-  explanation: 'Each a pair of integers that are indices into the trace.',
+  title: 'The result is a list of index pairs',
+  explanation: 'Each pair holds two integer indices into the trace.',
   source: 'the contract: concurrentPairs, verify',
   check: ofAny((answer, read) => {
     const { asked, given } = answer;
     const events = given.history.length;
     if (read.malformed !== null)
-      return finding`What ${asked} answered${again(answer, read)} cannot be read: ${read.malformed} (the trace is shown ${nowhere(answer, 'to its end')}).`;
+      return finding`The result of ${asked}${again(answer, read)} cannot be read: ${read.malformed} (the trace is shown ${nowhere(answer, 'to its end')}).`;
     const outside = read.pairs.find(([a, b]) => a >= events || b >= events);
     if (!outside) return null;
-    return finding`${asked} answered${again(answer, read)} with the pair ${vectorText(outside)}, and the trace ends ${nowhere(answer, `with event ${events - 1}`)}.`;
+    return finding`${asked} returned the pair ${vectorText(outside)}${again(answer, read)}, but the trace ends ${nowhere(answer, `with event ${events - 1}`)}.`;
   }),
 });
 
 export const concurrentPairsAreConcurrent = invariant<Answer>({
   id: 'concurrent-pairs-are-concurrent',
-  title: 'No pair that is ordered is called concurrent',
+  title: 'No ordered pair is reported as concurrent',
   explanation:
     'Two events are concurrent when neither vector is less than the other; an event is not concurrent with itself.',
   source: 'Mattern 1988, section 4',
@@ -51,8 +51,8 @@ export const concurrentPairsAreConcurrent = invariant<Answer>({
     if (!wrong) return null;
     const [a, b] = wrong;
     if (a === b)
-      return finding`${answer.asked} pairs ${theEvent(a)} with itself${again(answer, read)}: a pair is of two events.`;
-    return finding`${answer.asked} calls ${theEvent(a)} and ${theEvent(b)} concurrent${again(answer, read)}, and their vectors ${vectorsOf(answer, a, b)} are ordered.`;
+      return finding`${answer.asked} pairs ${theEvent(a)} with itself${again(answer, read)}: a pair needs two different events.`;
+    return finding`${answer.asked} calls ${theEvent(a)} and ${theEvent(b)} concurrent${again(answer, read)}, but their vectors ${vectorsOf(answer, a, b)} are ordered.`;
   }),
 });
 
@@ -60,7 +60,7 @@ export const concurrentPairsComplete = invariant<Answer>({
   id: 'concurrent-pairs-complete',
   title: 'Every concurrent pair is found',
   explanation:
-    'Also far apart in the trace, and also where the Lamport counters differ: these order events that have no order.',
+    'This includes events that are far apart in the trace or have different Lamport counters: Lamport counters order even concurrent events.',
   source: 'Mattern 1988, section 4; Lamport 1978 on the converse of the clock condition',
   check: ofAny((answer, read) => {
     const missing = notIn(read.pairs.map(sorted), answer.right);
@@ -72,8 +72,8 @@ export const concurrentPairsComplete = invariant<Answer>({
 
 export const verifyReportsOnlyFaults = invariant<Answer>({
   id: 'verify-reports-only-faults',
-  title: 'verify() reports nothing that is in order',
-  explanation: 'Only pairs of which the first happened before the second, and whose stamps do not say so.',
+  title: 'verify() reports no false positives',
+  explanation: 'It reports a pair only if the first event happened before the second and their stamps do not show it.',
   source: 'the contract: verify',
   check: ofAny((answer, read) => {
     const wrong = notIn(answer.right, read.pairs, answer);
@@ -81,47 +81,45 @@ export const verifyReportsOnlyFaults = invariant<Answer>({
     const [a, b] = wrong;
     const { before } = answer.given.truth;
     if (a !== b && before(a, b))
-      return finding`verify() reports ${theEvent(a)} and ${theEvent(b)}${again(answer, read)}, and nothing is wrong with them: ${stampsOf(answer, a, b)}.`;
+      return finding`verify() reports ${theEvent(a)} and ${theEvent(b)}${again(answer, read)}, but nothing is wrong with them: ${stampsOf(answer, a, b)}.`;
     const why =
-      a !== b && before(b, a)
-        ? 'it is the second that happened before the first'
-        : 'the first did not happen before the second';
-    return finding`verify() reports ${theEvent(a)} and ${theEvent(b)}${again(answer, read)}, and ${why}, so their stamps need not be in order.`;
+      a !== b && before(b, a) ? 'the second happened before the first' : 'the first did not happen before the second';
+    return finding`verify() reports ${theEvent(a)} and ${theEvent(b)}${again(answer, read)}, but ${why}, so their stamps need not be in order.`;
   }),
 });
 
 export const verifyReportsEveryFault = invariant<Answer>({
   id: 'verify-reports-every-fault',
-  title: 'verify() reports every pair whose stamps deny its order',
+  title: 'verify() reports every pair whose stamps contradict its order',
   explanation:
-    'Process order, a send before its receive, and everything that follows from these transitively, with both clocks.',
+    'It checks both clocks against process order, each send before its receive, and everything that follows transitively.',
   source: 'Lamport 1978, the clock condition; Mattern 1988, theorem 10',
   check: ofAny((answer, read) => {
     const missing = notIn(read.pairs, answer.right);
     if (!missing) return null;
     const [a, b] = missing;
-    return finding`verify() does not report ${theEvent(a)} and ${theEvent(b)}${again(answer, read)}: the first happened before the second, and their stamps, ${stampsOf(answer, a, b)}, deny it.`;
+    return finding`verify() does not report ${theEvent(a)} and ${theEvent(b)}${again(answer, read)}: the first happened before the second, but their stamps (${stampsOf(answer, a, b)}) contradict that.`;
   }),
 });
 
 export const pairsInOrderOnce: Invariant<Answer> = invariant({
   id: 'pairs-in-order-once',
-  title: 'Pairs are sorted, each once, the right way round',
-  explanation: 'By first index, then by second; concurrent pairs with the smaller index first.',
+  title: 'Pairs are sorted, unique and the right way round',
+  explanation: 'Sort by first index, then by second. In a concurrent pair, the smaller index comes first.',
   source: 'the contract: “Sorted by i, then j” and “Sorted by a, then b”',
   check: ofAny((answer, read) => {
     const { pairs } = read;
     const backward = answer.asked === 'concurrentPairs()' ? pairs.find(([i, j]) => i > j) : undefined;
     if (backward) {
       const [later, earlier] = backward;
-      return finding`${answer.asked} answers${again(answer, read)} with the pair ${vectorText(backward)}, of ${theEvent(later)} and ${theEvent(earlier)}: the smaller index comes first.`;
+      return finding`${answer.asked} returns ${vectorText(backward)} for ${theEvent(later)} and ${theEvent(earlier)}${again(answer, read)}: the smaller index must come first.`;
     }
     const index = pairs.findIndex((pair, at) => at > 0 && compare(pairs[at - 1]!, pair) >= 0);
     if (index < 0) return null;
     const [earlier, later] = [pairs[index - 1]!, pairs[index]!];
     if (compare(earlier, later) === 0)
       return finding`${answer.asked} lists the pair of ${theEvent(later[0])} and ${theEvent(later[1])} twice${again(answer, read)}.`;
-    return finding`${answer.asked} lists ${vectorText(earlier)} before ${vectorText(later)}${again(answer, read)}, the pair of ${theEvent(later[0])} and ${theEvent(later[1])}: pairs are sorted by their first index, then by their second.`;
+    return finding`${answer.asked} lists ${vectorText(earlier)} before ${vectorText(later)}, the pair of ${theEvent(later[0])} and ${theEvent(later[1])}${again(answer, read)}: pairs must be sorted by their first index, then by their second.`;
   }),
 });
 

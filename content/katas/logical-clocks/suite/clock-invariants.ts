@@ -18,9 +18,8 @@ function firstOf(execution: Clocked, check: (tick: number) => Finding | null): F
 
 export const ownEntryCountsEvents = invariant<Clocked>({
   id: 'own-entry-counts-events',
-  title: 'The own entry counts the own events',
-  explanation:
-    'Whatever happens to a process, a receive too, adds one to its own entry, once. The entry is its count of events.',
+  title: 'A process’s own entry counts its events',
+  explanation: 'Every event, including a receive, adds exactly one to the process’s own entry.',
   source: 'Fidge 1988, rule 2; Mattern 1988, section 4',
   check: (execution) =>
     firstOf(execution, (tick) => {
@@ -28,14 +27,14 @@ export const ownEntryCountsEvents = invariant<Clocked>({
       const before = clockBefore(execution, tick).vector[process]!;
       const own = clock.vector[process]!;
       if (own === before + 1) return null;
-      return finding`Process ${process} had its ${ordinal(eventsOf(execution, tick))} event, a ${kind === 'local' ? 'local one' : kind}, ${at(tick, execution.events[tick])}, and its own entry ${course(before, own)}: every event adds one to the entry of the process it happens to.`;
+      return finding`Process ${process} had its ${ordinal(eventsOf(execution, tick))} event, a ${kind === 'local' ? 'local one' : kind}, ${at(tick, execution.events[tick])}, and its own entry ${course(before, own)}: every event must add one to the process’s own entry.`;
     }),
 });
 
 export const onlyOwnEntryMoves = invariant<Clocked>({
   id: 'only-own-entry-moves',
-  title: 'A process learns of others by messages alone',
-  explanation: 'A local event or a send tells a process nothing new about anybody else.',
+  title: 'A process learns about others only through messages',
+  explanation: 'A local event or a send tells a process nothing new about other processes.',
   source: 'Fidge 1988, rules 2 and 3',
   check: (execution) =>
     firstOf(execution, (tick) => {
@@ -44,15 +43,14 @@ export const onlyOwnEntryMoves = invariant<Clocked>({
       const before = clockBefore(execution, tick).vector;
       const entry = clock.vector.findIndex((value, index) => index !== process && value !== before[index]);
       if (entry < 0) return null;
-      return finding`A ${kind} event of process ${process} ${at(tick, execution.events[tick])} moved its entry for process ${entry} from ${before[entry]!} to ${clock.vector[entry]!}: only a message can tell it about another process.`;
+      return finding`A ${kind} event on process ${process} ${at(tick, execution.events[tick])} moved its entry for process ${entry} from ${before[entry]!} to ${clock.vector[entry]!}: only a message can tell it about another process.`;
     }),
 });
 
 export const mergeTakesMaximum = invariant<Clocked>({
   id: 'merge-takes-maximum',
   title: 'A receive takes the larger of each entry',
-  explanation:
-    'What the receiver knew and what the message knew are both known afterwards; neither replaces the other.',
+  explanation: 'The receiver keeps what it knew and adds what the message carried. Neither vector replaces the other.',
   source: 'Fidge 1988, rule 4; Mattern 1988, section 4',
   check: (execution) =>
     firstOf(execution, (tick) => {
@@ -63,28 +61,28 @@ export const mergeTakesMaximum = invariant<Clocked>({
       const larger = (entry: number) => Math.max(before[entry]!, carried[entry]!);
       const entry = clock.vector.findIndex((value, index) => index !== process && value !== larger(index));
       if (entry < 0) return null;
-      return finding`The message sent ${at(sentAt)} carried ${carried[entry]!} for process ${entry}, and process ${process} had ${before[entry]!} for it; after receiving it ${at(tick, execution.events[tick])} it has ${clock.vector[entry]!}, not ${larger(entry)}: a receive takes the larger of each entry.`;
+      return finding`The message sent ${at(sentAt)} carried ${carried[entry]!} for process ${entry}, and process ${process} had ${before[entry]!} in that entry. After the receive ${at(tick, execution.events[tick])}, it has ${clock.vector[entry]!}, not ${larger(entry)}: a receive takes the larger of each entry.`;
     }),
 });
 
 export const lamportAdvancesByOne = invariant<Clocked>({
   id: 'lamport-advances-by-one',
   title: 'A local event or a send adds one to the Lamport counter',
-  explanation: 'Where there is no message there is nothing else to exceed.',
+  explanation: 'With no incoming message, the counter only needs to exceed its previous value.',
   source: 'Lamport 1978, IR1',
   check: (execution) =>
     firstOf(execution, (tick) => {
       const { process, kind, clock } = execution.events[tick]!;
       const before = clockBefore(execution, tick).lamport;
       if (kind === 'receive' || clock.lamport === before + 1) return null;
-      return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its Lamport counter ${course(before, clock.lamport)}: such an event adds one to it.`;
+      return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its Lamport counter ${course(before, clock.lamport)}: it must go up by one.`;
     }),
 });
 
 export const lamportExceedsBoth = invariant<Clocked>({
   id: 'lamport-exceeds-both',
-  title: 'A receive is later than its send and than all before it',
-  explanation: 'First the larger of the two counters, then one more.',
+  title: 'A receive is later than its send and the process’s earlier events',
+  explanation: 'Take the larger of the two counters, then add one.',
   source: 'Lamport 1978, IR2',
   check: (execution) =>
     firstOf(execution, (tick) => {
@@ -94,7 +92,7 @@ export const lamportExceedsBoth = invariant<Clocked>({
       const carried = execution.events[sentAt]!.stamp.lamport;
       const due = Math.max(before, carried) + 1;
       if (clock.lamport === due) return null;
-      return finding`Process ${process}, at Lamport ${before}, received a message sent ${at(sentAt)} with Lamport ${carried}, and its counter is ${clock.lamport} after the receive ${at(tick, execution.events[tick])}, not ${due}: it becomes one more than the larger of the two.`;
+      return finding`Process ${process}, at Lamport ${before}, received a message sent ${at(sentAt)} with Lamport ${carried}. Its counter is ${clock.lamport} after the receive ${at(tick, execution.events[tick])}, not ${due}: it must be one more than the larger of the two.`;
     }),
 });
 
@@ -103,7 +101,7 @@ export const vectorOrderIsCausality = invariant<Clocked>({
   title: 'V(a) < V(b) exactly when a happened before b',
   // Cites no line: either stamp may be the wrong one.
   explanation:
-    'The property vector clocks exist for. Happened-before is computed from the schedule, never from anybody’s clocks.',
+    'This is what vector clocks are for. The judge computes happened-before from the schedule, never from your clocks.',
   source: 'Mattern 1988, theorem 10; Fidge 1988, section 3',
   check(execution) {
     const { events, truth } = execution;
@@ -115,9 +113,9 @@ export const vectorOrderIsCausality = invariant<Clocked>({
         const ordered = truth.before(earlier, later);
         const order = vectorOrder(a.stamp.vector, b.stamp.vector);
         if (ordered && order !== 'before')
-          return finding`The event of process ${a.process} ${at(earlier)} happened before that of process ${b.process} ${at(later)}, yet their vectors ${vectorText(a.stamp.vector)} and ${vectorText(b.stamp.vector)} do not say so: V(a) < V(b) must hold exactly when a happened before b.`;
+          return finding`The event on process ${a.process} ${at(earlier)} happened before the one on process ${b.process} ${at(later)}, yet their vectors ${vectorText(a.stamp.vector)} and ${vectorText(b.stamp.vector)} do not show it: V(a) < V(b) must hold exactly when a happened before b.`;
         if (!ordered && order !== 'concurrent')
-          return finding`The events of process ${a.process} ${at(earlier)} and of process ${b.process} ${at(later)} are concurrent, yet their vectors ${vectorText(a.stamp.vector)} and ${vectorText(b.stamp.vector)} are ${order === 'equal' ? 'equal' : 'ordered'}: V(a) < V(b) must hold exactly when a happened before b.`;
+          return finding`The events on process ${a.process} ${at(earlier)} and process ${b.process} ${at(later)} are concurrent, yet their vectors ${vectorText(a.stamp.vector)} and ${vectorText(b.stamp.vector)} are ${order === 'equal' ? 'equal' : 'ordered'}: V(a) < V(b) must hold exactly when a happened before b.`;
       }
       return null;
     });
@@ -126,7 +124,7 @@ export const vectorOrderIsCausality = invariant<Clocked>({
 
 /** "stayed 2", "went from 2 to 4". */
 const course = (before: number, after: number) =>
-  before === after ? `stayed ${after}` : `went from ${before} to ${after}`;
+  before === after ? `stayed at ${after}` : `went from ${before} to ${after}`;
 
 /** How many events the process has had, this one included. */
 function eventsOf(execution: Clocked, tick: number): number {

@@ -22,12 +22,12 @@ export const ticks = 50;
 
 /** Of one run, events that are shown: what many lack cannot be seen in one. */
 export const shown = 12;
-const beginning = new Citation(shown - 1, 'the beginning of one is shown');
+const beginning = new Citation(shown - 1, 'the start of one run is shown');
 
 export const everyKindOccurs = invariant<Runs>({
   id: 'every-kind-occurs',
-  title: 'Every process does everything',
-  explanation: 'With two processes or more, each has local events, sends and receives over many runs.',
+  title: 'Every process has every kind of event',
+  explanation: 'With two or more processes, each has local events, sends and receives over many runs.',
   source: 'the contract: “Over many runs every process and every kind of event occurs”',
   check(all) {
     const { processes, traces } = all;
@@ -45,7 +45,7 @@ export const everyKindOccurs = invariant<Runs>({
 export const everyPairExchangesMessages = invariant<Runs>({
   id: 'every-pair-exchanges-messages',
   title: 'Every process gets messages from every other',
-  explanation: 'The receiver of a send is a random other process: any of them.',
+  explanation: 'Each send picks its receiver at random from all the other processes.',
   source: 'the contract: “sends to a random other process”',
   check(all) {
     const { processes, traces } = all;
@@ -58,7 +58,7 @@ export const everyPairExchangesMessages = invariant<Runs>({
     for (let from = 0; from < processes && traces.length > 0; from++)
       for (let to = 0; to < processes; to++)
         if (from !== to && !seen.has(`${from} ${to}`))
-          return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${to} never received a message from process ${from} (${beginning}): a send goes to any other process.`;
+          return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${to} never received a message from process ${from} (${beginning}): a send can go to any other process.`;
     return null;
   },
 });
@@ -71,8 +71,8 @@ const leastShare = 0.3;
 
 export const anyProcessMayComeNext = invariant<Runs>({
   id: 'any-process-may-come-next',
-  title: 'Each tick a random process',
-  explanation: 'Taking turns is no choice: after any process any process may come, itself included.',
+  title: 'Each tick picks a random process',
+  explanation: 'Round robin is not random: any process can come next, including the one that just ran.',
   source: 'the contract: “each tick one random process”',
   check(all) {
     const { processes, traces } = all;
@@ -84,8 +84,8 @@ export const anyProcessMayComeNext = invariant<Runs>({
       for (let next = 0; next < processes; next++) {
         const times = after[process]![next]!;
         if (times > 0 && times * processes >= turns * leastShare) continue;
-        const often = times === 0 ? 'never' : `only ${times} times in ${turns}`;
-        return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${next} came ${often} right after process ${process} (${beginning}): each tick it is a random process’s turn.`;
+        const often = times === 0 ? `0 times out of ${turns}` : `only ${times} times out of ${turns}`;
+        return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${next} came right after process ${process} ${often} (${beginning}): each tick must pick a random process.`;
       }
     }
     return null;
@@ -96,43 +96,43 @@ export const randomnessDecides = invariant<Runs>({
   id: 'randomness-decides',
   title: 'Different random sequences give different traces',
   explanation:
-    'A simulation that does not ask `random()`, or asks it once for the seed of a generator of its own, shows few executions, however often it is run.',
+    'A simulation that never calls `random()`, or calls it only once to seed its own generator, explores few executions however often it runs.',
   source: 'the contract: “All randomness comes from `random()`”',
   check({ processes, traces, branches }) {
     if (traces.length === 0 || processes === 1) return null;
     const runs = `runs of ${ticks} ticks with processes = ${processes}`;
     const different = new Set(traces.map((lines) => JSON.stringify(lines))).size;
     if (different === 1)
-      return finding`${traces.length} ${runs}, each with another sequence from random(), gave one and the same trace (${beginning}).`;
+      return finding`${traces.length} ${runs}, each with a different sequence from random(), gave the same trace (${beginning}).`;
     if (different < traces.length)
-      return finding`${traces.length} ${runs}, each with another sequence from random(), gave only ${different} different traces (${beginning}): every choice has to come from random().`;
+      return finding`${traces.length} ${runs}, each with a different sequence from random(), gave only ${different} different traces (${beginning}): every choice must come from random().`;
     const first = JSON.stringify(traces[0]);
     if (branches.some((lines) => JSON.stringify(lines) === first))
-      return finding`Two ${runs} had the same first ${shared} numbers from random() and others after that, and gave one and the same trace (${beginning}): every choice has to come from random(), not only the first ones.`;
+      return finding`Two ${runs} had the same first ${shared} numbers from random() and different ones after that, but gave the same trace (${beginning}): every choice must come from random(), not only the first ones.`;
     return null;
   },
 });
 
 export const queuedMessagesArrive = invariant<Runs>({
   id: 'queued-messages-arrive',
-  title: 'Whatever is queued may be received',
-  explanation: 'The only message of a queue, too, and one that was passed over before.',
+  title: 'Any queued message can be received',
+  explanation: 'This includes the only message in a queue, and a message that was skipped earlier.',
   source: 'the contract: “receives one (any one) of the messages queued for it”',
   check({ processes, traces }) {
     // Of two processes alone a trace tells whom a message is for that is never received.
     if (processes !== 2 || traces.length === 0) return null;
     const taken = traces.map(takenFromQueues);
-    const never = (what: string, rule = 'a process receives any of the messages queued for it') =>
+    const never = (what: string, rule = 'a process can receive any of the messages queued for it') =>
       finding`In ${traces.length} runs of ${ticks} ticks with processes = 2, ${what} (${beginning}): ${rule}.`;
     const count = (what: keyof Taken) => taken.reduce((sum, of) => sum + of[what], 0);
-    if (count('alone') === 0) return never('no message was ever received that was the only one queued');
+    if (count('alone') === 0) return never('no process ever received the only message in its queue');
     if (count('otherwise') === 0)
       return never(
         'no process ever had a local event or a send while a message was queued for it',
         'it may do any of the three',
       );
     if (count('older') + count('newer') === 0)
-      return never('no message was ever received that had been queued when another was');
+      return never('no process ever received a message that it had skipped for another');
     // Whoever always takes the oldest, or the newest, passes over newer ones, or older ones, alone.
     for (const [which, left] of [
       ['older', 'olderLeft'],
@@ -140,7 +140,7 @@ export const queuedMessagesArrive = invariant<Runs>({
     ] as const)
       if (count(which) === 0 && count(left) > leftMany)
         return never(
-          `no message was ever received that had been queued when ${which === 'older' ? 'a newer' : 'an older'} one was`,
+          `no process ever received a message that it had skipped for ${which === 'older' ? 'a newer' : 'an older'} one`,
         );
     return null;
   },

@@ -11,35 +11,35 @@ const atTheStart = (process: number, by: Stamp | Stop) => new Citation(process, 
 export const clocksStartAtZero = invariant<Driven>({
   id: 'clocks-start-at-zero',
   title: 'Both clocks start at zero',
-  explanation: 'Before its first event a process knows of no event at all.',
+  explanation: 'Before its first event, a process knows of no events.',
   source: 'the contract: “Both clocks start at zero”',
   check(execution) {
     const { starts, processes } = execution;
     const process = wrongStart(execution);
     if (process < 0) return null;
-    return finding`Process ${process} of ${processes} had the clocks ${stampText(starts[process]!)} ${atTheStart(process, starts[process]!)}: both start at zero, with one entry per process.`;
+    return finding`Process ${process} of ${processes} had the clocks ${stampText(starts[process]!)} ${atTheStart(process, starts[process]!)}: both must start at zero, with one entry per process.`;
   },
 });
 
 export const stampsWellFormed = invariant<Driven>({
   id: 'stamps-well-formed',
-  title: 'Stamps are what the contract says',
-  explanation: 'A Lamport counter that is an integer of at least 0, and a vector with one such entry per process.',
+  title: 'Stamps match the contract',
+  explanation: 'A stamp has a Lamport counter and a vector with one entry per process. All are non-negative integers.',
   source: 'the contract: Stamp, Message, Process',
   check({ stopped, starts, events }) {
     if (!stopped) return null;
     const { during, because } = stopped;
     if (!during)
-      return finding`What process ${starts.length} shows ${atTheStart(starts.length, stopped)} is no clock: ${because}.`;
+      return finding`Process ${starts.length} has no valid clock ${atTheStart(starts.length, stopped)}: ${because}.`;
     const call = { local: 'localEvent()', send: 'send()', receive: 'receive()' }[during.kind];
-    return finding`After ${call} of process ${during.process} ${at(events.length, stopped)}, ${because}.`;
+    return finding`After ${call} on process ${during.process} ${at(events.length, stopped)}, ${because}.`;
   },
 });
 
 export const messageNamesBothEnds = invariant<Driven>({
   id: 'message-names-both-ends',
-  title: 'A message says where it comes from and where it goes',
-  explanation: 'Whoever delivers it has nothing else to go by.',
+  title: 'A message names its sender and receiver',
+  explanation: 'Delivery depends on these two fields.',
   source: 'the contract: Message',
   check({ events }) {
     const tick = events.findIndex(
@@ -47,35 +47,35 @@ export const messageNamesBothEnds = invariant<Driven>({
     );
     if (tick < 0) return null;
     const { process, peer, addressed } = events[tick]!;
-    return finding`Process ${process} was told to send to process ${peer!} ${at(tick, events[tick])}, and its message says from ${addressed!.from} to ${addressed!.to}.`;
+    return finding`Process ${process} was told to send to process ${peer!} ${at(tick, events[tick])}, but its message says from ${addressed!.from} to ${addressed!.to}.`;
   },
 });
 
 export const stampsNeverChange = invariant<Driven>({
   id: 'stamps-never-change',
-  title: 'What was handed out stays as it was',
+  title: 'Returned stamps and messages never change',
   // Cites no line: one event hands out what another changes.
   explanation:
-    'A stamp is about one event. Handing out the live vector lets later events rewrite earlier ones, and messages in flight.',
+    'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
   source: 'the contract: “Stamps and messages handed out never change afterwards”',
   check(execution) {
     const { events } = execution;
     const tick = events.findIndex(({ stamp, stampAtEnd }) => !stampAtEnd || !sameStamp(stamp, stampAtEnd));
     if (tick < 0) return null;
     const { process, kind, stamp, stampAtEnd } = events[tick]!;
-    const now = stampAtEnd ? stampText(stampAtEnd) : 'no stamp at all';
+    const now = stampAtEnd ? stampText(stampAtEnd) : 'no longer a stamp';
     const what = kind === 'send' ? 'The message' : 'The stamp';
     const last = events.findLastIndex((event) => event.process === process);
     if (last === tick)
-      return finding`${what} that process ${process} handed out ${at(tick)} was ${stampText(stamp)}, and is ${now} at the end: stamps and messages never change once they are handed out.`;
-    return finding`${what} that process ${process} handed out ${at(tick)} was ${stampText(stamp)}, and after its event ${at(last)} the same object is ${now}: stamps and messages never change once they are handed out.`;
+      return finding`${what} that process ${process} returned ${at(tick)} was ${stampText(stamp)}, but is ${now} at the end: stamps and messages must not change once returned.`;
+    return finding`${what} that process ${process} returned ${at(tick)} was ${stampText(stamp)}, but after its event ${at(last)} the same object is ${now}: stamps and messages must not change once returned.`;
   },
 });
 
 export const messageLeftAsReceived = invariant<Driven>({
   id: 'message-left-as-received',
-  title: 'A received message is left as it was',
-  explanation: 'The message belongs to whoever sent and delivered it; others may still read it.',
+  title: 'A received message is not modified',
+  explanation: 'The receiver does not own the message, and other code may still read it.',
   source: 'the contract: “a received message is left as it was”',
   check({ events }) {
     const tick = events.findIndex(
@@ -85,15 +85,14 @@ export const messageLeftAsReceived = invariant<Driven>({
     if (tick < 0) return null;
     const { process, sentAt, messageAtEnd } = events[tick]!;
     const now = messageAtEnd ? stampText(messageAtEnd) : 'something else';
-    return finding`The message sent ${at(sentAt!)} carried ${stampText(events[sentAt!]!.stamp)}; process ${process}, which received it ${at(tick, events[tick])}, left it with ${now}: a received message stays as it was.`;
+    return finding`The message sent ${at(sentAt!)} carried ${stampText(events[sentAt!]!.stamp)}; process ${process}, which received it ${at(tick, events[tick])}, changed that to ${now}: a received message must not be modified.`;
   },
 });
 
 export const stampIsClockAfterEvent = invariant<Driven>({
   id: 'stamp-is-clock-after-event',
-  title: 'An event is stamped with the clocks after it',
-  explanation:
-    'First the clocks move, then the event is stamped; and `lamport` and `vector` show what the last stamp said.',
+  title: 'An event is stamped with the updated clocks',
+  explanation: 'Advance the clocks first, then stamp the event. `lamport` and `vector` must match the latest stamp.',
   source: 'Lamport 1978, C1 and C2; the contract: Process',
   check(execution) {
     const tick = execution.events.findIndex(({ stamp, clock }) => !sameStamp(stamp, clock));
@@ -101,6 +100,6 @@ export const stampIsClockAfterEvent = invariant<Driven>({
     const { process, kind, stamp, clock } = execution.events[tick]!;
     const previous = previousOf(execution, tick);
     const stale = previous !== undefined && sameStamp(stamp, execution.events[previous]!.clock);
-    return finding`Process ${process} stamped its ${kind} event ${at(tick, execution.events[tick])} with ${stampText(stamp)}, and its clocks are ${stampText(clock)} after it${stale ? ': the stamp is older than the event' : ''}. An event is stamped with the clocks as it leaves them.`;
+    return finding`Process ${process} stamped its ${kind} event ${at(tick, execution.events[tick])} with ${stampText(stamp)}, but its clocks are ${stampText(clock)} after it${stale ? ': the stamp is older than the event' : ''}. Stamp an event after updating the clocks.`;
   },
 });

@@ -30,31 +30,31 @@ const lastOf = ({ trace }: Simulated) => new Citation(Math.max(0, trace.lines.le
 
 export const traceWellFormed = invariant<Simulated>({
   id: 'trace-well-formed',
-  title: 'A trace is what the contract says',
-  explanation: 'Process, kind and stamp on every line; a message number on sends and receives alone.',
+  title: 'The trace matches the contract',
+  explanation: 'Every event has a process, a kind and a stamp. Only sends and receives have a message number.',
   source: 'the contract: TraceEvent',
   check: ({ trace, processes }) =>
     trace.malformed === null
       ? null
-      : finding`In the trace of simulate() with processes = ${processes}, what stands ${at(trace.lines.length)} cannot be read: ${trace.malformed}.`,
+      : finding`In the trace of simulate() with processes = ${processes}, the event ${at(trace.lines.length)} cannot be read: ${trace.malformed}.`,
 });
 
 export const oneEventPerTick = invariant<Simulated>({
   id: 'one-event-per-tick',
   title: 'Every tick yields exactly one event',
-  explanation: 'Where a choice is impossible the process does something possible instead; no tick passes in silence.',
+  explanation: 'If the chosen action is impossible, the process does something else. No tick is skipped.',
   source: 'the contract: “the trace has `ticks` events”',
   check(run) {
     const { trace, ticks } = run;
     if (trace.length === null || trace.length === ticks) return null;
-    return finding`simulate() was asked for ${counted(ticks, 'tick')}, and its trace has ${counted(trace.length, 'event')} ${lastOf(run)}: every tick yields exactly one.`;
+    return finding`simulate() was asked for ${counted(ticks, 'tick')}, but its trace has ${counted(trace.length, 'event')} ${lastOf(run)}: every tick must yield exactly one.`;
   },
 });
 
 export const messageNumbersAreUnique = invariant<Simulated>({
   id: 'message-numbers-are-unique',
   title: 'A message number belongs to one message',
-  explanation: 'It is shared by a send and its receive and by no other event.',
+  explanation: 'Only a send and its receive share a number.',
   source: 'the contract: TraceEvent.message',
   check: ({ trace: { lines } }) => {
     const first = firstByNumber(lines, 'send');
@@ -75,38 +75,38 @@ export const receiveFollowsSend = invariant<Simulated>({
     const tick = lines.findIndex(({ kind }, index) => kind === 'receive' && sends[index] === undefined);
     if (tick < 0) return null;
     const { process, message } = lines[tick]!;
-    return finding`Process ${process} received message ${message!} ${at(tick)}, and nobody had sent it until then.`;
+    return finding`Process ${process} received message ${message!} ${at(tick)}, before any process had sent it.`;
   },
 });
 
 export const deliveredOnce = invariant<Simulated>({
   id: 'delivered-once',
   title: 'A message is received at most once',
-  explanation: 'What has been received is no longer queued.',
+  explanation: 'Receiving a message removes it from the queue.',
   source: 'the contract: a message number is shared by a send and its receive and by no other event',
   check: ({ trace: { lines } }) => {
     const first = firstByNumber(lines, 'receive');
     const second = lines.findIndex(({ kind, message }, index) => kind === 'receive' && first.get(message!) !== index);
     if (second < 0) return null;
     const { process, message } = lines[second]!;
-    return finding`Message ${message!} was received ${at(first.get(message!)!)}, and once more by process ${process} ${at(second)}.`;
+    return finding`Message ${message!} was received ${at(first.get(message!)!)}, and again by process ${process} ${at(second)}.`;
   },
 });
 
 export const neverToItsSender = invariant<Simulated>({
   id: 'never-to-its-sender',
-  title: 'Nobody sends to itself',
-  explanation: 'A send goes to another process, and so does its delivery.',
+  title: 'No process sends to itself',
+  explanation: 'A message is always sent and delivered to another process.',
   source: 'the contract: “sends to a random other process”',
   check: ({ trace: { lines }, processes }) => {
     const alone = processes === 1 ? lines.findIndex(({ kind }) => kind === 'send') : -1;
     if (alone >= 0)
-      return finding`Process 0, which is the only one, sent message ${lines[alone]!.message!} ${at(alone)}: a message goes to another process.`;
+      return finding`Process 0, the only process, sent message ${lines[alone]!.message!} ${at(alone)}: a message must go to another process.`;
     const sends = sendsOf(lines);
     const tick = lines.findIndex(({ process }, index) => lines[sends[index] ?? -1]?.process === process);
     if (tick < 0) return null;
     const { process, message } = lines[tick]!;
-    return finding`Process ${process} sent message ${message!} ${at(sends[tick]!)} and received it itself ${at(tick)}: a message goes to another process.`;
+    return finding`Process ${process} sent message ${message!} ${at(sends[tick]!)} and received it itself ${at(tick)}: a message must go to another process.`;
   },
 });
 
@@ -119,29 +119,29 @@ export const sameSequenceSameTrace = invariant<Simulated>({
     if (trace.malformed !== null) return null;
     const calls = `simulate() was called twice on the same module with the same sequence of random numbers${between === null ? '' : `, and in between with processes = ${between}`}`;
     if (again.malformed !== null)
-      return finding`${calls}. Something in the module is left over from a call before: the first trace was sound, and of the second, what stands ${at(Math.min(again.lines.length, Math.max(0, trace.lines.length - 1)))} cannot be read: ${again.malformed}.`;
+      return finding`${calls}. The module keeps state from an earlier call: the first trace was valid, but in the second, the event ${at(Math.min(again.lines.length, Math.max(0, trace.lines.length - 1)))} cannot be read: ${again.malformed}.`;
     const differs = trace.lines.findIndex((line, index) => !sameLine(line, again.lines[index]));
     if (differs >= 0)
-      return finding`${calls}, and the two traces differ ${at(differs)}: ${differenceText(trace.lines[differs]!, again.lines[differs])}.${leftOver(between)}`;
+      return finding`${calls}, but the two traces differ ${at(differs)}: ${differenceText(trace.lines[differs]!, again.lines[differs])}.${leftOver(between)}`;
     if (trace.length === again.length) return null;
-    const end = new Citation(Math.max(0, trace.lines.length - 1), 'in their length');
-    return finding`${calls}, and the two traces differ ${end}.`;
+    const end = new Citation(Math.max(0, trace.lines.length - 1), 'in length');
+    return finding`${calls}, but the two traces differ ${end}.`;
   },
 });
 
 /** Only then is it certain: a source of chance other than `random()` shows in the same way. */
 const leftOver = (between: number | null): string =>
-  between === null ? '' : ' Something in the module may be left over from a call before.';
+  between === null ? '' : ' The module may be keeping state from an earlier call.';
 
 const sameLine = (a: Line, b: Line | undefined): boolean =>
   b !== undefined && a.process === b.process && a.kind === b.kind && a.message === b.message && a.lamport === b.lamport && sameVector(a.vector, b.vector); // prettier-ignore
 
 function differenceText(a: Line, b: Line | undefined): string {
-  if (!b) return 'the second has no such line';
+  if (!b) return 'the second has no such event';
   if (a.process !== b.process || a.kind !== b.kind)
-    return `a ${a.kind} of process ${a.process}, then a ${b.kind} of process ${b.process}`;
+    return `a ${a.kind} event on process ${a.process}, then a ${b.kind} event on process ${b.process}`;
   if (a.message !== b.message) return `message ${a.message ?? 'none'}, then message ${b.message ?? 'none'}`;
-  return 'the same event, with other stamps';
+  return 'the same event, with different stamps';
 }
 
 /** The index of the first line of this kind with each message number. */

@@ -63,8 +63,8 @@ test.each(['concurrentPairs', 'verify'])(
 describe('a hostile guest is told what it did, and nothing of ours is thrown', () => {
   // prettier-ignore
   test.each([
-    ['returns a promise', altered('localEvent(): Stamp {', 'async localEvent(): any {'), 'crashed: localEvent() returned a promise; it must return its result at once'],
-    ['simulates asynchronously', withExport('simulate', 'export async function simulate() {}'), 'crashed: simulate() returned a promise; it must return its result at once'],
+    ['returns a promise', altered('localEvent(): Stamp {', 'async localEvent(): any {'), 'crashed: localEvent() returned a promise; it must return its result synchronously'],
+    ['simulates asynchronously', withExport('simulate', 'export async function simulate() {}'), 'crashed: simulate() returned a promise; it must return its result synchronously'],
     ['throws in a getter of a stamp', altered('return { lamport: this.lamport, vector: this.vector.slice() };', 'return { get lamport() { throw new Error("boom"); }, vector: [] } as any;'), 'crashed: Error: boom'],
     ['throws a symbol', altered('return this.tick(0);', 'throw Symbol("x");'), 'crashed: something else'],
     ['keeps random and calls it later', withExport('simulate', 'export function simulate({ random }: any) { return new Proxy([], { get: (t, k) => (random(), Reflect.get(t, k)) }); }'), 'crashed: random() was called after simulate() had returned'],
@@ -186,7 +186,7 @@ describe('Run', () => {
     expect(report.trace.events).toHaveLength(1);
     expect(report.complaints).toEqual([
       'Event 1 cannot be read: `process` is 3, and the last process is 2.',
-      'The trace has 2 events; 50 ticks were asked for.',
+      'The trace has 2 events, but 50 ticks were requested.',
     ]);
   });
 

@@ -18,7 +18,7 @@ export function visible(subject: Subject, seed: number): RunResult {
     complaints.push(`simulate() did not return a trace: ${read.malformed}.`);
   else if (read.malformed !== null) complaints.push(`Event ${read.lines.length} cannot be read: ${read.malformed}.`);
   if (read.length !== null && read.length !== ticks)
-    complaints.push(`The trace has ${read.length} events; ${ticks} ticks were asked for.`);
+    complaints.push(`The trace has ${read.length} events, but ${ticks} ticks were requested.`);
   if (read.malformed !== null) return { kind: 'ran', trace, complaints };
   return { kind: 'ran', trace, ...pairsOf(subject, read.lines, complaints), complaints };
 }
@@ -33,7 +33,7 @@ function pairsOf(subject: Subject, lines: readonly Line[], complaints: string[])
       subject.call('concurrentPairs()', () => concurrentPairs(copy)),
       2 * ticks * ticks,
     );
-    if (malformed !== null) complaints.push(`What concurrentPairs() answered cannot be read: ${malformed}.`);
+    if (malformed !== null) complaints.push(`The result of concurrentPairs() cannot be read: ${malformed}.`);
     return { pairs: pairs.filter(([i, j]) => i < lines.length && j < lines.length).map(([i, j]) => [i, j]) };
   } catch (error) {
     if (!(error instanceof Crash)) throw error;

@@ -37,11 +37,11 @@ test('a leader without peers may have nothing left to do, from before the calm o
 test('the first thing that happens in the calm may be what must not', () => {
   expect(found('after(200, this.lead); after(3_000, this.follow); after(3_200, this.lead);')).toEqual({
     'leader-stays':
-      'Node 4 led term 1 and everyone followed it at 385 ms; nothing failed after that, and yet node 4 became a follower at 3000 ms.',
+      'Node 4 led term 1 and everyone followed it at 385 ms. Nothing failed after that, but node 4 became a follower at 3000 ms.',
   });
 });
 
 test('who has led and does so no longer is no leader, nor is who never did', () => {
   for (const start of ['after(100, this.lead); after(200, this.follow);', ''])
-    expect(found(start)).toEqual({ 'leader-elected': expect.stringContaining('6,000 ms later nobody led') });
+    expect(found(start)).toEqual({ 'leader-elected': expect.stringContaining('After 6,000 ms, there was no leader') });
 });

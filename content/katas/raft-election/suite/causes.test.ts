@@ -14,20 +14,17 @@ async function verdictOn(mutant: string) {
 }
 
 test.each([
-  ['duplicate-votes-counted', /’s vote of term \d+ reached node 0 once more at .* ms, and counts only once\./],
-  [
-    'votes-kept-across-candidacies',
-    /’s vote of term \d+ reached node 0 at .* ms, and counts for nothing in term \d+\./,
-  ],
-  ['votes-counted-after-stepping-down', /votes that reach a follower count for nothing/],
+  ['duplicate-votes-counted', /’s vote for term \d+ reached node 0 again at .* ms, but counts only once\./],
+  ['votes-kept-across-candidacies', /’s vote for term \d+ reached node 0 at .* ms, but does not count in term \d+\./],
+  ['votes-counted-after-stepping-down', /votes that reach a follower do not count/],
   [
     'leader-keeps-its-election-timer',
-    /^Node 0 led term 1 .* started an election of term 2 .* A leader has no election timer/,
+    /^Node 0 led term 1 .* started an election for term 2 .* A leader has no election timer/,
   ],
-  ['heartbeat-timer-left-running', /^Node 0 sent AppendEntries of term \d+ .* though it is a follower/],
-  ['every-late-vote-starts-heartbeats', /only .* ms after the one before/],
+  ['heartbeat-timer-left-running', /^Node 0 sent AppendEntries for term \d+ .* though it was a follower/],
+  ['every-late-vote-starts-heartbeats', /only .* ms after the previous one/],
   ['logs-compared-as-arrays', /compared as numbers, not as text/],
-  ['vote-forgotten-at-restart', /^Node 0 started at .* ms with no vote in term \d+, but its disk says a vote for node/],
+  ['vote-forgotten-at-restart', /^Node 0 started at .* ms with no vote in term \d+, but its disk has a vote for node/],
   ['role-in-lower-case', /^Node 0’s state is "candidate", not "Follower", "Candidate" or "Leader"/],
 ])('%s', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
@@ -36,7 +33,7 @@ test.each([
 
 test('an election that comes late is shown from the right reset over the wrong one to where it was missing', async () => {
   const [late] = await verdictOn('any-request-resets-the-timer');
-  expect(late?.message).toMatch(/refused node \d a vote.* at .* ms, which resets nothing; yet it /);
+  expect(late?.message).toMatch(/refused node \d a vote.* at .* ms, which must not reset the timer, but it /);
   const { trace, causes, violatedAt } = late!.counterexample;
   const [reset, refused, missed] = causes.map((event) => trace.events[event]!);
   expect(refused?.message?.type).toBe('RequestVote');

@@ -135,7 +135,7 @@ export default defineSuite({
     'a network': 'environment.send',
   },
   promises:
-    'The program makes promises. Whatever they lead to within an event is done before the judge looks at the node; what waits for longer comes too late.',
+    'Your code uses promises. Callbacks that can run within the current event finish before the judge inspects the node; anything that waits longer is too late.',
 
   // Every submission plays the same directed schedules: what one showed in them must not appear in the next one's trace.
   reset() {

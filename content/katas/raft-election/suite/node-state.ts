@@ -49,7 +49,7 @@ function readIdentity({ node }: Turn, instance: Record<string, unknown>, { touch
   const lastLogTerm = log.at(-1) ?? 0;
   if (log.length !== node.lastLogIndex || lastLogTerm !== node.lastLogTerm)
     throw new Misuse(
-      `log ends ${logEnd({ lastLogIndex: log.length, lastLogTerm })}, not ${logEnd(node)} as it did at first`,
+      `log ends ${logEnd({ lastLogIndex: log.length, lastLogTerm })}, not ${logEnd(node)} as it did initially`,
     );
 }
 

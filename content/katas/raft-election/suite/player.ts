@@ -181,14 +181,14 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     } catch (thrown) {
       throw subject.crash(thrown);
     }
-    if (typeof start !== 'function') throw new Crash('A Node has no start()');
+    if (typeof start !== 'function') throw new Crash('Node has no start() method');
     let receive: unknown;
     try {
       receive = made.receive;
     } catch (thrown) {
       throw subject.crash(thrown);
     }
-    if (typeof receive !== 'function') throw new Crash('A Node has no receive()');
+    if (typeof receive !== 'function') throw new Crash('Node has no receive() method');
     return made;
   }
 

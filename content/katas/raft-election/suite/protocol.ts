@@ -142,8 +142,8 @@ export function readLog(raw: unknown, what: string): number[] {
     const entry = (raw as unknown[])[index];
     terms.push(
       typeof entry === 'object' && entry !== null
-        ? count((entry as Record<string, unknown>)['term'], `term of an entry of the ${what}`)
-        : count(entry, `entry of the ${what}`),
+        ? count((entry as Record<string, unknown>)['term'], `term of an entry in the ${what}`)
+        : count(entry, `entry in the ${what}`),
     );
   }
   return terms;
@@ -159,19 +159,19 @@ function length(raw: unknown, what: string): number {
 /** Whom a node voted for; -1 = null. */
 export function readVote(raw: unknown, what: string): number {
   if (raw === null) return -1;
-  if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, neither null nor a node’s id.`);
+  if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not null or a node id.`);
   return raw;
 }
 
 /** An integer ≥ 0 that arithmetic can be trusted with: terms, ids and indexes. */
 export function count(raw: unknown, what: string): number {
-  if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not an integer from 0.`);
+  if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not a non-negative integer.`);
   return raw;
 }
 
 const isCount = (raw: unknown): raw is number => typeof raw === 'number' && Number.isSafeInteger(raw) && raw >= 0;
 
 function truth(raw: unknown, what: string): boolean {
-  if (typeof raw !== 'boolean') throw new Misuse(`${what} is ${described(raw)}, neither true nor false.`);
+  if (typeof raw !== 'boolean') throw new Misuse(`${what} is ${described(raw)}, not a boolean.`);
   return raw;
 }

@@ -125,7 +125,7 @@ describe('a node that falls silent for good is found out, though no event of its
       ),
       'election-not-late',
     );
-    expect(message).toMatch(/had started no election/);
+    expect(message).toMatch(/still had not started an election/);
     expect(counterexample.trace.events.length).toBeLessThanOrEqual(20);
   });
 
@@ -138,7 +138,7 @@ describe('a node that falls silent for good is found out, though no event of its
       'heartbeat-interval',
     );
     expect(message).toMatch(
-      /^Node 0, leader of term \d+, sent AppendEntries to node 1 at 15\d{3}.* and had sent no other/,
+      /^Node 0, leader of term \d+, sent AppendEntries to node 1 at 15\d{3}.* and still had not sent another/,
     );
   });
 });
@@ -147,16 +147,16 @@ describe('a hostile or careless node is told what it did, and nothing of ours is
   const start = '  start(): void {\n';
   // prettier-ignore
   test.each([
-    ['is asynchronous', altered('  receive(from: number, message: Message): void {', '  async receive(from: number, message: Message): Promise<any> {'), 'receive() returned a promise. Handlers of this kata are synchronous: write it without async and await.'],
-    ['sends to itself', altered(start, `${start}    this.environment.send(this.id, { type: 'AppendEntriesReply', term: 1, success: true });\n`), 'which is the node’s own id: a node sends to its peers alone.'],
+    ['is asynchronous', altered('  receive(from: number, message: Message): void {', '  async receive(from: number, message: Message): Promise<any> {'), 'receive() returned a promise. Handlers in this kata are synchronous: remove async and await.'],
+    ['sends to itself', altered(start, `${start}    this.environment.send(this.id, { type: 'AppendEntriesReply', term: 1, success: true });\n`), 'which is the node’s own id: a node can only send to its peers.'],
     ['sends a message of its own making', altered(start, `${start}    if (this.environment.peers.length) this.environment.send(this.environment.peers[0]!, { type: 'Gossip' } as any);\n`), 'send was called with a message whose type is "Gossip", not RequestVote, AppendEntries or the reply to one.'],
-    ['sends a term that is no number', altered(start, `${start}    if (this.environment.peers.length) this.environment.send(this.environment.peers[0]!, { type: 'RequestVoteReply', term: NaN, voteGranted: false });\n`), 'RequestVoteReply.term is NaN, not an integer from 0.'],
-    ['saves half of its state', altered(start, `${start}    this.environment.disk.save({ currentTerm: 1 } as any);\n`), 'votedFor on disk is undefined, neither null nor a node’s id.'],
-    ['sets a timer to never', altered(start, `${start}    this.environment.setTimer(Infinity, () => {});\n`), 'setTimer was called with Infinity as its delay, which is no number of milliseconds from 0.'],
-    ['floods itself with timers', altered(start, `${start}    const again = () => void this.environment.setTimer(0, again);\n    again();\n`), 'More than 60,000 events within 0 virtual ms: timers are set faster than time passes.'],
-    ['hides a refusal from itself', altered(start, `${start}    try { this.environment.send(-1, null as any); } catch {}\n`), 'send was called with -1 as the receiver, which is no peer.'],
-    ['calls the environment from a getter that the judge reads', `${solution}\nObject.defineProperty(Node.prototype, 'id', { get() { (this as any).environment?.now(); return (this as any).real; }, set(v) { (this as any).real = v; } });`.replace('  readonly id: number;\n', ''), 'now was called outside of the node’s handlers.'],
-    ['has no start', altered(start, '  begin(): void {\n'), 'A Node has no start()'],
+    ['sends a term that is no number', altered(start, `${start}    if (this.environment.peers.length) this.environment.send(this.environment.peers[0]!, { type: 'RequestVoteReply', term: NaN, voteGranted: false });\n`), 'RequestVoteReply.term is NaN, not a non-negative integer.'],
+    ['saves half of its state', altered(start, `${start}    this.environment.disk.save({ currentTerm: 1 } as any);\n`), 'votedFor on disk is undefined, not null or a node id.'],
+    ['sets a timer to never', altered(start, `${start}    this.environment.setTimer(Infinity, () => {});\n`), 'setTimer was called with Infinity as its delay: pass a non-negative number of milliseconds.'],
+    ['floods itself with timers', altered(start, `${start}    const again = () => void this.environment.setTimer(0, again);\n    again();\n`), 'More than 60,000 events within 0 virtual ms: your code sets timers too often.'],
+    ['hides a refusal from itself', altered(start, `${start}    try { this.environment.send(-1, null as any); } catch {}\n`), 'send was called with -1 as the receiver, which is not a peer.'],
+    ['calls the environment from a getter that the judge reads', `${solution}\nObject.defineProperty(Node.prototype, 'id', { get() { (this as any).environment?.now(); return (this as any).real; }, set(v) { (this as any).real = v; } });`.replace('  readonly id: number;\n', ''), 'now was called outside the node’s handlers.'],
+    ['has no start', altered(start, '  begin(): void {\n'), 'Node has no start() method'],
     ['throws in a timer', altered('    this.resetElectionTimer();\n    if (', '    throw new Error("boom");\n    this.resetElectionTimer();\n    if ('), 'Error: boom'],
   ] as const)('%s', (_, source, expected) => {
     const result = judge(source, { schedules: 60 });

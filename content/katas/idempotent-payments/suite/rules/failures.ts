@@ -17,7 +17,7 @@ export const unavailableIs503 = invariant<History>({
   id: 'unavailable-is-503',
   title: 'Store unavailable: 503, and nothing is charged',
   explanation:
-    'Who cannot claim the key must not charge. After the charge there is an answer all the same: the charge, or 503.',
+    'A handler that cannot claim the key must not charge. If the store fails after the charge, the handler still responds: with the charge, or with 503.',
   source: 'the contract: “503 store unavailable”',
   check: ofAnyRun((run): Finding | null => {
     const failed = storeCalls(run).find(({ faulted }) => faulted);
@@ -27,7 +27,7 @@ export const unavailableIs503 = invariant<History>({
       (call) => !call.claimed && failed.settledIn >= 0 && failed.settledIn <= call.issuedIn,
     );
     if (open)
-      return finding`The store failed ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without having claimed the key.`;
+      return finding`The store failed for ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without having claimed the key.`;
     const last = storeCalls(run)
       .filter(({ settledIn }) => settledIn >= 0 && settledIn <= run.endedIn)
       .at(-1);
@@ -41,15 +41,15 @@ export const unavailableIs503 = invariant<History>({
       state === 'pending' ||
       state === 'refused';
     if (fits) return null;
-    const right = state === 'charged' ? '200 or 201, or 503' : state === 'declined' ? '402, or 503' : '503';
-    return finding`The store failed ${name(run)} ${done(last)}, and it was answered ${answer.status} ${ended(run)}; the answer is ${right}.`;
+    const right = state === 'charged' ? '200, 201 or 503' : state === 'declined' ? '402 or 503' : '503';
+    return finding`The store failed for ${name(run)} ${done(last)}, and the request got ${answer.status} ${ended(run)}; expected ${right}.`;
   }),
 });
 
 export const processorFailureIsTold = invariant<History>({
   id: 'processor-failure-is-5xx',
-  title: 'Processor unavailable or unknown: 502, 503 or 504',
-  explanation: 'The client has to know that it may come back. 402 would be a final answer, and 200 a lie.',
+  title: 'Processor unavailable or outcome unknown: 502, 503 or 504',
+  explanation: 'The client needs to know that it can retry. A 402 would be final, and a 200 would be untrue.',
   source: 'the contract: “502, 503 or 504 processor unavailable or its outcome unknown”',
   check: ofAnyRun((run) => {
     const answer = answerOf(run);
@@ -57,15 +57,15 @@ export const processorFailureIsTold = invariant<History>({
     const call = creates(run).at(-1)!;
     if (isServerError(answer.status) || call.settledIn > run.endedIn) return null;
     const code = call.outcome?.kind === 'failed' ? call.outcome.code : '';
-    return finding`The charge of ${name(run)} ended in ${code} ${done(call)}, and it was answered ${answer.status} ${ended(run)}; the answer is 502, 503 or 504.`;
+    return finding`The charge for ${name(run)} failed with ${code} ${done(call)}, and the request got ${answer.status} ${ended(run)}; expected 502, 503 or 504.`;
   }),
 });
 
 export const transientFailureStoredOrReleased = invariant<History>({
   id: 'transient-failure-stored-or-released',
-  title: 'After a transient failure: the same answer, or another try',
+  title: 'After a transient failure: the same response, or a new try',
   explanation:
-    'The key is not left claimed by nobody: the failure is stored and repeated, or the key is free for a retry.',
+    'The key must not stay claimed with no handler working on it. Store the failure and repeat it, or release the key for a retry.',
   source: 'the contract: “A transient failure may be stored and repeated, or the key released for a retry”',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -76,31 +76,31 @@ export const transientFailureStoredOrReleased = invariant<History>({
     const failed = mates.find((mate) => chargeState(mate) === 'failed');
     if (!failed || (answer.status === 402 && [run, ...mates].some(wasDeclined))) return null;
     if (mates.some((mate) => sameResponse(answerOf(mate)!, answer) && isServerError(answer.status))) return null;
-    return finding`${Name(failed)} was answered ${answerText(failed)} ${ended(failed)}, as the processor had failed, and ${name(run)}, its retry, ${answerText(run)} ${ended(run)}: neither the same answer nor another try${run.found?.status === 'in_progress' ? ', as the first one’s claim was still there' : ''}.`;
+    return finding`${Name(failed)} got ${answerText(failed)} ${ended(failed)} because the processor had failed. Its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}, which is neither the same response nor a new try${run.found?.status === 'in_progress' ? ': the first request’s claim was still in place' : ''}.`;
   }),
 });
 
 export const neverRejects = invariant<History>({
   id: 'never-rejects',
-  title: 'A handler answers; it does not reject',
-  explanation: 'Every failure of the store and the processor has a status.',
+  title: 'A handler responds instead of rejecting',
+  explanation: 'Every store or processor failure maps to a status.',
   source: 'the contract: “A handler that rejects instead of answering is a violation”',
   check: ofAnyRun((run) => {
     if (run.end.kind !== 'rejected') return null;
     const last = run.calls.findLast(({ settledIn }) => settledIn >= 0 && settledIn < run.endedIn);
     if (!last)
-      return finding`${Name(run)} was not answered: its handler rejected ${ended(run)} with ${clip(run.end.error)}.`;
+      return finding`${Name(run)} got no response: its handler rejected ${ended(run)} with ${clip(run.end.error)}.`;
     // The call's own error went through the handler: it is that call which is to be caught.
     const by = last.outcome?.kind === 'failed' ? last : run;
-    return finding`${Name(run)} was not answered: after ${last.name} ${last.outcome?.kind === 'failed' ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${clip(run.end.error)}.`;
+    return finding`${Name(run)} got no response: after ${last.name} ${last.outcome?.kind === 'failed' ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${clip(run.end.error)}.`;
   }),
 });
 
 export const everyRequestAnswered = invariant<History>({
   id: 'every-request-answered',
-  title: 'Every request is answered',
+  title: 'Every request gets a response',
   explanation:
-    'Unless its handler was killed; whatever else goes wrong, and also where it waits for one that was killed.',
+    'The only exception is a request whose handler is killed. A request that waits for a killed handler still needs a response.',
   source: 'the contract: handlePayment returns a response; the prompt: within ten minutes',
   check: ofAnyRun((run) => {
     if (run.end.kind !== 'unanswered') return null;
@@ -108,8 +108,8 @@ export const everyRequestAnswered = invariant<History>({
     const waiting = last?.settledAt === null || run.calls.length >= callsMax;
     const doing = waiting
       ? `its handler was still busy: call number ${run.calls.length} was ${last!.name}`
-      : 'its handler waits for a promise that nothing settles: none of its calls is pending';
-    return finding`${Name(run)} came ${arrived(run)} and had no answer ${when(run.endedIn, run.endedAt, waiting ? last : undefined)}, ${answerMsMax / 60_000} minutes later; ${doing}.`;
+      : 'its handler was waiting for a promise that never settles, with no calls pending';
+    return finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, waiting ? last : undefined)}, ${answerMsMax / 60_000} minutes later; ${doing}.`;
   }),
 });
 
@@ -117,22 +117,23 @@ const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];
 
 export const answersWellFormed = invariant<History>({
   id: 'answers-well-formed',
-  title: 'An answer is a status of the contract and a body',
-  explanation: 'Nothing but 200, 201, 400, 402, 409, 422, 502, 503 and 504.',
+  title: 'A response has a valid status and a body',
+  explanation: 'The valid statuses are 200, 201, 400, 402, 409, 422, 502, 503 and 504.',
   source: 'the contract: Response, and its list of statuses',
   check: ofAnyRun((run) => {
     if (run.end.kind === 'misanswered')
-      return finding`What ${name(run)} was answered ${ended(run)} cannot be read: the ${run.end.words}.`;
+      return finding`The response to ${name(run)} ${ended(run)} cannot be read: the ${run.end.words}.`;
     const answer = answerOf(run);
     if (!answer || statuses.includes(answer.status)) return null;
-    return finding`${Name(run)} was answered ${answer.status} ${ended(run)}, a status that the contract does not have.`;
+    return finding`${Name(run)} got ${answer.status} ${ended(run)}, a status that is not in the contract.`;
   }),
 });
 
 export const answersFitWhatHappened = invariant<History>({
   id: 'answers-fit-what-happened',
-  title: 'An answer has its reason',
-  explanation: '402 means declined, 409 in flight, 422 another body, 5xx that something failed.',
+  title: 'The status matches what happened',
+  explanation:
+    '402 means declined, 409 means in flight, 422 means a different body, and 5xx means that something failed.',
   source: 'the contract: its list of statuses',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -154,12 +155,12 @@ export const answersFitWhatHappened = invariant<History>({
     const why: Record<number, string> = {
       402: 'no card was declined',
       409: 'nothing was in flight under its key',
-      422: 'its key was never used with another body',
+      422: 'its key was never used with a different body',
       502: 'the processor had not failed',
       503: 'nothing had failed',
       504: 'the processor had not failed',
     };
-    return finding`${Name(run)}, which came ${arrived(run)}, was answered ${answer.status} ${ended(run)}, and ${why[answer.status]!}.`;
+    return finding`${Name(run)}, which arrived ${arrived(run)}, got ${answer.status} ${ended(run)}, but ${why[answer.status]!}.`;
   }),
 });
 
@@ -174,21 +175,21 @@ const contractOf: Record<Call['name'], string> = {
 
 export const callsAsAgreed = invariant<History>({
   id: 'calls-as-agreed',
-  title: 'Store and processor are called as the contract says',
+  title: 'Store and processor calls follow the contract',
   explanation:
-    'A real one would refuse the call. `createdAt` is a time of now(): others decide by it whether a claim was left behind.',
+    'A real service would refuse the call. `createdAt` must come from now(), because other handlers use it to decide whether a claim is abandoned.',
   source: 'the contract: IdempotencyRecord, IdempotencyStore, ChargeApi',
   check: ofAnyRun((run, { calls }): Finding | null => {
     for (const call of run.calls) {
       if (call.outcome?.kind === 'misused')
-        return finding`${Name(run)} called ${call.name} ${made(call)}, and its ${call.outcome.words}; the call is ${contractOf[call.name]}.`;
+        return finding`${Name(run)} called ${call.name} ${made(call)}, but its ${call.outcome.words}; the signature is ${contractOf[call.name]}.`;
       const createdAt = createdAtOf(call);
       if (createdAt === null) continue;
       const told = createdAt - epochMs;
       if (told >= run.arrivedAt && told <= call.issuedAt) continue;
       const kept = calls.some((other) => other.id < call.id && other.storeKey === call.storeKey && createdAtOf(other) === createdAt); // prettier-ignore
       if (kept) continue;
-      return finding`${Name(run)} came ${arrived(run)}, and its handler wrote a createdAt of ${createdAt} ${made(call)}, when now() said ${epochMs + call.issuedAt}: it has to be a time that now() told this request.`;
+      return finding`${Name(run)} arrived ${arrived(run)}, and its handler wrote a createdAt of ${createdAt} ${made(call)}, when now() was ${epochMs + call.issuedAt}: createdAt must be a value that now() returned during this request.`;
     }
     return null;
   }),
@@ -205,9 +206,9 @@ function createdAtOf(call: Call): number | null {
 
 export const staleClaimRecovered = invariant<History>({
   id: 'stale-claim-recovered',
-  title: 'A claim that was left behind is taken over',
+  title: 'An abandoned claim is taken over',
   explanation:
-    'A crash must not close the key for a day: after two minutes a retry takes the claim over, by update with the expected createdAt.',
+    'A crash must not block the key for a day. After two minutes, a retry takes over the claim by calling update with the expected createdAt.',
   source: 'the contract: “a claim whose `createdAt` is more than two minutes old was left behind”',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -218,6 +219,6 @@ export const staleClaimRecovered = invariant<History>({
     if (age <= staleMs || mates.some((mate) => overlap(mate, run) || !sameBody(mate, run))) return null;
     const left = mates.findLast((mate) => isBefore(mate, run) && leftBehind(mate));
     if (!left || isCharged(answer) || answer.status === 402) return null;
-    return finding`${Name(left)} left its claim behind ${ended(left)}, and ${name(run)}, more than two minutes later, was answered ${answer.status} ${ended(run)} instead of taking it over.`;
+    return finding`${Name(left)} abandoned its claim ${ended(left)}. More than two minutes later, ${name(run)} got ${answer.status} ${ended(run)} instead of taking over the claim.`;
   }),
 });

@@ -32,32 +32,33 @@ function expiredEarly(first: Run, run: Run): Call | undefined {
 
 export const missingKeyRefused = invariant<History>({
   id: 'missing-key-refused',
-  title: 'Without a key: 400, and nothing happens',
-  explanation: 'An empty key is none.',
+  title: 'Missing key: 400, and nothing happens',
+  explanation: 'An empty key counts as missing.',
   source: 'IETF draft Idempotency-Key, section 2.7; the contract: “400 without a key”',
   check: ofAnyRun((run): Finding | null => {
     if (run.plan.key) return answerOf(run)?.status === 400 ? refusedWithAKey(run) : null;
     const what = run.plan.key === null ? 'without an Idempotency-Key' : 'with an empty Idempotency-Key';
     const [charge] = creates(run);
     if (charge)
-      return finding`${Name(run)} came ${what} ${arrived(run)}, and its handler called create ${made(charge)}.`;
+      return finding`${Name(run)} arrived ${what} ${arrived(run)}, and its handler called create ${made(charge)}.`;
     const claim = run.calls.find((call) => call.name === 'insert');
     if (claim)
-      return finding`${Name(run)} came ${what} ${arrived(run)}, and its handler inserted a record ${made(claim)}.`;
+      return finding`${Name(run)} arrived ${what} ${arrived(run)}, and its handler inserted a record ${made(claim)}.`;
     const answer = answerOf(run);
     if (!answer || answer.status === 400 || run.storeFailed) return null;
-    return finding`${Name(run)} came ${what} ${arrived(run)} and was answered ${answer.status} ${ended(run)}; the answer is 400.`;
+    return finding`${Name(run)} arrived ${what} ${arrived(run)} and got ${answer.status} ${ended(run)}; expected 400.`;
   }),
 });
 
 /** Any text is a key, so a handler that refuses one has most likely looked for it under another name. */
 const refusedWithAKey = (run: Run): Finding =>
-  finding`${Name(run)} came with the Idempotency-Key ${keyText(run)} ${arrived(run)}, and was answered 400 ${ended(run)} as if it had none. Header names are in lower case, headers['idempotency-key'], and any text is a key.`;
+  finding`${Name(run)} arrived with the Idempotency-Key ${keyText(run)} ${arrived(run)}, but got 400 ${ended(run)} as if it had none. Header names are lower case, as in headers['idempotency-key'], and any non-empty string is a valid key.`;
 
 export const otherBodyRefused = invariant<History>({
   id: 'other-body-refused',
-  title: 'Another body under the same key: 422',
-  explanation: 'Or 409 while the first is in flight. It is never charged, and the first payment’s answer stays.',
+  title: 'Same key, different body: 422',
+  explanation:
+    '409 is also accepted while the first request is in flight. The new body is never charged, and the first payment’s response is kept.',
   source: 'IETF draft Idempotency-Key, section 2.7; the contract: “422 key reused with another body”',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -67,16 +68,16 @@ export const otherBodyRefused = invariant<History>({
       if (isBefore(first, run) && isSettled(first)) {
         const [call] = creates(run);
         if (call && (call.claimed || !run.storeFailed))
-          return finding`${Name(first)} was answered ${ended(first)}, and ${name(run)}, with another body under the same key, called create ${made(call)}.`;
+          return finding`${Name(first)} got its response ${ended(first)}, and ${name(run)}, with the same key but a different body, called create ${made(call)}.`;
         if (
           answer &&
           answer.status !== 422 &&
           !run.storeFailed &&
           !matesOf(run, history).some((mate) => overlap(mate, run))
         )
-          return finding`${Name(first)} was answered ${ended(first)}, and ${name(run)}, with another body under the same key, was answered ${answer.status} ${ended(run)}; the answer is 422.`;
+          return finding`${Name(first)} got its response ${ended(first)}, and ${name(run)}, with the same key but a different body, got ${answer.status} ${ended(run)}; expected 422.`;
       } else if (creates(run).some(({ rival }) => rival?.request === first.index)) {
-        return finding`${Name(first)} was in flight since it came ${arrived(first)}, and ${name(run)}, with another body under the same key, called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
+        return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${name(run)}, with the same key but a different body, called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
       } else if (
         overlap(first, run) &&
         creates(run).length === 0 &&
@@ -86,7 +87,7 @@ export const otherBodyRefused = invariant<History>({
         answer
       ) {
         if (answer.status !== 422 && answer.status !== 409)
-          return finding`${Name(first)} was in flight since it came ${arrived(first)}, and ${name(run)}, with another body under the same key, was answered ${answer.status} ${ended(run)}; the answer is 422, or 409.`;
+          return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${name(run)}, with the same key but a different body, got ${answer.status} ${ended(run)}; expected 422 or 409.`;
       }
     }
     return null;
@@ -99,8 +100,8 @@ const tookAnothersClaim = (run: Run, { runs }: History): boolean =>
 
 export const leftClaimKeepsItsBody = invariant<History>({
   id: 'left-claim-keeps-its-body',
-  title: 'A claim that was left behind is taken over for the same body only',
-  explanation: 'Its money may have moved already. However old the claim is, another body under its key is refused.',
+  title: 'An abandoned claim is taken over only for the same body',
+  explanation: 'The money may already have moved. A different body with that key is refused, however old the claim is.',
   source: 'the contract: “A claim that was left behind is taken over for the same body only”',
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
@@ -108,14 +109,14 @@ export const leftClaimKeepsItsBody = invariant<History>({
     if (!run || sameBody(run, owner) || run.payment !== owner.payment) return null;
     const call = creates(run).find(({ id }) => id > taken.id);
     if (!call) return null;
-    return finding`${Name(owner)} had claimed the key for ${bodyText(owner)} ${arrived(owner)}. ${Name(run)}, for ${bodyText(run)}, took that claim over ${done(taken)} and called create ${made(call, taken)}: another body is refused, however old the claim is.`;
+    return finding`${Name(owner)} had claimed the key for ${bodyText(owner)} ${arrived(owner)}. ${Name(run)}, for ${bodyText(run)}, took over that claim ${done(taken)} and called create ${made(call, taken)}. A different body must be refused, however old the claim is.`;
   }),
 });
 
 export const youngClaimLeftAlone = invariant<History>({
   id: 'young-claim-left-alone',
   title: 'Only a claim that is more than two minutes old is taken over',
-  explanation: 'A younger one may belong to a slow request that is still at work.',
+  explanation: 'A newer claim may belong to a slow request that is still running.',
   source: 'the contract: “a claim whose `createdAt` is more than two minutes old was left behind”',
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
@@ -126,7 +127,7 @@ export const youngClaimLeftAlone = invariant<History>({
     const expected = (JSON.parse(taken.args) as [unknown, unknown, { createdAt?: number }?])[2]?.createdAt;
     const age = expected === undefined ? Infinity : taken.issuedAt - (expected - epochMs);
     if (age > staleMs) return null;
-    return finding`${Name(owner)} had claimed the key ${arrived(owner)}, and ${name(runs[taken.request]!)} took that claim over when it was ${clock(age)} old, by its update ${done(taken)}: it is left behind once it is more than two minutes old.`;
+    return finding`${Name(owner)} had claimed the key ${arrived(owner)}, and ${name(runs[taken.request]!)} took over that claim when it was ${clock(age)} old, with an update ${done(taken)}. A claim counts as abandoned only once it is more than two minutes old.`;
   }),
 });
 
@@ -148,7 +149,7 @@ function takenForAnother(run: Run, history: History, of: (mate: Run) => boolean)
 export const sameBodyIsTheSameRequest = invariant<History>({
   id: 'same-body-is-the-same-request',
   title: 'The same body is the same request',
-  explanation: 'A fingerprint that has the time, chance or the attempt in it refuses every retry.',
+  explanation: 'A fingerprint that includes the time, a random value or the attempt number rejects every retry.',
   source: 'the contract: “422 key reused with another body”',
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
@@ -156,41 +157,41 @@ export const sameBodyIsTheSameRequest = invariant<History>({
     if (!other) return null;
     const unread = run.calls.find((call) => call.name === 'get' && (call.settledIn < 0 || call.settledIn > run.endedIn)); // prettier-ignore
     if (unread)
-      return finding`${Name(run)}, with the same headers and body as ${name(other)}, was answered 422 ${ended(run)}, before the get that its handler had called ${made(unread)} had resolved: the record has to be awaited.`;
-    return finding`${Name(other)} came ${arrived(other)}, and ${name(run)} with the very same headers and body; it was answered 422 ${ended(run)} as if its body were another.`;
+      return finding`${Name(run)}, with the same headers and body as ${name(other)}, got 422 ${ended(run)}, before its call to get ${made(unread)} had resolved. Await the record first.`;
+    return finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} followed with identical headers and body. It got 422 ${ended(run)} as if its body were different.`;
   }),
 });
 
 export const headersDoNotMatter = invariant<History>({
   id: 'headers-do-not-matter',
-  title: 'Other headers make no other request',
-  explanation: 'Proxies and tracing add headers that differ from one attempt to the next. The body alone is compared.',
+  title: 'Other headers do not matter',
+  explanation: 'Proxies and tracing add headers that differ from one attempt to the next. Only the body is compared.',
   source: 'the contract: `requestHash`, of the body; IETF draft Idempotency-Key, section 2.4',
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, history, ({ plan }) => plan.reordered === reordered && plan.proxied !== proxied);
     if (!other) return null;
-    return finding`${Name(other)} came ${arrived(other)}, and ${name(run)} with the same key and body and other headers, such as traceparent; it was answered 422 ${ended(run)} as if its body were another.`;
+    return finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} followed with the same key and body but different headers, such as traceparent. It got 422 ${ended(run)} as if its body were different.`;
   }),
 });
 
 export const memberOrderDoesNotMatter = invariant<History>({
   id: 'member-order-does-not-matter',
-  title: 'The order of a body’s members does not matter',
-  explanation: 'The same members with the same values are the same request, however a client writes them down.',
+  title: 'The order of a body’s fields does not matter',
+  explanation: 'The same fields with the same values are the same request, in any order.',
   source: 'the contract: `hash` is of canonical JSON; RFC 8785',
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, history, ({ plan }) => plan.reordered !== reordered && plan.proxied === proxied);
     if (!other) return null;
-    return finding`${Name(other)} came ${arrived(other)}, and ${name(run)} with the same body, its members in another order; it was answered 422 ${ended(run)} as if it were another request.`;
+    return finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} followed with the same body fields in a different order. It got 422 ${ended(run)} as if it were a different request.`;
   }),
 });
 
 export const inFlightDuplicate = invariant<History>({
   id: 'in-flight-duplicate-refused-or-waits',
-  title: 'A duplicate in flight: 409, or the first one’s answer',
-  explanation: 'It is refused, or it waits and repeats what the first is answered.',
+  title: 'A duplicate in flight: 409, or the first response',
+  explanation: 'The handler refuses the duplicate, or waits and repeats the first request’s response.',
   source: 'the contract: “409 while the first is in flight (or wait for it, then repeat its answer)”',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -201,12 +202,12 @@ export const inFlightDuplicate = invariant<History>({
     if (![run, ...mates].every((one) => untroubled(one) && sameBody(one, run))) return null;
     if (answer.status === 402 && [run, ...mates].some(wasDeclined)) return null;
     if (!isCharged(answer) && !mates.some((mate) => creates(mate).length > 0 && wasRepeated(run, mate)))
-      return finding`${Name(first)} was in flight since it came ${arrived(first)}, and ${name(run)}, its duplicate, was answered ${answer.status} ${ended(run)}; the answer is 409, or the first one’s.`;
+      return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${name(run)}, its duplicate, got ${answer.status} ${ended(run)}; expected 409 or the first request’s response.`;
     if (!isCharged(answer)) return null;
     const winner = history.runs[movesOf(run, history)[0]?.request ?? run.index]!;
     const told = answerOf(winner);
     if (winner === run || !told || !isCharged(told) || sameResponse(told, answer)) return null;
-    return finding`${Name(winner)} was answered ${answerText(winner)} ${ended(winner)}, and ${name(run)}, its duplicate, ${answerText(run)} ${ended(run)}: not the same answer.`;
+    return finding`${Name(winner)} got ${answerText(winner)} ${ended(winner)}, but its duplicate, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
   }),
 });
 
@@ -229,69 +230,69 @@ const wasRepeated = (run: Run, first: Run): boolean => {
 
 export const replayRepeatsTheAnswer = invariant<History>({
   id: 'replay-repeats-the-answer',
-  title: 'A retry gets the same answer',
-  explanation: 'Same status, same body, same charge id: the client must not be able to tell.',
+  title: 'A retry gets the same response',
+  explanation: 'Same status, same body, same charge id: the client must not be able to tell the difference.',
   source: 'Stripe API, Idempotent requests; IETF draft, section 2.6',
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run, history);
     if (first && answerOf(first)!.status !== 402 && !expiredEarly(first, run) && !wasRepeated(run, first))
-      return finding`${Name(first)} was answered ${answerText(first)} ${ended(first)}, and ${name(run)}, its retry, ${answerText(run)} ${ended(run)}: not the same answer.`;
+      return finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
     const answer = answerOf(run);
     const mates = matesOf(run, history);
     // What could not be stored was answered all the same.
     const unsaved = mates.find((mate) => isBefore(mate, run) && sameBody(mate, run) && wasCharged(mate));
     if (unsaved && wasCharged(run) && !expiredEarly(unsaved, run) && !wasRepeated(run, unsaved))
-      return finding`${Name(unsaved)} was answered ${answerText(unsaved)} ${ended(unsaved)}, and ${name(run)}, its retry, ${answerText(run)} ${ended(run)}: not the same answer.`;
+      return finding`${Name(unsaved)} got ${answerText(unsaved)} ${ended(unsaved)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
     // A handler that was killed had answered nobody, but what it stored is the answer.
     const { found } = run;
     const writer = mates.find((mate) => isBefore(mate, run) && mate.end.kind === 'killed');
     const stored = found?.status === 'completed' ? found.response : null;
     if (!writer || !answer || !stored || !isCharged(stored) || sameResponse(stored, answer)) return null;
     if (!untroubled(run) || mates.some((mate) => overlap(mate, run) || !sameBody(mate, run))) return null;
-    return finding`${Name(writer)} was killed ${ended(writer)} after it had stored the answer ${stored.status}, and ${name(run)}, its retry, was answered ${answerText(run)} ${ended(run)}: not what was stored.`;
+    return finding`${Name(writer)} was killed ${ended(writer)} after storing a ${stored.status} response, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)} instead of the stored response.`;
   }),
 });
 
 export const declinedIsFinal = invariant<History>({
   id: 'declined-is-final',
-  title: 'Declined is an answer: 402, repeated',
-  explanation: 'A retry is told the same, and the processor is not asked again.',
+  title: 'A decline is final: 402, repeated on retry',
+  explanation: 'A retry gets the same response, and the processor is not called again.',
   source: 'the contract: “402 declined”, “CARD_DECLINED (final, …)”',
   check: ofAnyRun((run, history): Finding | null => {
     const answer = answerOf(run);
     const declined = creates(run).find(({ outcome }) => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED');
     if (answer && declined && !run.storeFailed && !creates(run).some(({ outcome }) => outcome?.kind === 'answered'))
       if (answer.status !== 402)
-        return finding`The card of ${name(run)} was declined, as its handler learnt from the call made ${made(declined)}, and it was answered ${answer.status} ${ended(run)}; the answer is 402.`;
+        return finding`${Name(run)} called create ${made(declined)} and the card was declined, but the request got ${answer.status} ${ended(run)}; expected 402.`;
     const mates = matesOf(run, history);
     const first = mates.find((mate) => isBefore(mate, run) && isSettled(mate) && answerOf(mate)!.status === 402 && sameBody(mate, run)); // prettier-ignore
     const [again] = creates(run);
     if (first && again && !expiredEarly(first, run))
-      return finding`${Name(first)} was answered 402 ${ended(first)}, and ${name(run)}, its retry, called create again ${made(again)}.`;
+      return finding`${Name(first)} got 402 ${ended(first)}, but its retry, ${name(run)}, called create again ${made(again)}.`;
     const repeated = toRepeat(run, history);
     if (!repeated || answerOf(repeated)!.status !== 402 || wasRepeated(run, repeated)) return null;
     if (expiredEarly(repeated, run)) return null;
-    return finding`${Name(repeated)} was answered ${answerText(repeated)} ${ended(repeated)}, and ${name(run)}, its retry, ${answerText(run)} ${ended(run)}: declined is declined.`;
+    return finding`${Name(repeated)} got ${answerText(repeated)} ${ended(repeated)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. A decline is final.`;
   }),
 });
 
 export const keysLiveForADay = invariant<History>({
   id: 'keys-live-24-hours',
   title: 'A key lives for 24 hours',
-  explanation: 'A retry within them gets the first answer, and nothing is processed again.',
+  explanation: 'A retry within that time gets the first response, and nothing is processed again.',
   source: 'the contract: “Keys live for 24 hours: 86,400,000 ms”',
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run, history);
     const insert = first && expiredEarly(first, run);
     if (!insert) return null;
-    return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, and it was gone when ${name(run)}, its retry, came ${when(run.startedIn, run.arrivedAt, insert)}: keys live for 24 hours, ${dayMs} ms.`;
+    return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, so the record was gone when its retry, ${name(run)}, arrived ${when(run.startedIn, run.arrivedAt, insert)}. Keys must live for 24 hours (${dayMs} ms).`;
   }),
 });
 
 export const keysExpire = invariant<History>({
   id: 'keys-expire',
   title: 'After 24 hours the key is free',
-  explanation: 'Once the store and the processor have forgotten it, it is a new payment’s, whatever its body.',
+  explanation: 'Once the store and the processor have forgotten the key, a new payment can use it, with any body.',
   source: 'the contract: “`ttlMs` after this the key is gone”',
   check: ofAnyRun((run, history) => {
     if (
@@ -307,15 +308,15 @@ export const keysExpire = invariant<History>({
     if (!before || !answer || (isCharged(answer) && run.calls.some(({ moved }) => moved))) return null;
     const insert = before.calls.find((call) => (livesMs(call) ?? 0) > dayMs);
     if (insert)
-      return finding`${Name(before)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, and ${name(run)}, which used the key again ${arrived(run)}, was answered ${answer.status} ${when(run.endedIn, run.endedAt, insert)} without a new charge: keys live for 24 hours, ${dayMs} ms.`;
-    return finding`${Name(before)} used the key ${arrived(before)}, and ${name(run)} used it again ${arrived(run)}, a minute after its 24 hours; it was answered ${answer.status} ${ended(run)} without a new charge.`;
+      return finding`${Name(before)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, and ${name(run)}, which used the key again ${arrived(run)}, got ${answer.status} ${when(run.endedIn, run.endedAt, insert)} without a new charge. Keys must live for 24 hours (${dayMs} ms).`;
+    return finding`${Name(before)} used the key ${arrived(before)}, and ${name(run)} used it again ${arrived(run)}, a minute after its 24 hours were up. It got ${answer.status} ${ended(run)} without a new charge.`;
   }),
 });
 
 export const firstRequestIsCharged = invariant<History>({
   id: 'first-request-is-charged',
-  title: 'A request whose key is free is charged: 200 or 201',
-  explanation: 'Where nothing went wrong, it is paid and told so.',
+  title: 'A request with an unused key is charged: 200 or 201',
+  explanation: 'If nothing fails, the payment goes through and the response says so.',
   source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -323,7 +324,7 @@ export const firstRequestIsCharged = invariant<History>({
     if (!answer || !run.plan.key || !untroubled(run) || isCharged(answer) || answer.status === 400) return null;
     const made201 = creates(run).find(({ outcome }) => outcome?.kind === 'answered');
     if (made201)
-      return finding`The charge of ${name(run)} succeeded, asked for ${made(made201)}, and it was answered ${answer.status} ${ended(run)}; the answer is 200 or 201.`;
+      return finding`${Name(run)} called create ${made(made201)} and the charge succeeded, but the request got ${answer.status} ${ended(run)}; expected 200 or 201.`;
     const clean = mates.every((mate) => untroubled(mate) && !leftBehind(mate));
     const free = run.found === null && mates.every((mate) => isBefore(mate, run) && !isSettled(mate));
     const nobody =
@@ -331,6 +332,6 @@ export const firstRequestIsCharged = invariant<History>({
     const declined = [run, ...mates].some((one) => creates(one).some(({ outcome }) => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED')); // prettier-ignore
     // Under a released key the processor may still know another body's charge.
     if ((!free && !nobody) || declined || chargeState(run) === 'refused') return null;
-    return finding`${Name(run)} came ${arrived(run)} with a key that was free, and was answered ${answer.status} ${ended(run)}; the answer is 200 or 201.`;
+    return finding`${Name(run)} arrived ${arrived(run)} with an unused key, but got ${answer.status} ${ended(run)}; expected 200 or 201.`;
   }),
 });

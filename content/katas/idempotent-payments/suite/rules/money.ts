@@ -40,14 +40,14 @@ function keyUsed({ first, second }: DoubleMove): string {
   if (now == null) return 'without a downstream idempotencyKey';
   const quoted = (key: string) => JSON.stringify(key.length > 80 ? `${key.slice(0, 40)}…${key.slice(-40)}` : key);
   return before == null
-    ? `under the downstream key ${quoted(now)}, which the first call did not have`
-    : `under the downstream key ${quoted(now)} instead of ${quoted(before)}`;
+    ? `with the downstream key ${quoted(now)}, which the first call did not have`
+    : `with the downstream key ${quoted(now)} instead of ${quoted(before)}`;
 }
 
 export const moneyMovesOncePerKey = invariant<History>({
   id: 'money-moves-once-per-key',
   title: 'Money moves once per key',
-  explanation: 'However often the request arrives within the key’s 24 hours.',
+  explanation: 'This holds however often the request arrives within the key’s 24 hours.',
   source: 'the contract: “as long as no money moves twice for one key”',
   check(history) {
     const double = firstDouble(history, (one) => !isUnknown(one) && !isCrash(one));
@@ -59,14 +59,14 @@ export const moneyMovesOncePerKey = invariant<History>({
 
 export const unknownOutcomeChargedOnce = invariant<History>({
   id: 'unknown-outcome-charged-once',
-  title: 'After a time-out, money does not move again',
-  explanation: 'The first call may have moved it. A retry is safe under the same downstream key, and under no other.',
+  title: 'After a timeout, money does not move again',
+  explanation: 'The first call may have moved it. A retry is safe only with the same downstream key.',
   source: 'the contract: “CHARGE_TIMEOUT (unknown: the money has moved already or never will)”',
   check(history) {
     const double = firstDouble(history, isUnknown);
     if (!double) return null;
     const { first, second, run, again } = double;
-    return finding`The charge of ${name(run)} timed out ${done(first)} after it had moved the money, and ${again === run ? 'it' : name(again)} moved it again ${done(second)}, ${keyUsed(double)}.`;
+    return finding`The charge for ${name(run)} timed out ${done(first)} after it had moved the money, and ${again === run ? 'it' : name(again)} moved it again ${done(second)}, ${keyUsed(double)}.`;
   },
 });
 
@@ -74,7 +74,7 @@ export const crashChargedOnce = invariant<History>({
   id: 'crash-charged-once',
   title: 'After a crash, money does not move again',
   explanation:
-    'A handler may die between the charge and the saving of its answer; whoever comes next must not charge anew.',
+    'A handler may die after charging but before saving its response. The next handler must not create a second charge.',
   source: 'the contract: “kills handlers at any await: a killed one never resumes”',
   check(history) {
     const double = firstDouble(history, isCrash);
@@ -94,7 +94,8 @@ const namedId = (run: Run): unknown => {
 export const differentKeysAreDifferentPayments = invariant<History>({
   id: 'different-keys-are-different-payments',
   title: 'Different keys are different payments',
-  explanation: 'Even where the bodies are the same: two orders may cost the same and be paid with the same card.',
+  explanation:
+    'This holds even if the bodies are the same: two orders may cost the same and be paid with the same card.',
   source: 'IETF draft Idempotency-Key, section 2: the key identifies the request',
   check: ofAnyRun((run, { runs, calls }) => {
     const answer = answerOf(run);
@@ -102,13 +103,13 @@ export const differentKeysAreDifferentPayments = invariant<History>({
     const move = calls.find(({ moved }) => moved && moved.id === namedId(run));
     const owner = move && runs[move.request]!;
     if (!owner || owner.plan.key === run.plan.key) return null;
-    return finding`${Name(owner)} came with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} with the key ${keyText(run)}, another one; it was answered with the charge of the first, ${String(namedId(run))}, ${ended(run)}: different keys are different payments.`;
+    return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got the first request’s charge, ${String(namedId(run))}, ${ended(run)}. Different keys are different payments.`;
   }),
 });
 
 export const chargeIsWhatWasAsked = invariant<History>({
   id: 'charge-is-what-was-asked',
-  title: 'The charge is the request’s',
+  title: 'The charge matches the request',
   explanation: 'Amount, currency and card come from the body, unchanged.',
   source: 'the contract: ChargeApi.create',
   check: ofAnyRun((run): Finding | null => {
@@ -117,9 +118,9 @@ export const chargeIsWhatWasAsked = invariant<History>({
       const { charge } = call;
       if (!charge) continue;
       if (charge.amount !== amount || charge.currency !== currency)
-        return finding`${Name(run)} asked for ${moneyText(amount, currency)} ${arrived(run)}, and its handler charged ${moneyText(charge.amount, charge.currency)} ${made(call)}.`;
+        return finding`${Name(run)} asked for ${moneyText(amount, currency)} ${arrived(run)}, but its handler charged ${moneyText(charge.amount, charge.currency)} ${made(call)}.`;
       if (charge.cardToken !== card_token)
-        return finding`${Name(run)} named one card ${arrived(run)}, and its handler charged another ${made(call)}.`;
+        return finding`${Name(run)} named one card ${arrived(run)}, but its handler charged another ${made(call)}.`;
     }
     return null;
   }),
@@ -128,22 +129,22 @@ export const chargeIsWhatWasAsked = invariant<History>({
 export const answerNamesACharge = invariant<History>({
   id: 'answer-names-a-charge',
   title: 'A 200 or 201 names a charge in the ledger',
-  explanation: 'Whoever reads it believes that this payment was made.',
+  explanation: 'The client takes that response as proof of payment.',
   source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     if (!answer || !isCharged(answer) || !run.plan.key) return null;
     const id = namedId(run);
     if (typeof id !== 'string')
-      return finding`${Name(run)} was answered ${answerText(run)} ${ended(run)}: its \`body.id\` is ${described(id)}, not the id of a charge.`;
+      return finding`${Name(run)} got ${answerText(run)} ${ended(run)}: its \`body.id\` is ${described(id)}, not the id of a charge.`;
     const moves = movesOf(run, history);
     const named = moves.find(({ moved, effectIn }) => moved!.id === id && effectIn! < run.endedIn);
     const expired = history.runs.some((other) => other.plan.key === run.plan.key && other.epoch < run.epoch);
     if (!named && expired) return null;
     if (!named)
-      return finding`${Name(run)} was answered ${answer.status} ${ended(run)} with charge ${JSON.stringify(id.slice(0, 40))}, and the ledger has no such charge for its key.`;
+      return finding`${Name(run)} got ${answer.status} ${ended(run)} with charge ${JSON.stringify(id.slice(0, 40))}, but the ledger has no such charge for its key.`;
     const body = bodies[run.plan.body]!;
     if (named.moved!.amount === body.amount && named.moved!.currency === body.currency) return null;
-    return finding`${Name(run)} was answered ${answer.status} ${ended(run)} as if its ${moneyText(body.amount, body.currency)} had been charged, and what had moved was ${moneyText(named.moved!.amount, named.moved!.currency)}.`;
+    return finding`${Name(run)} got ${answer.status} ${ended(run)} as if its ${moneyText(body.amount, body.currency)} had been charged, but the actual charge was ${moneyText(named.moved!.amount, named.moved!.currency)}.`;
   }),
 });

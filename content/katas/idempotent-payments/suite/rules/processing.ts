@@ -10,10 +10,10 @@ const withoutClaim = ({ claimed }: Call, run: Run): boolean => run.storeFailed &
 
 export const chargedWithAClaim = invariant<History>({
   id: 'charged-with-a-claim',
-  title: 'Only who holds the claim charges',
+  title: 'Only the handler that holds the claim charges',
   explanation:
-    'A handler has claimed the key once its own insert or update resolved to true. Nothing else keeps others out.',
-  source: 'the contract: insert and update are atomic, and resolve to false where another one has the key',
+    'A handler has claimed the key once its own insert or update has resolved to true. Nothing else keeps other handlers out.',
+  source: 'the contract: insert and update are atomic, and resolve to false if another handler holds the key',
   check: ofAnyRun((run) => {
     const call = run.plan.key && !run.storeFailed ? creates(run).find(({ claimed }) => !claimed) : undefined;
     if (!call) return null;
@@ -21,11 +21,11 @@ export const chargedWithAClaim = invariant<History>({
     const lost = before.findLast(({ name: called, outcome }) => (called === 'insert' || called === 'update') && outcome?.kind === 'answered'); // prettier-ignore
     const pending = run.calls.find(({ name: called, id, settledIn }) => called === 'insert' && id < call.id && (settledIn < 0 || settledIn > call.issuedIn)); // prettier-ignore
     if (!lost && pending)
-      return finding`${Name(run)} called create ${made(call, pending)}, before the insert that its handler had called ${made(pending)} had resolved: it has to be awaited, and to resolve to true.`;
+      return finding`${Name(run)} called create ${made(call, pending)}, before its call to insert ${made(pending)} had resolved. Await the insert and check that it resolves to true.`;
     if (!lost)
-      return finding`${Name(run)} called create ${made(call)} without having claimed the key: no insert or update of its handler had resolved to true.`;
+      return finding`${Name(run)} called create ${made(call)} without having claimed the key: none of its insert or update calls had resolved to true.`;
     const gone = before.some(({ name: called, id, outcome }) => called === 'get' && id > lost.id && outcome?.kind === 'answered' && outcome.value === nothing); // prettier-ignore
-    return finding`The ${lost.name} of ${name(run)} resolved to false ${done(lost)}: another request had the key. ${gone ? 'The record was gone when get looked for it, and its' : 'Its'} handler called create ${made(call)} all the same, without a claim of its own.`;
+    return finding`${Name(run)}’s ${lost.name} resolved to false ${done(lost)}: another request had the key. ${gone ? 'The record was gone when get looked for it, and its' : 'Its'} handler called create ${made(call)} anyway, without a claim of its own.`;
   }),
 });
 
@@ -34,23 +34,23 @@ const nothing = '{"value":null}';
 
 export const savedBeforeAnswered = invariant<History>({
   id: 'saved-before-answered',
-  title: 'The answer comes after the record is written',
+  title: 'The record is written before the response is sent',
   explanation:
-    'Until then a retry finds a claim that nobody works on. And where the call fails after the answer, nobody hears of it.',
+    'Otherwise a retry can find a claim that no handler is working on, and a write that fails after the response goes unnoticed.',
   source: 'the contract: “Its answer comes last”',
   check: ofAnyRun((run, { schedule }) => {
     const answer = answerOf(run);
     if (!answer || run.storeFailedInTime) return null;
     const late = run.calls.find((call) => call.settlesClaim && call.effectIn! > run.endedIn && !wasSlowed(call, schedule)); // prettier-ignore
     if (!late) return null;
-    return finding`${Name(run)} was answered ${answer.status} ${ended(run)}, and the ${late.name} that ${late.name === 'delete' ? 'releases its key' : 'saves its answer'} was carried out only ${done(late)}. A retry in between finds the key claimed, and nobody hears if that call fails: it has to be awaited before the answer.`;
+    return finding`${Name(run)} got ${answer.status} ${ended(run)}, but the ${late.name} that ${late.name === 'delete' ? 'releases its key' : 'saves its response'} only took effect ${done(late)}. A retry in between finds the key claimed, and a failure of that call goes unnoticed. Await it before responding.`;
   }),
 });
 
 export const oneCreateAtATime = invariant<History>({
   id: 'one-create-at-a-time',
   title: 'One charge call in flight per key',
-  explanation: 'Two at once mean that two handlers both believed they had claimed the key: check, then act.',
+  explanation: 'Two concurrent calls mean that two handlers each believed they held the key: a check-then-act race.',
   source: 'the contract: “Two calls in flight at once for one Idempotency-Key … are violations”',
   check: ofAnyRun((run, { runs }) => {
     const call = creates(run).find(({ rival }) => rival && sameBody(runs[rival.request]!, run));
@@ -58,22 +58,21 @@ export const oneCreateAtATime = invariant<History>({
     const other = runs[call.rival!.request]!;
     const { lostBy } = other;
     if (lostBy && lostBy.effectIn! <= call.issuedIn && lostBy.effectIn! > call.rival!.issuedIn)
-      return finding`${Name(other)} called create ${made(call.rival!)} and was still waiting for it when ${lostBy.request === other.index ? 'its own handler' : name(runs[lostBy.request]!)} ${lostBy.name === 'delete' ? 'deleted its record' : 'took its record over'} ${done(lostBy)}. So ${name(run)} called create, too, ${made(call, lostBy)}: two calls in flight for one Idempotency-Key.`;
+      return finding`${Name(other)} called create ${made(call.rival!)} and was still waiting for it when ${lostBy.request === other.index ? 'its own handler' : name(runs[lostBy.request]!)} ${lostBy.name === 'delete' ? 'deleted its record' : 'took over its record'} ${done(lostBy)}. So ${name(run)} also called create ${made(call, lostBy)}: two calls in flight for one Idempotency-Key.`;
     return finding`${Name(other)} called create ${made(call.rival!)}, and ${other === run ? 'it' : name(run)} called it for the same Idempotency-Key ${made(call)}, while the first call was still in flight.`;
   }),
 });
 
 export const noReprocessing = invariant<History>({
   id: 'no-reprocessing',
-  title: 'No charge call after a final answer',
-  explanation:
-    'The stored answer is the answer, even where the processor’s own deduplication would hide the second call.',
+  title: 'No charge call after a final response',
+  explanation: 'Repeat the stored response, even if the processor’s own deduplication would hide the second call.',
   source: 'the contract: “… or a call after a final answer was stored, are violations: that is reprocessing”',
   check: ofAnyRun((run, { happenings }) => {
     const call = creates(run).find(({ known }) => known);
     if (!call || withoutClaim(call, run)) return null;
     const { event, response } = call.known!;
-    return finding`The final answer, ${response.status}, was stored ${when(event, happenings[event]!.at)}, and ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
+    return finding`The final response, ${response.status}, was stored ${when(event, happenings[event]!.at)}, but ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
   }),
 });
 
@@ -85,20 +84,20 @@ function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {
 
 export const completedIsTerminal = invariant<History>({
   id: 'completed-is-terminal',
-  title: 'A completed record stays',
+  title: 'A completed record is final',
   explanation:
-    'It is neither overwritten, reopened nor deleted while its key lives, unless it holds a failure that passes. So nothing is marked completed before the charge.',
+    'It is never overwritten, reopened or deleted before its key expires, unless it holds a transient failure. So a record must not be marked completed before the charge.',
   source: 'rocket-rides-atomic: a finished key only replays; the contract: keys live for 24 hours',
   check({ overwrites, runs, calls, happenings }) {
     const early = calls.find((call) => call.completes && hasNoOutcomeYet(runs[call.request]!, call));
     if (early) {
       const run = runs[early.request]!;
       const [charge] = creates(run);
-      return finding`${Name(run)} marked its record 'completed' ${done(early)}, and the charge that it called create for ${made(charge!, early)} had no outcome by then: until it has, the status is 'in_progress'.`;
+      return finding`${Name(run)} marked its record 'completed' ${done(early)}, before its call to create ${made(charge!, early)} had an outcome. Until then, the status must be 'in_progress'.`;
     }
     const [first] = overwrites;
     if (!first) return null;
     const { call, was, words } = first;
-    return finding`The record was completed ${was.response ? `with ${was.response.status}` : 'without an answer'} ${when(was.event, happenings[was.event]!.at)}, and ${name(runs[call.request]!)} made it ${words} ${done(call)}.`;
+    return finding`The record was completed ${was.response ? `with ${was.response.status}` : 'without a response'} ${when(was.event, happenings[was.event]!.at)}, but ${name(runs[call.request]!)} ${words} ${done(call)}.`;
   },
 });

@@ -34,7 +34,7 @@ function tooLong(count: LineCount): StaticFinding[] {
       return [
         {
           invariant,
-          message: `handlePayment is ${count.lines} lines long once formatted, blank lines and comments apart; it is to be under ${handlerLimit.under}.`,
+          message: `handlePayment is ${count.lines} lines long once formatted, not counting blank lines and comments. It must be under ${handlerLimit.under}.`,
           state: { lines: count.lines },
         },
       ];
@@ -42,7 +42,7 @@ function tooLong(count: LineCount): StaticFinding[] {
       return [
         {
           invariant,
-          message: 'The source has no function handlePayment of its own whose lines could be counted.',
+          message: 'Your code does not define handlePayment as a function of its own, so its lines cannot be counted.',
           state: { lines: 'none' },
         },
       ];
@@ -50,7 +50,7 @@ function tooLong(count: LineCount): StaticFinding[] {
       return [
         {
           invariant,
-          message: `The source cannot be formatted, and so the lines of handlePayment cannot be counted: ${count.message}`,
+          message: `Your code cannot be formatted, so the lines of handlePayment cannot be counted: ${count.message}`,
           state: { lines: 'none' },
         },
       ];

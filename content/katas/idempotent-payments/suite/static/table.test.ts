@@ -71,7 +71,7 @@ test('responses may be spread over columns, statuses may be a type, times may be
 });
 
 test.each([
-  ['hash', "the body's hash"],
+  ['hash', 'the body’s hash'],
   ['status', 'the status'],
   ['response', 'the response'],
   ['created', 'the creation time'],

@@ -11,7 +11,7 @@ export const parserIsSound = (): boolean => sound;
 
 /** What is wrong with it, in a sentence or two; null where nothing is. */
 export async function tableProblem(schema: string): Promise<string | null> {
-  if (schema.trim() === '') return 'The schema is empty; it is to be the DDL of the table.';
+  if (schema.trim() === '') return 'The schema is empty. It must contain the table’s DDL.';
   let statements: Statement[];
   try {
     const parsed = (await parse(schema)) as { stmts?: { stmt?: Statement }[] };
@@ -157,7 +157,7 @@ const otherTypes = [
 
 /** What a table of idempotency keys has besides the key, each in a column of its own. */
 const parts = [
-  { what: "the body's hash", name: /hash|fingerprint|digest|checksum|sha/i, not: null, types: null },
+  { what: "the body’s hash", name: /hash|fingerprint|digest|checksum|sha/i, not: null, types: null },
   { what: 'the response', name: /response|reply|answer|result|body/i, not: /hash|fingerprint|digest|checksum/i, types: null },
   { what: 'the status', name: /status|state|phase|progress|complete|finished|done/i, not: /response|reply|answer|http/i, types: null },
   { what: 'the creation time', name: /creat|claim|insert|start|time|since|at$/i, not: null, types: timeTypes },
@@ -181,13 +181,13 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>): string | null 
   const { name, columns, unique, referredTo } = table;
   const names = columns.map((column) => column.name);
   const twice = names.find((column, index) => names.indexOf(column) !== index);
-  if (twice !== undefined) return `The table ${name} has the column ${twice} twice.`;
+  if (twice !== undefined) return `The table ${name} defines the column ${twice} twice.`;
   const missing = referredTo.find((column) => !names.includes(column));
-  if (missing !== undefined) return `The table ${name} has no column ${missing}, which a key or an index names.`;
+  if (missing !== undefined) return `The table ${name} has no column ${missing}, but a key or an index refers to it.`;
   const known = new Set([...textTypes, ...timeTypes, ...otherTypes, ...madeTypes]);
   const strange = columns.find(({ type }) => !known.has(type));
   if (strange)
-    return `The column ${strange.name} of the table ${name} has the type ${strange.type}, which PostgreSQL does not have.`;
+    return `The column ${strange.name} of the table ${name} has the type ${strange.type}, which is not a PostgreSQL type.`;
 
   const isTextual = (type: string) => textTypes.includes(type) || madeTypes.has(type);
   const roles = (taken: Column) =>
@@ -206,7 +206,7 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>): string | null 
       isTextual(column.type) && unique.some((together) => together.length === 1 && together[0] === column.name),
   );
   if (keys.length === 0)
-    return `The table ${name} has no column for the key: one of a text type that is by itself the primary key, or unique.`;
+    return `The table ${name} has no column for the key. Add a text column that is the primary key or unique on its own.`;
   const lacking = keys.map(roles);
   const complete = keys.filter((_, index) => lacking[index] === undefined).map((column) => column.name);
   if (complete.length > 0) {
@@ -214,7 +214,7 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>): string | null 
     const named = complete.filter((column) => !bodyHashNames.test(column) || /key|^idem(?!.*(?:fingerprint|body|request))/i.test(column)); // prettier-ignore
     const together = colliding(table, named.length > 0 ? named : complete.slice(0, 1));
     if (together === null) return null;
-    return `The table ${name} takes each ${together.join(' with ')} only once, whatever the key: of two customers who pay the same amount at the same time, the second is refused. Nothing but the key is to be unique by itself.`;
+    return `The table ${name} allows each ${together.join(' with ')} only once, regardless of the key. If two customers pay the same amount at the same time, the second is refused. Only the key should be unique on its own.`;
   }
-  return `The table ${name} has no column for ${lacking[0]!.what} that its name and type would show.`;
+  return `The table ${name} has no column for ${lacking[0]!.what} that the judge can recognise by name and type.`;
 }

@@ -4,8 +4,8 @@ import { article, Name, name, replyTo, type Rule, when } from './rule.ts';
 
 export const everyRequestAnswered: Rule = {
   id: 'every-request-answered',
-  title: 'Every request is answered, once, by the event that receives it',
-  explanation: 'Stale ones too: the answer is how an old leader or candidate learns of the new term.',
+  title: 'Every request is answered exactly once, in the event that receives it',
+  explanation: 'This includes stale requests: the reply is how an old leader or candidate learns of the new term.',
   source: 'Contract; Ongaro & Ousterhout 2014, §5.1',
   on: ['request-vote-received', 'append-entries-received', 'vote-reply-sent', 'append-reply-sent'],
   check(turn, books) {
@@ -24,12 +24,12 @@ export const everyRequestAnswered: Rule = {
         answers++;
         last = flight;
       } else
-        return finding`${Name(node)} sent ${name(books.nodes[flight.to] as NodeBook)} ${article(type)} ${when(turn, flight)} that answers no request of that event.`;
+        return finding`${Name(node)} sent ${name(books.nodes[flight.to] as NodeBook)} ${article(type)} ${when(turn, flight)} without receiving a matching request in that event.`;
     }
     if (request === null || answers === 1) return null;
     const sender = books.nodes[request.from] as NodeBook;
     if (answers === 0)
-      return finding`${Name(node)} received ${article(request.message.type)} of term ${request.message.term} from ${name(sender)} ${when(turn, turn)} and did not answer it.`;
+      return finding`${Name(node)} received ${article(request.message.type)} for term ${request.message.term} from ${name(sender)} ${when(turn, turn)} and did not answer it.`;
     return finding`${Name(node)} answered one ${request.message.type} from ${name(sender)} ${answers === 2 ? 'twice' : `${answers} times`} ${when(turn, last)}.`;
   },
 };
@@ -37,7 +37,7 @@ export const everyRequestAnswered: Rule = {
 export const replyCarriesCurrentTerm: Rule = {
   id: 'reply-carries-current-term',
   title: 'A reply carries the receiver’s own, updated term',
-  explanation: 'That is how a stale sender learns that it is stale. An AppendEntries of the current term succeeds.',
+  explanation: 'That is how a stale sender learns that it is stale. An AppendEntries for the current term succeeds.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (results: currentTerm, for the sender to update itself)',
   on: ['vote-reply-sent', 'append-reply-sent'],
   check(turn, books) {
@@ -50,7 +50,7 @@ export const replyCarriesCurrentTerm: Rule = {
       if (message.term !== turn.term)
         return finding`${Name(node)}, in term ${turn.term} by then, answered ${name(receiver)} with term ${message.term} ${when(turn, flight)}.`;
       if (message.type === 'AppendEntriesReply' && !message.granted && received.message.term === turn.term)
-        return finding`${Name(node)} answered an AppendEntries of its own term ${turn.term} from ${name(receiver)} with success: false ${when(turn, flight)}.`;
+        return finding`${Name(node)} answered an AppendEntries for its own term ${turn.term} from ${name(receiver)} with success: false ${when(turn, flight)}.`;
     }
     return null;
   },
@@ -66,7 +66,7 @@ export const messagesWellFormed: Rule = {
     for (const flight of turn.sent) {
       const { message } = flight;
       if (message.sender !== -1 && message.sender !== turn.node.id)
-        return finding`${Name(turn.node)} sent ${article(message.type)} ${when(turn, flight)} in the name of node ${message.sender}.`;
+        return finding`${Name(turn.node)} sent ${article(message.type)} ${when(turn, flight)} that names node ${message.sender} as its sender.`;
       if (message.entries > 0)
         return finding`${Name(turn.node)} sent an AppendEntries with ${message.entries} entries ${when(turn, flight)}.`;
     }

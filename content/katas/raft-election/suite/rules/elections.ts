@@ -9,9 +9,9 @@ const epsilon = 1e-6;
 
 export const candidacyStartsNewTerm: Rule = {
   id: 'candidacy-starts-new-term',
-  title: 'An election starts a new term, with a vote for oneself, and asks everyone',
+  title: 'A candidate starts a new term, votes for itself and asks every peer',
   explanation:
-    'The term rises by exactly one, the candidate votes for itself and asks every peer in that event, with the index and term of its own last entry. It may ask again within its term.',
+    'In a single event, the candidate increments its term by exactly one, votes for itself and asks every peer for a vote, giving the index and term of its own last entry. It may ask again within its term.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and Figure 2 (candidates)',
   on: ['start', 'election', 'request-vote-sent', 'role-changed'],
   check(turn, books) {
@@ -20,7 +20,7 @@ export const candidacyStartsNewTerm: Rule = {
     for (const flight of asks) {
       const { message } = flight;
       if (message.term !== turn.term)
-        return finding`${Name(node)}, in term ${turn.term}, asked ${name(books.nodes[flight.to] as NodeBook)} for a vote of term ${message.term} ${when(turn, flight)}.`;
+        return finding`${Name(node)}, in term ${turn.term}, asked ${name(books.nodes[flight.to] as NodeBook)} for a vote in term ${message.term} ${when(turn, flight)}.`;
       if (message.lastLogIndex !== node.lastLogIndex || message.lastLogTerm !== node.lastLogTerm)
         return finding`${Name(node)} asked for votes ${when(turn, flight)} as if its log ended ${logEnd(message)}; it ends ${logEnd(node)}.`;
     }
@@ -34,12 +34,12 @@ export const candidacyStartsNewTerm: Rule = {
     if (turn.term !== node.term + 1)
       return finding`${Name(node)} started an election ${when(turn, turn)} that took it from term ${node.term} to term ${turn.term}.`;
     if (turn.vote !== node.id)
-      return finding`${Name(node)} started an election of term ${turn.term} ${when(turn, turn)} without voting for itself.`;
+      return finding`${Name(node)} started an election for term ${turn.term} ${when(turn, turn)} without voting for itself.`;
     if (turn.role === 'Follower')
       return finding`${Name(node)} went from term ${node.term} to term ${turn.term} ${when(turn, turn)} and stayed a follower; only an election or a message raises the term.`;
     for (const peer of books.nodes) {
       if (peer === node || asks.some((flight) => flight.to === peer.index)) continue;
-      return finding`${Name(node)} started an election of term ${turn.term} ${when(turn, turn)} and did not ask ${name(peer)} for its vote.`;
+      return finding`${Name(node)} started an election for term ${turn.term} ${when(turn, turn)} and did not ask ${name(peer)} for its vote.`;
     }
     return null;
   },
@@ -60,24 +60,24 @@ const electing = (turn: Turn) => turn.sent.find((flight) => flight.message.type 
 export const electionNotEarly: Rule = {
   id: 'election-not-early',
   title: 'No election sooner than 150 ms after the timer was reset',
-  explanation: 'A follower that hears from its leader, or has just given its vote, leaves the others that long.',
+  explanation: 'A follower that hears from its leader, or has just granted its vote, waits at least that long.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['election'],
   check(turn) {
     const { node } = turn;
     if (!turn.election) return null;
     if (turn.kind === 'start' || turn.kind === 'restart')
-      return finding`${Name(node)} started an election ${when(turn, electing(turn))}, in the very event in which it ${turn.kind}ed. The least is ${electionMinMs} ms later, for a node alone, too.`;
+      return finding`${Name(node)} started an election ${when(turn, electing(turn))}, in the same event in which it ${turn.kind}ed. It must wait at least ${electionMinMs} ms, even in a single-node cluster.`;
     if (node.role === 'Leader' || turn.at >= node.electableFrom - epsilon) return null;
-    return finding`${Name(node)}’s election timer was reset ${when(node.reset)}, when ${node.resetCause}; ${when(turn, electing(turn))}, only ${milliseconds(turn.at - (node.electableFrom - electionMinMs))} later, it started an election. The least is ${electionMinMs} ms.`;
+    return finding`${Name(node)}’s election timer was reset ${when(node.reset)}, when ${node.resetCause}; ${when(turn, electing(turn))}, only ${milliseconds(turn.at - (node.electableFrom - electionMinMs))} later, it started an election. The minimum is ${electionMinMs} ms.`;
   },
 };
 
 export const electionNotLate: Rule = {
   id: 'election-not-late',
-  title: 'An election at the latest 320 ms after the timer was reset',
+  title: 'An election starts within 320 ms of the last timer reset',
   explanation:
-    'Refusing a vote, a stale message or a higher term alone reset nothing: else one node that asks in vain keeps everybody from electing.',
+    'A refused vote, a stale message or a higher term alone does not reset the timer. Otherwise, one candidate that cannot win could block everyone else’s elections.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and §9.3; contract',
   on: ['overdue'],
   check(turn, books) {
@@ -94,11 +94,12 @@ function late(node: NodeBook, now: Turn | { at: number }, books: Books): Finding
   const after = milliseconds(now.at - (node.electableBy - electionMaxMs));
   const temptation = temptationOf(node, books.happened);
   const then = 'event' in now ? when(now, temptation) : `at ${milliseconds(now.at)}`;
-  const missed = 'event' in now && now.election ? 'it started its next election only' : 'it had started no election';
+  const missed =
+    'event' in now && now.election ? 'it only started its next election' : 'it still had not started an election';
   const reset = when(node.reset);
   if (temptation === undefined)
-    return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}; ${missed} ${then}, ${after} later. The most is ${electionMaxMs} ms.`;
-  return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}. ${resetsNothing(temptation, books)} ${when(temptation, temptation)}, which resets nothing; yet ${missed} ${then}, ${after} after the reset. The most is ${electionMaxMs} ms.`;
+    return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}; ${missed} ${then}, ${after} later. The maximum is ${electionMaxMs} ms.`;
+  return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}. ${resetsNothing(temptation, books)} ${when(temptation, temptation)}, which must not reset the timer, but ${missed} ${then}, ${after} after the reset. The maximum is ${electionMaxMs} ms.`;
 }
 
 /** "It refused node 1 a vote". */
@@ -107,7 +108,7 @@ function resetsNothing(turn: Turn, { nodes, happened }: Books): string {
   const sender = name(nodes[from] as NodeBook);
   const before = lastOf(turn.node, happened, ({ event }) => event < turn.event);
   const adopted = before !== undefined && before.term < turn.term ? `adopted the higher term ${turn.term} and ` : '';
-  const stale = message.term < turn.term ? ` of the older term ${message.term}` : '';
+  const stale = message.term < turn.term ? ` for the older term ${message.term}` : '';
   switch (message.type) {
     case 'RequestVote':
       return `It ${adopted}refused ${sender} a vote${stale}`;
@@ -125,8 +126,8 @@ const spreadMinMs = 5;
 
 export const timeoutDrawnAnew: Rule = {
   id: 'election-timeout-drawn-anew',
-  title: 'Each election timeout is drawn anew',
-  explanation: 'Two candidates that split a vote once would split it for ever if their delays never changed.',
+  title: 'Each election timeout is a fresh random value',
+  explanation: 'Two candidates that split a vote once would split it forever if their delays never changed.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['election'],
   check(turn) {
@@ -135,6 +136,6 @@ export const timeoutDrawnAnew: Rule = {
     const low = Math.min(...node.rounds);
     const high = Math.max(...node.rounds);
     if (high - low >= spreadMinMs) return null;
-    return finding`${Name(node)} started ${node.rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${milliseconds(low)}${high - low < 0.1 ? '' : ` to ${milliseconds(high)}`} after the one before: the delay is not drawn anew.`;
+    return finding`${Name(node)} started ${node.rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${milliseconds(low)}${high - low < 0.1 ? '' : ` to ${milliseconds(high)}`} after the previous one. Pick a new random timeout each time.`;
   },
 };

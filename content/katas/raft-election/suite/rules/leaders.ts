@@ -11,7 +11,7 @@ export const singleLeaderPerTerm: Rule = {
   id: 'single-leader-per-term',
   title: 'At most one leader per term',
   explanation:
-    'Election safety, the property all else rests on. A node claims leadership by reporting it or by sending AppendEntries.',
+    'This is election safety, which everything else depends on. A node claims leadership by reporting it or by sending AppendEntries.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and §5.2',
   on: ['append-entries-sent', 'win'],
   check(turn, books) {
@@ -28,23 +28,23 @@ export const singleLeaderPerTerm: Rule = {
     const votes = both && books.twice(claimed, both.index);
     if (both && votes) {
       const whom = ({ candidate }: Vote) => (candidate === both.id ? 'itself' : `node ${candidate}`);
-      return finding`${Name(both)} voted twice in term ${claimed}, for ${whom(votes[0])} ${when(votes[0])} and for ${whom(votes[1])} ${when(votes[1])}; so ${name(other)} became its leader ${when(first)}, and ${name(turn.node)} ${when(turn, beatOf(turn) ?? turn)}.`;
+      return finding`${Name(both)} voted twice in term ${claimed}, for ${whom(votes[0])} ${when(votes[0])} and for ${whom(votes[1])} ${when(votes[1])}. As a result, ${name(other)} became leader ${when(first)}, and so did ${name(turn.node)} ${when(turn, beatOf(turn) ?? turn)}.`;
     }
     const claim = when(turn, beatOf(turn) ?? turn);
     const earlier = books.votesFor(other, claimed);
     const later = books.votesFor(turn.node, claimed) + Number(turn.election);
     if (earlier < books.majority && later >= books.majority)
-      return finding`${Name(other)} took the leadership of term ${claimed} ${when(first)} with ${earlier} of ${books.nodes.length} votes. So there were two when ${name(turn.node)} was rightly elected ${claim}.`;
+      return finding`${Name(other)} became leader of term ${claimed} ${when(first)} with ${earlier} of ${books.nodes.length} votes. So there were two leaders when ${name(turn.node)} was properly elected ${claim}.`;
     const how = later < books.majority ? ` with ${later} of ${books.nodes.length} votes` : '';
-    return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and ${name(turn.node)} claimed the leadership of that term ${claim}${how}.`;
+    return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and ${name(turn.node)} also claimed to lead that term ${claim}${how}.`;
   },
 };
 
 export const heartbeatOnWinning: Rule = {
   id: 'heartbeat-on-winning',
-  title: 'A new leader is heard at once',
+  title: 'A new leader sends heartbeats immediately',
   explanation:
-    'AppendEntries goes to every peer in the very event in which the election is won; until then others go on with elections of their own.',
+    'The winner sends AppendEntries to every peer in the same event in which it wins. Until then, other nodes keep starting their own elections.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['win'],
   check(turn, books) {
@@ -55,7 +55,7 @@ export const heartbeatOnWinning: Rule = {
         turn.sent.some((flight) => flight.to === peer.index && flight.message.type === 'AppendEntries')
       )
         continue;
-      return finding`${Name(turn.node)} became leader of term ${turn.term} ${when(turn, turn)} and sent no AppendEntries to ${name(peer)} in that event.`;
+      return finding`${Name(turn.node)} became leader of term ${turn.term} ${when(turn, turn)} but sent no AppendEntries to ${name(peer)} in that event.`;
     }
     return null;
   },
@@ -70,7 +70,7 @@ export const heartbeatInterval: Rule = {
   id: 'heartbeat-interval',
   title: 'Heartbeats every 40 to 60 ms',
   explanation:
-    'Seldom enough not to flood, often enough that no follower’s 150 ms run out. More than one per peer and 20 ms is a flood.',
+    'Heartbeats must arrive before a follower’s 150 ms run out, without flooding the network. More than one per peer in 20 ms is a flood.',
   source: 'Contract',
   on: ['leading'],
   check(turn, books) {
@@ -82,7 +82,7 @@ export const heartbeatInterval: Rule = {
       const last = node.beats[peer.index] as number;
       if (last === -Infinity) continue;
       if (at > dueAt(node, last) + epsilon && turn.kind !== 'resume')
-        return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} at ${milliseconds(last)} and had sent no other ${when(turn)}, ${milliseconds(at - last)} later. The most is ${beatMaxMs} ms.`;
+        return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} at ${milliseconds(last)} and still had not sent another ${when(turn)}, ${milliseconds(at - last)} later. The maximum is ${beatMaxMs} ms.`;
       if (turn.sent.length === 0) continue;
       const flood = floodOf(turn, peer, last);
       // `deposedLeaderSilent` tells of a timer that an earlier leadership left running.
@@ -96,7 +96,7 @@ export const heartbeatInterval: Rule = {
       const last = node.beats[peer.index] as number;
       if (peer === node || last === -Infinity || at <= dueAt(node, last) + epsilon) continue;
       const beat = happened.findLast((turn) => turn.node === node && beatsTo(peer.index, turn) > 0) as Turn;
-      return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} ${when(beat)} and had sent no other at ${milliseconds(at)}, ${milliseconds(at - last)} later. The most is ${beatMaxMs} ms.`;
+      return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} ${when(beat)} and still had not sent another at ${milliseconds(at)}, ${milliseconds(at - last)} later. The maximum is ${beatMaxMs} ms.`;
     }
     return null;
   },
@@ -107,7 +107,7 @@ function floodOf(turn: Turn, peer: NodeBook, last: number): Finding | null {
   if (sent > 1)
     return finding`${Name(turn.node)} sent ${sent} AppendEntries to ${name(peer)} in one event, ${when(turn, lastBeatTo(peer.index, turn))}.`;
   if (sent === 0 || turn.at - last >= beatMinMs - epsilon) return null;
-  return finding`${Name(turn.node)} sent AppendEntries to ${name(peer)} ${when(turn, lastBeatTo(peer.index, turn))}, only ${milliseconds(turn.at - last)} after the one before. The least is ${beatMinMs} ms.`;
+  return finding`${Name(turn.node)} sent AppendEntries to ${name(peer)} ${when(turn, lastBeatTo(peer.index, turn))}, only ${milliseconds(turn.at - last)} after the previous one. The minimum is ${beatMinMs} ms.`;
 }
 
 /** Whether a node has sent heartbeats since it started while it was not leader. */
@@ -129,7 +129,8 @@ const lastBeatTo = (peer: number, { sent }: Turn) =>
 export const deposedLeaderSilent: Rule = {
   id: 'deposed-leader-silent',
   title: 'Only a leader sends AppendEntries',
-  explanation: 'Whoever has stepped down, or never won, stops: each AppendEntries claims the leadership of its term.',
+  explanation:
+    'Every AppendEntries claims leadership of its term, so a node that has stepped down, or never won, must not send one.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['append-entries-sent'],
   check(turn, books) {
@@ -142,7 +143,7 @@ export const deposedLeaderSilent: Rule = {
     if (beat === undefined) return null;
     const peer = books.nodes[beat.to] as NodeBook;
     if (turn.role === 'Leader')
-      return finding`${Name(turn.node)}, leader of term ${turn.term}, sent ${name(peer)} an AppendEntries of term ${beat.message.term} ${when(turn, beat)}.`;
-    return finding`${Name(turn.node)} sent AppendEntries of term ${beat.message.term} to ${name(peer)} ${when(turn, beat)}, though it is a ${turn.role.toLowerCase()} in term ${turn.term}.`;
+      return finding`${Name(turn.node)}, leader of term ${turn.term}, sent ${name(peer)} an AppendEntries for term ${beat.message.term} ${when(turn, beat)}.`;
+    return finding`${Name(turn.node)} sent AppendEntries for term ${beat.message.term} to ${name(peer)} ${when(turn, beat)}, though it was a ${turn.role.toLowerCase()} in term ${turn.term}.`;
   },
 };

@@ -12,22 +12,22 @@ export const watchedMs = 400;
 export const leaderElected = {
   id: 'leader-elected',
   title: 'Once faults stop, a connected majority has a leader',
-  explanation: 'Randomised timeouts end split votes soon; 6,000 ms are twenty of them.',
+  explanation: 'Randomised timeouts resolve split votes quickly, and 6,000 ms allows for twenty timeouts.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
 };
 
 export const leaderStays = {
   id: 'leader-stays',
-  title: 'On a calm network the same leader and term last',
-  explanation: 'Heartbeats arrive well before any timeout, so nobody has a reason to elect again.',
+  title: 'On a healthy network, the leader and term do not change',
+  explanation: 'Heartbeats arrive well before any timeout, so no node has a reason to start an election.',
   source: 'Ongaro & Ousterhout 2014, §5.6; contract',
 };
 
 export const partitionMajorityElects = {
   id: 'partition-majority-elects',
-  title: 'Of a cluster split 2–3, the three elect a leader',
+  title: 'In a 2–3 partition, the majority side elects a leader',
   explanation:
-    'Three of five are a majority, whoever led before and on whichever side it is; the two cannot elect and must not disturb.',
+    'Three of five nodes are a majority, no matter which side the old leader is on. The other two cannot elect a leader and must not disrupt the majority.',
   source: 'Contract (bonus); Ongaro & Ousterhout 2014, §5.2',
   bonus: true,
 };
@@ -74,7 +74,7 @@ export class Watch {
       return null;
     }
     if (turn.term !== settled.term || turn.election || settled.leader.role !== 'Leader') {
-      return finding`${Name(settled.leader)} led term ${settled.term} and ${this.#everyone} followed it ${when(settled)}; nothing failed after that, and yet ${turn.election ? `${name(turn.node)} started an election` : `${name(turn.node)} ${turn.term === settled.term ? 'became' : `went to term ${turn.term} as`} a ${turn.role.toLowerCase()}`} ${when(turn, turn)}.`;
+      return finding`${Name(settled.leader)} led term ${settled.term} and ${this.#everyone} followed it ${when(settled)}. Nothing failed after that, but ${turn.election ? `${name(turn.node)} started an election` : `${name(turn.node)} ${turn.term === settled.term ? 'became' : `went to term ${turn.term} as`} a ${turn.role.toLowerCase()}`} ${when(turn, turn)}.`;
     }
     return turn.at >= settled.at + watchedMs ? 'seen' : null;
   }
@@ -89,9 +89,9 @@ export class Watch {
         : `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)} could reach one another`;
     const leader = connected.find((node) => node.role === 'Leader');
     const state = leader
-      ? `node ${leader.id} led term ${leader.term}, and not everyone followed it`
-      : `nobody led, in term ${Math.max(...connected.map(({ term }) => term))} by then`;
-    return finding`From ${milliseconds(this.#calmAt)} on nothing failed and ${who}; 6,000 ms later ${state}. The last thing that happened, ${when(last)}, changed nothing of that.`;
+      ? `node ${leader.id} led term ${leader.term}, but not every node followed it`
+      : `there was no leader, and the term had reached ${Math.max(...connected.map(({ term }) => term))}`;
+    return finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. The last event, ${when(last)}, did not change that.`;
   }
 }
 

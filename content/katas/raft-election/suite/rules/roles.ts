@@ -7,7 +7,7 @@ import { article, Name, name, type Rule, when } from './rule.ts';
 
 export const leaderStoodForElection: Rule = {
   id: 'leader-stood-for-election',
-  title: 'A leader stood for election in its term, a node alone too',
+  title: 'Every leader was a candidate in its term, even a lone node',
   explanation:
     'Only a candidate becomes leader: it has raised its term by one and voted for itself. A candidate that has stepped down must stand again, in the next term.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
@@ -16,16 +16,16 @@ export const leaderStoodForElection: Rule = {
     const { node } = turn;
     if (!turn.wins || turn.election || node.role !== 'Follower') return null;
     if (majority > 1)
-      return finding`${Name(node)} was a follower in term ${turn.term} and became its leader ${when(turn, turn)}. Only a candidate can win: votes that reach a follower count for nothing.`;
-    return finding`${Name(node)} became leader of term ${turn.term} ${when(turn, turn)} without an election. Alone, too, a node first raises its term by one and votes for itself.`;
+      return finding`${Name(node)} was a follower in term ${turn.term} and became its leader ${when(turn, turn)}. Only a candidate can win: votes that reach a follower do not count.`;
+    return finding`${Name(node)} became leader of term ${turn.term} ${when(turn, turn)} without an election. Even a lone node must first increment its term and vote for itself.`;
   },
 };
 
 export const leaderLeadsOn: Rule = {
   id: 'leader-leads-on',
-  title: 'A leader that hears a majority leads on',
+  title: 'A leader that hears from a majority stays leader',
   explanation:
-    'Only a higher term deposes a leader. It may step down by itself when it has heard from no majority for an election timeout. Anything else costs the cluster a leader for nothing.',
+    'Only a higher term deposes a leader. It may also step down if it has not heard from a majority for an election timeout. Anything else costs the cluster its leader for no reason.',
   source: 'Ongaro & Ousterhout 2014, §5.1; Ongaro 2014, §6.2; contract',
   on: ['role-changed', 'election'],
   check(turn, books) {
@@ -33,16 +33,16 @@ export const leaderLeadsOn: Rule = {
     if (node.role !== 'Leader' || (turn.role === 'Leader' && !turn.election)) return null;
     if (turn.term < node.term || !ownDoing(turn) || !hearsMajority(turn, books)) return null;
     if (turn.election)
-      return finding`${Name(node)} led term ${node.term} and had not lost its majority; yet it started an election of term ${turn.term} ${when(turn, turn)}. A leader has no election timer.`;
-    return finding`${Name(node)} led term ${node.term}, and a majority, itself included, had answered it within the last ${electionMinMs} ms; yet it became a ${turn.role.toLowerCase()} ${when(turn, turn)}, ${occasionOf(turn, books)}. Only a higher term, or an election timeout without a majority, ends a leadership.`;
+      return finding`${Name(node)} led term ${node.term} and had not lost its majority, but it started an election for term ${turn.term} ${when(turn, turn)}. A leader has no election timer.`;
+    return finding`${Name(node)} led term ${node.term}, and a majority, itself included, had answered it within the last ${electionMinMs} ms, but it became a ${turn.role.toLowerCase()} ${when(turn, turn)}, ${occasionOf(turn, books)}. Only a higher term, or an election timeout without a majority, makes a leader step down.`;
   },
 };
 
 export const candidateStands: Rule = {
   id: 'candidate-stands',
-  title: 'A candidate stands until the election is decided or its time runs out',
+  title: 'A node stays a candidate until the election is decided or times out',
   explanation:
-    'It wins, somebody else leads its term or a higher one, or its time runs out: then it starts the next election at once. A candidate that steps down for a refusal, or to wait once more, throws away votes and time.',
+    'A candidate wins, learns that another node leads its term or a higher one, or times out and immediately starts the next election. Stepping down after a refusal, or to wait again, wastes votes and time.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['role-changed'],
   check(turn, books) {
@@ -51,8 +51,8 @@ export const candidateStands: Rule = {
       return null;
     const then =
       turn.received === null
-        ? 'When its time runs out, a candidate starts the next election in that very event.'
-        : 'Only a higher term, or the leader of its own, makes a follower of a candidate.';
+        ? 'When a candidate times out, it must start the next election in the same event.'
+        : 'Only a higher term, or a leader in its own term, turns a candidate into a follower.';
     return finding`${Name(node)}, a candidate in term ${node.term}, became a follower ${when(turn, turn)}, ${occasionOf(turn, books)}. ${then}`;
   },
 };
@@ -64,12 +64,12 @@ function ownDoing({ kind, node, received }: Turn): boolean {
   return term === node.term && type !== 'AppendEntries';
 }
 
-/** "when it received a RequestVote of that term from node 2". */
+/** "when it received a RequestVote for that term from node 2". */
 function occasionOf({ received }: Turn, { nodes }: Books): string {
-  if (received === null) return 'when a timer called back';
+  if (received === null) return 'when a timer fired';
   const { type, granted } = received.message;
   const sender = name(nodes[received.from] as NodeBook);
   if (type === 'RequestVoteReply' && !granted) return `when ${sender} refused its vote`;
   if (type === 'AppendEntriesReply' && !granted) return `when ${sender} refused an old heartbeat`;
-  return `when it received ${article(type)} of that term from ${sender}`;
+  return `when it received ${article(type)} for that term from ${sender}`;
 }

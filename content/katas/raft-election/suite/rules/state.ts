@@ -3,8 +3,9 @@ import { Name, type Rule, when } from './rule.ts';
 
 export const stateWellFormed: Rule = {
   id: 'state-well-formed',
-  title: 'A node reports its id, term, vote, role and log as the contract types them',
-  explanation: 'They are read after every event. A log holds what was on disk: nothing in this kata appends to it.',
+  title: 'A node’s id, term, vote, role and log match the contract’s types',
+  explanation:
+    'The judge reads them after every event. The log holds what was on disk: nothing in this kata appends to it.',
   source: 'Contract',
   on: ['malformed'],
   check(turn) {

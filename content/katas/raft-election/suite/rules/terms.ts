@@ -5,9 +5,9 @@ import { anySent, article, Name, name, type Rule, when } from './rule.ts';
 
 export const termNeverFalls: Rule = {
   id: 'term-never-falls',
-  title: 'A node’s term never falls',
+  title: 'A node’s term never decreases',
   explanation:
-    'Terms are Raft’s clock. A restart brings back the term that was saved, and whoever adopts a term saves it.',
+    'Terms are Raft’s clock. A node saves every term it adopts, and restores the saved term after a restart.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['term-changed'],
   check(turn) {
@@ -23,7 +23,7 @@ export const durableBeforeSend: Rule = {
   id: 'durable-before-send',
   title: 'Term and vote are on disk before a message depends on them',
   explanation:
-    'A crash right after the message must leave a node that still knows what it said: its term in every message, its vote in a grant, its vote for itself in a RequestVote.',
+    'A node that crashes right after sending must still remember what it said. So it saves its term before any message, its vote before a grant, and its vote for itself before a RequestVote.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state: updated on stable storage before responding to RPCs)',
   on: anySent,
   check(turn, books) {
@@ -32,11 +32,11 @@ export const durableBeforeSend: Rule = {
       const saved = disk?.term ?? 0;
       const receiver = books.nodes[flight.to] as NodeBook;
       if (saved < message.term)
-        return finding`${Name(turn.node)} sent ${name(receiver)} ${article(message.type)} of term ${message.term} ${when(turn, flight)}, while its disk still said term ${saved}.`;
+        return finding`${Name(turn.node)} sent ${name(receiver)} ${article(message.type)} for term ${message.term} ${when(turn, flight)}, while its disk still said term ${saved}.`;
       if (saved > message.term) continue;
       const vote = disk?.vote ?? -1;
       if (message.type === 'RequestVoteReply' && message.granted && vote !== receiver.id)
-        return finding`${Name(turn.node)} voted for ${name(receiver)} in term ${message.term} ${when(turn, flight)}, while its disk said ${vote === -1 ? 'it had voted for nobody' : `it had voted for node ${vote}`}.`;
+        return finding`${Name(turn.node)} voted for ${name(receiver)} in term ${message.term} ${when(turn, flight)}, while its disk said ${vote === -1 ? 'it had not voted' : `it had voted for node ${vote}`}.`;
       // Whoever has voted twice has one of the votes on its disk. Whoever has not voted for itself had no business asking: others say so.
       if (message.type !== 'RequestVote' || turn.vote !== turn.node.id) continue;
       if (vote !== turn.node.id && !books.twice(saved, turn.node.index))
@@ -48,9 +48,9 @@ export const durableBeforeSend: Rule = {
 
 export const higherTermAdopted: Rule = {
   id: 'higher-term-adopted',
-  title: 'A higher term makes a follower of anyone',
+  title: 'A higher term turns any node into a follower',
   explanation:
-    'Whatever the message, request or reply, refused or not: a higher term is adopted, the role becomes follower, and the vote is free again.',
+    'On any request or reply with a higher term, even one it refuses, a node adopts the term, becomes a follower and clears its vote.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['higher-term'],
   check(turn, books) {
@@ -59,22 +59,21 @@ export const higherTermAdopted: Rule = {
     const { message } = received;
     const sender = books.nodes[received.from] as NodeBook;
     if (turn.term !== message.term)
-      return finding`${Name(node)}, in term ${node.term}, received ${article(message.type)} of term ${message.term} from ${name(sender)} ${when(turn, turn)}, and was in term ${turn.term} after it.`;
+      return finding`${Name(node)}, in term ${node.term}, received ${article(message.type)} for term ${message.term} from ${name(sender)} ${when(turn, turn)}, but was in term ${turn.term} afterwards.`;
     if (turn.role !== 'Follower')
-      return finding`${Name(node)} received ${article(message.type)} of the higher term ${message.term} from ${name(sender)} ${when(turn, turn)} and stayed a ${turn.role.toLowerCase()}.`;
+      return finding`${Name(node)} received ${article(message.type)} for the higher term ${message.term} from ${name(sender)} ${when(turn, turn)} but stayed a ${turn.role.toLowerCase()}.`;
     // A vote that was given and not sent is an answer that is missing.
     const reply = turn.sent.find((flight) => flight.to === received.from && flight.message.type === 'RequestVoteReply');
     const voted = message.type === 'RequestVote' && turn.vote === sender.id && reply?.message.granted !== false;
     if (turn.vote === -1 || voted) return null;
-    return finding`${Name(node)} adopted term ${message.term} ${when(turn, turn)} with votedFor ${turn.vote}: in a new term it has voted for nobody yet.`;
+    return finding`${Name(node)} adopted term ${message.term} ${when(turn, turn)} with votedFor ${turn.vote}: a new term must start with no vote.`;
   },
 };
 
 export const olderTermRefused: Rule = {
   id: 'older-term-refused',
-  title: 'A message of an older term changes nothing',
-  explanation:
-    'A request of an older term is refused, and no stale message, request or reply, changes term, vote or role.',
+  title: 'A message from an older term changes nothing',
+  explanation: 'A request from an older term is refused, and no stale request or reply changes the term, vote or role.',
   source: 'Ongaro & Ousterhout 2014, §5.1 and Figure 2',
   on: ['older-term'],
   check(turn, books) {
@@ -88,7 +87,7 @@ export const olderTermRefused: Rule = {
         (flight.message.type === 'RequestVoteReply' || flight.message.type === 'AppendEntriesReply'),
     );
     if (answer?.message.granted)
-      return finding`${Name(node)}, in term ${node.term}, answered ${article(message.type)} of term ${message.term} from ${name(sender)} with ${message.type === 'RequestVote' ? 'a vote' : 'success'} ${when(turn, answer)}.`;
+      return finding`${Name(node)}, in term ${node.term}, answered ${article(message.type)} for term ${message.term} from ${name(sender)} with ${message.type === 'RequestVote' ? 'a vote' : 'success'} ${when(turn, answer)}.`;
     if (turn.term === node.term && turn.vote === node.vote && turn.role === node.role) return null;
     const stepsDown = node.role === 'Leader' && turn.role === 'Follower' && turn.term === node.term;
     // One that has lost its majority may notice it in any event.
@@ -99,20 +98,20 @@ export const olderTermRefused: Rule = {
         : turn.term !== node.term
           ? `took it to term ${turn.term}`
           : 'changed its votedFor';
-    return finding`${Name(node)} was a ${node.role.toLowerCase()} in term ${node.term}; ${article(message.type)} of term ${message.term} from ${name(sender)} ${what} ${when(turn, turn)}.`;
+    return finding`${Name(node)} was a ${node.role.toLowerCase()} in term ${node.term}; ${article(message.type)} for term ${message.term} from ${name(sender)} ${what} ${when(turn, turn)}.`;
   },
 };
 
 export const candidateYields: Rule = {
   id: 'candidate-yields-to-leader',
   title: 'A candidate that hears from the leader of its term follows it',
-  explanation: 'Someone else has won this term; going on as a candidate only disturbs.',
+  explanation: 'Another node has won this term, so staying a candidate only disrupts the cluster.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['append-entries-received'],
   check(turn, books) {
     const { node, received } = turn;
     if (received === null || received.message.type !== 'AppendEntries' || node.role !== 'Candidate') return null;
     if (received.message.term !== node.term || turn.role === 'Follower') return null;
-    return finding`${Name(node)}, a candidate in term ${node.term}, received an AppendEntries of that term from ${name(books.nodes[received.from] as NodeBook)} ${when(turn, turn)} and stayed a ${turn.role.toLowerCase()}.`;
+    return finding`${Name(node)}, a candidate in term ${node.term}, received an AppendEntries for that term from ${name(books.nodes[received.from] as NodeBook)} ${when(turn, turn)} but stayed a ${turn.role.toLowerCase()}.`;
   },
 };

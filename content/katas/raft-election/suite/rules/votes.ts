@@ -9,7 +9,7 @@ export const oneVotePerTerm: Rule = {
   id: 'one-vote-per-term',
   title: 'A node votes for one candidate per term',
   explanation:
-    'Any two majorities share a voter. If no voter votes twice in a term, two candidates cannot both win it; its own candidacy is a vote, and a crash is no excuse.',
+    'Any two majorities share a voter. If no voter votes twice in a term, two candidates cannot both win it. A candidate’s vote for itself counts, and so does a vote cast before a crash.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['request-vote-sent', 'vote-reply-sent'],
   check(turn, books) {
@@ -28,7 +28,7 @@ export const oneVotePerTerm: Rule = {
       const whom = (id: number) => (id === node.id ? 'itself' : `node ${id}`);
       const between = node.crash !== null && node.crash.event > first.event ? node.crash : null;
       if (between)
-        return finding`${Name(node)} voted for ${whom(first.candidate)} ${when(first)}, crashed ${when(between)}, and voted for ${whom(candidate)} ${when(turn, flight)}, both in term ${message.term}: after the restart it no longer knew of its vote.`;
+        return finding`${Name(node)} voted for ${whom(first.candidate)} ${when(first)}, crashed ${when(between)}, and voted for ${whom(candidate)} ${when(turn, flight)}, both in term ${message.term}: after the restart it had forgotten its vote.`;
       return finding`${Name(node)} voted for ${whom(first.candidate)} ${when(first)} and for ${whom(candidate)} ${when(turn, flight)}, both in term ${message.term}.`;
     }
     return null;
@@ -39,7 +39,7 @@ export const voteKeptWithinTerm: Rule = {
   id: 'vote-kept-within-term',
   title: 'A vote is forgotten only when the term increases',
   explanation:
-    'votedFor belongs to a term. Stepping down within the term, or restarting, must leave it as it was, or the node is free to vote twice.',
+    'votedFor belongs to a term. Stepping down within the term, or restarting, must leave it unchanged, or the node is free to vote twice.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state)',
   on: ['start', 'vote-changed'],
   check(turn) {
@@ -47,7 +47,7 @@ export const voteKeptWithinTerm: Rule = {
     if (turn.kind === 'start' || turn.kind === 'restart') {
       const kept = turn.disk?.vote ?? -1;
       if (turn.term !== (turn.disk?.term ?? 0) || turn.vote === kept) return null;
-      return finding`${Name(node)} started ${when(turn)} with ${said(turn.vote)} in term ${turn.term}, but its disk says ${said(kept)}.`;
+      return finding`${Name(node)} started ${when(turn)} with ${said(turn.vote)} in term ${turn.term}, but its disk has ${said(kept)}.`;
     }
     if (turn.term !== node.term || node.vote === -1 || turn.vote === node.vote) return null;
     // A second vote that was given, not only noted, is `oneVotePerTerm`'s.
@@ -58,9 +58,9 @@ export const voteKeptWithinTerm: Rule = {
 
 export const savedVoteIsOfSavedTerm: Rule = {
   id: 'saved-vote-is-of-saved-term',
-  title: 'A vote on disk belongs to the term beside it',
+  title: 'The saved vote belongs to the saved term',
   explanation:
-    'A new term is saved with a free vote. With the vote of the term before, a crash makes a node believe that it has voted, and it refuses everyone else.',
+    'Clear the vote when saving a new term. If the previous term’s vote stays on disk, a restarted node believes it has already voted and refuses everyone else.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (votedFor: candidate that received vote in current term)',
   on: [...anySent, 'term-changed', 'start'],
   check(turn, books) {
@@ -68,7 +68,7 @@ export const savedVoteIsOfSavedTerm: Rule = {
     if (disk === null || disk.term !== term || disk.vote === -1 || disk.vote === turn.vote) return null;
     if (books.vote(term, node.index)?.candidate === disk.vote) return null;
     const whom = disk.vote === node.id ? 'itself' : `node ${disk.vote}`;
-    return finding`${Name(node)}’s disk said ${when(turn, disk)} that it had voted for ${whom} in term ${term}. It had not: that vote is of an earlier term.`;
+    return finding`${Name(node)}’s disk said ${when(turn, disk)} that it had voted for ${whom} in term ${term}. It had not: that vote is from an earlier term.`;
   },
 };
 
@@ -76,7 +76,7 @@ export const voteNeedsUpToDateLog: Rule = {
   id: 'vote-needs-up-to-date-log',
   title: 'No vote for a candidate whose log is behind',
   explanation:
-    'The last term decides, then the last index. A leader whose log is behind would overwrite what a majority has.',
+    'The last term decides, then the last index. A leader whose log is behind would overwrite entries that a majority holds.',
   source: 'Ongaro & Ousterhout 2014, §5.4.1',
   on: ['request-vote-received'],
   check(turn, books) {
@@ -90,7 +90,7 @@ export const voteNeedsUpToDateLog: Rule = {
 
 export const voteGrantedWhenFree: Rule = {
   id: 'vote-granted-when-free',
-  title: 'A free vote goes to an up-to-date candidate, and again to the same one',
+  title: 'An unused vote goes to an up-to-date candidate, and is repeated on request',
   explanation:
     'A node that has not voted in the term grants the first request from a candidate whose log is at least as up to date, equal logs included, and repeats the grant when the candidate asks again: its first reply may have been lost.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (RequestVote receiver, 2)',
@@ -104,10 +104,10 @@ export const voteGrantedWhenFree: Rule = {
     if (vote !== undefined && vote.candidate === candidate.id)
       return finding`${Name(turn.node)} had voted for ${name(candidate)} in term ${asked.message.term} ${when(vote)}; ${name(candidate)} asked again, and ${when(turn, replyTo(turn, asked.from))} it was refused.`;
     if (vote !== undefined) return null;
-    const refused = finding`${Name(turn.node)} refused its vote of term ${asked.message.term} to ${name(candidate)} ${when(turn, replyTo(turn, asked.from))}, though it had not voted in that term`;
+    const refused = finding`${Name(turn.node)} refused to vote for ${name(candidate)} in term ${asked.message.term} ${when(turn, replyTo(turn, asked.from))}, though it had not voted in that term`;
     const why = sameLogs(turn.node, asked.message)
-      ? ' and the candidate’s log is equal to its own: that is good enough.'
-      : `. Its log ends ${logEnd(turn.node)}, the candidate’s ${logEnd(asked.message)}: that one is more up to date. ${comparison(turn.node, asked.message)}`;
+      ? ' and the candidate’s log is equal to its own, which counts as up to date.'
+      : `. Its log ends ${logEnd(turn.node)}, the candidate’s ${logEnd(asked.message)}, so the candidate’s is more up to date. ${comparison(turn.node, asked.message)}`;
     return { ...refused, message: refused.message + why };
   },
 };
@@ -116,7 +116,7 @@ export const leaderHasMajority: Rule = {
   id: 'leader-has-majority',
   title: 'A leader holds the votes of a majority, its own included',
   explanation:
-    'Counted are grants of its own term, one per node, that reached it while it was a candidate of that term. Of four nodes a majority is three, of two it is two.',
+    'A vote counts once per node, and only if it is for the current term and arrives while the node is a candidate in that term. A majority is three of four nodes, or two of two.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['win'],
   check(turn, books) {
@@ -126,7 +126,7 @@ export const leaderHasMajority: Rule = {
     const own = turn.election || books.vote(term, node.index)?.candidate === node.id;
     const votes = size(books.grantsWith(turn)) + Number(own);
     if (votes >= books.majority) return null;
-    const whose = `${votes} of ${books.nodes.length} votes, its own ${own ? 'included' : 'not among them'}; a majority is ${books.majority}`;
+    const whose = `${votes} of ${books.nodes.length} votes, its own ${own ? 'included' : 'not included'}; a majority is ${books.majority}`;
     const counted = countedWrongly(turn, books);
     if (counted === null)
       return finding`${Name(node)} became leader of term ${term} ${when(turn, turn)} with ${whose}.`;
@@ -142,18 +142,18 @@ function countedWrongly(turn: Turn, { happened, nodes }: Books): { what: string;
     const { from, message } = reply.received as NonNullable<Turn['received']>;
     const sender = Name(nodes[from] as NodeBook);
     if (!message.granted)
-      return { what: `${sender} refused ${name(turn.node)} its vote`, reply, but: 'which is no vote' };
-    const what = `${sender}’s vote of term ${message.term} reached ${name(turn.node)}`;
-    if (message.term < turn.term) return { what, reply, but: `and counts for nothing in term ${turn.term}` };
+      return { what: `${sender} refused ${name(turn.node)} its vote`, reply, but: 'which does not count as a vote' };
+    const what = `${sender}’s vote for term ${message.term} reached ${name(turn.node)}`;
+    if (message.term < turn.term) return { what, reply, but: `but does not count in term ${turn.term}` };
     const before = replies.slice(index + 1).some(({ received }) => received?.from === from && received.message.granted && received.message.term === message.term); // prettier-ignore
-    if (before) return { what: `${what} once more`, reply, but: 'and counts only once' };
+    if (before) return { what: `${what} again`, reply, but: 'but counts only once' };
   }
   return null;
 }
 
 export const wonElectionTaken: Rule = {
   id: 'won-election-taken',
-  title: 'A candidate with a majority leads at once',
+  title: 'A candidate with a majority becomes leader immediately',
   explanation:
     'The event that brings the deciding vote makes the candidate leader. A cluster of one has its majority when its election starts.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
@@ -168,7 +168,7 @@ export const wonElectionTaken: Rule = {
     if (!candidacy || turn.role === 'Leader') return null;
     const votes = size(books.grantsWith(turn)) + 1;
     if (votes < books.majority) return null;
-    return finding`${Name(turn.node)} held ${votes} of ${books.nodes.length} votes in term ${turn.term} ${when(turn, turn)}, a majority, and was not leader after that event.${secondThoughts(turn, books)}${beyondIndexes(books.nodes)}`;
+    return finding`${Name(turn.node)} held ${votes} of ${books.nodes.length} votes in term ${turn.term} ${when(turn, turn)}, a majority, but was not leader after that event.${secondThoughts(turn, books)}${beyondIndexes(books.nodes)}`;
   },
 };
 
@@ -180,13 +180,13 @@ function secondThoughts(turn: Turn, books: Books): string {
   });
   if (!refusal?.received) return '';
   const voter = name(books.nodes[refusal.received.from] as NodeBook);
-  return ` A refusal from ${voter} had come at ${milliseconds(refusal.at)}; it answered an older request, and the vote that followed counts.`;
+  return ` A refusal from ${voter} had arrived at ${milliseconds(refusal.at)}; it answered an older request, and the vote that followed counts.`;
 }
 
 /** Whoever takes ids for indexes loses votes just where an id is none. */
 function beyondIndexes(nodes: readonly NodeBook[]): string {
   const far = nodes.find(({ id }) => id >= nodes.length);
-  return far ? ` A node’s id is no index: here one is ${far.id}, in a cluster of ${nodes.length}.` : '';
+  return far ? ` Node ids are not indices: this cluster of ${nodes.length} has a node with id ${far.id}.` : '';
 }
 
 function askedForVote(turn: Turn) {
@@ -218,7 +218,7 @@ function comparison(one: LogEnd, other: LogEnd): string {
   const terms = one.lastLogTerm !== other.lastLogTerm;
   const [mine, its] = terms ? [one.lastLogTerm, other.lastLogTerm] : [one.lastLogIndex, other.lastLogIndex];
   const asText = mine < its !== String(mine) < String(its) ? ', compared as numbers, not as text' : '';
-  return `${terms ? 'The last term decides, whatever the indexes' : 'With equal last terms the last index decides'}${asText}.`;
+  return `${terms ? 'The last term decides, regardless of the index' : 'With equal last terms, the last index decides'}${asText}.`;
 }
 
 const said = (vote: number): string => (vote === -1 ? 'no vote' : `a vote for node ${vote}`);
