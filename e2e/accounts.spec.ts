@@ -6,7 +6,7 @@ import { Workbench } from './harness/workbench.ts';
 test('whoever is signed out comes back, after signing in, to the page they asked for', async ({ page, account }) => {
   await page.goto('/katas/logical-clocks');
   await expect(page).toHaveURL('/sign-in?to=%2Fkatas%2Flogical-clocks');
-  await page.getByLabel('E-mail').fill(account.email);
+  await page.getByLabel('Email').fill(account.email);
   await page.getByLabel('Password', { exact: true }).fill(account.password);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/katas/logical-clocks');
@@ -21,7 +21,7 @@ test('a newcomer makes an account, is told what is wrong with it first, signs ou
   await page.goto('/sign-up');
   await takeScreenshots(page, 'sign-up', expectAccessible);
   await page.getByLabel('Name').fill('Grace Newcomer');
-  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Email').fill(email);
   await page.getByLabel('Password', { exact: true }).fill('too short');
   await page.keyboard.press('Enter');
   const password = page.getByLabel('Password', { exact: true });
@@ -32,7 +32,7 @@ test('a newcomer makes an account, is told what is wrong with it first, signs ou
   await password.fill('a sentence that is fine');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/');
-  await page.getByRole('button', { name: 'account of Grace Newcomer' }).click();
+  await page.getByRole('button', { name: 'account menu for Grace Newcomer' }).click();
   await page.getByRole('button', { name: 'Sign out' }).click();
   await expect(page).toHaveURL('/sign-in');
   await page.goto('/');
@@ -40,10 +40,10 @@ test('a newcomer makes an account, is told what is wrong with it first, signs ou
 
   await page.goto('/sign-up');
   await page.getByLabel('Name').fill('Somebody Else');
-  await page.getByLabel('E-mail').fill(other.email.toUpperCase());
+  await page.getByLabel('Email').fill(other.email.toUpperCase());
   await page.getByLabel('Password', { exact: true }).fill('another sentence of mine');
   await page.keyboard.press('Enter');
-  await expect(page.getByLabel('E-mail')).toHaveAccessibleDescription(/already has an account/);
+  await expect(page.getByLabel('Email')).toHaveAccessibleDescription(/An account with this email already exists/);
   await database.account.delete({ where: { email } });
 });
 
@@ -52,16 +52,16 @@ test('a wrong password says how many tries are left, and after the last the righ
   account,
 }) => {
   await page.goto('/sign-in');
-  await page.getByLabel('E-mail').fill(account.email);
+  await page.getByLabel('Email').fill(account.email);
   const alert = page.getByRole('main').getByRole('alert');
-  for (const left of ['4 tries left', '3 tries left', '2 tries left', '1 try left', 'That was the last try']) {
+  for (const left of ['4 tries left', '3 tries left', '2 tries left', '1 try left', 'No tries left']) {
     await page.getByLabel('Password', { exact: true }).fill(`wrong until ${left}`);
     await page.keyboard.press('Enter');
-    await expect(alert).toContainText(`E-mail and password do not match. ${left}`);
+    await expect(alert).toContainText(`Incorrect email or password. ${left}`);
   }
   await page.getByLabel('Password', { exact: true }).fill(account.password);
   await page.keyboard.press('Enter');
-  await expect(alert).toContainText('Too many tries for this e-mail from your network. Try again in 10 minutes');
+  await expect(alert).toContainText('Too many tries for this email from your network. Try again in 10 minutes');
   await expect(page).toHaveURL('/sign-in');
 });
 
@@ -96,12 +96,12 @@ test('signing out is not undone by an answer that was on its way and brings the 
   account,
 }) => {
   await page.goto('/sign-in');
-  await page.getByLabel('E-mail').fill(account.email);
+  await page.getByLabel('Email').fill(account.email);
   await page.getByLabel('Password', { exact: true }).fill(account.password);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/');
   const cookies = await page.context().cookies();
-  await page.getByRole('button', { name: `account of ${account.name}` }).click();
+  await page.getByRole('button', { name: `account menu for ${account.name}` }).click();
   await page.getByRole('button', { name: 'Sign out' }).click();
   await expect(page).toHaveURL('/sign-in');
   await page.context().addCookies(cookies);
@@ -142,8 +142,8 @@ test('a new password ends every session but the one in which it was chosen', asy
   await signedIn.goto('/settings');
   await signedIn.getByLabel('Current password').fill(account.password);
   await signedIn.getByLabel('New password').fill('a sentence that is newer');
-  await signedIn.getByRole('button', { name: 'Change the password' }).click();
-  await expect(signedIn.getByText('Password changed. Every other session has ended.')).toBeVisible();
+  await signedIn.getByRole('button', { name: 'Change password' }).click();
+  await expect(signedIn.getByText('Password changed. You’ve been signed out everywhere else.')).toBeVisible();
   await signedIn.reload();
   await expect(signedIn).toHaveURL('/settings');
 
@@ -155,27 +155,27 @@ test('a new password ends every session but the one in which it was chosen', asy
 
 test('a learner changes their name and, with their password, their e-mail', async ({ signedIn, account, other }) => {
   await signedIn.goto('/settings');
-  await signedIn.getByRole('button', { name: 'Change the name' }).click();
+  await signedIn.getByRole('button', { name: 'Change name' }).click();
   await expect(signedIn.getByLabel('New name')).toBeFocused();
   await signedIn.getByLabel('New name').fill('Grace Newly-Wed');
   await signedIn.keyboard.press('Enter');
   await expect(signedIn.getByText('Name changed.')).toBeFocused();
-  await expect(signedIn.getByRole('button', { name: 'account of Grace Newly-Wed' })).toBeVisible();
+  await expect(signedIn.getByRole('button', { name: 'account menu for Grace Newly-Wed' })).toBeVisible();
 
-  await signedIn.getByRole('button', { name: 'Change the e-mail' }).click();
-  const email = signedIn.getByLabel('New e-mail');
+  await signedIn.getByRole('button', { name: 'Change email' }).click();
+  const email = signedIn.getByLabel('New email');
   await email.fill(other.email);
   await signedIn.getByLabel('Current password').first().fill(account.password);
   await signedIn.keyboard.press('Enter');
   await expect(email).toHaveAccessibleDescription(
-    'This e-mail already has an account, which may be removed. Give that one another e-mail first.',
+    'Another account, possibly a removed one, already uses this email. Change that account’s email first.',
   );
   await expect(email).toBeFocused();
   await takeScreenshots(signedIn, 'settings-e-mail', expectAccessible);
   await email.fill(`new.${account.email}`);
   await signedIn.getByLabel('Current password').first().fill(account.password);
   await signedIn.keyboard.press('Enter');
-  await expect(signedIn.getByText('E-mail changed.')).toBeFocused();
+  await expect(signedIn.getByText('Email changed.')).toBeFocused();
   await expect(signedIn.getByRole('main')).toContainText(`new.${account.email}`);
 });
 
@@ -202,23 +202,23 @@ test.describe('an operator', () => {
     const dialog = signedIn.getByRole('dialog', { name: 'Mallory Learner' });
     await expect(dialog).toContainText(other.email);
     await takeScreenshots(signedIn, 'manage-account', expectAccessible);
-    await dialog.getByRole('button', { name: 'Remove the account' }).click();
+    await dialog.getByRole('button', { name: 'Remove account' }).click();
     await expect(line).toContainText('Removed');
     const restore = line.getByRole('button', { name: 'Restore Mallory Learner' });
     await expect(restore).toBeFocused();
 
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('region', { name: 'Verdict', exact: true }).getByRole('alert')).toContainText(
-      'You are signed out.',
+      'You’re signed out.',
     );
     await page.goto('/sign-in');
-    await page.getByLabel('E-mail').fill(other.email);
+    await page.getByLabel('Email').fill(other.email);
     await page.getByLabel('Password', { exact: true }).fill(other.password);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('main').getByRole('alert')).toContainText('E-mail and password do not match.');
+    await expect(page.getByRole('main').getByRole('alert')).toContainText('Incorrect email or password.');
 
     await restore.click();
-    await signedIn.getByRole('button', { name: 'Restore the account' }).click();
+    await signedIn.getByRole('button', { name: 'Restore account' }).click();
     await expect(line).toContainText('Learner');
     await page.getByLabel('Password', { exact: true }).fill(other.password);
     await page.keyboard.press('Enter');
@@ -229,5 +229,5 @@ test.describe('an operator', () => {
 
 test('the page of people does not exist for a learner', async ({ signedIn }) => {
   expect((await signedIn.goto('/people'))!.status()).toBe(404);
-  await expect(signedIn.getByRole('heading', { name: 'Nothing is here' })).toBeVisible();
+  await expect(signedIn.getByRole('heading', { name: 'Page not found' })).toBeVisible();
 });

@@ -35,11 +35,11 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
   await test.step('chooses', async () => {
     await page.goto('/katas/outage-postmortem');
     await expect(page.getByRole('row', { name: /AWS Service Event/ })).toContainText(
-      '“The Kinesis one” is another year’s',
+      '“The Kinesis one” is from another year',
     );
     await takeScreenshots(page, 'analysis-choose', expectAccessible);
     await page.getByRole('link', { name: 'October 21 post-incident analysis' }).click();
-    const link = page.getByRole('link', { name: 'Read at github.blog' });
+    const link = page.getByRole('link', { name: 'Read on github.blog' });
     await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
     await takeScreenshots(page, 'analysis-start', expectAccessible);
   });
@@ -58,7 +58,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await expect(first).toHaveValue('The network is reliable, they thought. ');
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(page.locator('[data-check=words]')).toContainText('6 words of 400 to 1,200: 394 to go.');
+    await expect(page.locator('[data-check=words]')).toContainText('6 words (400 to 1,200 required): 394 to go.');
   });
 
   await test.step('writes, with everything in order, and hands in by the keyboard', async () => {
@@ -75,22 +75,22 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
 
   await test.step('marks each line by the keyboard, and the record says self-assessed', async () => {
     const key = page.getByRole('region', { name: 'Key and marks', exact: true });
-    await expect(key).toContainText('Waits for your own assessment');
+    await expect(key).toContainText('Awaiting self-assessment');
     await expect(page.locator('[data-concept=failure-models]')).toHaveText(/2$/);
     await takeScreenshots(page, 'writing-assess', expectAccessible);
     await expectMarkable(page);
     for (const mark of ['1', '1', '2', '1', '1']) await page.keyboard.press(mark);
     await expect(key.getByText('5 of 6 marked')).toBeVisible();
-    await expect(key.getByRole('button', { name: 'Record my marks' })).toBeDisabled();
+    await expect(key.getByRole('button', { name: 'Submit marks' })).toBeDisabled();
     await page.keyboard.press('1');
-    await expect(key).toContainText('By these marks it is accepted, and the record says self-assessed.');
-    await key.getByRole('button', { name: 'Record my marks' }).click();
+    await expect(key).toContainText('With these marks, your work will be accepted and recorded as self-assessed.');
+    await key.getByRole('button', { name: 'Submit marks' }).click();
     await expect(key).toContainText('Accepted, self-assessed');
     await takeScreenshots(page, 'writing-accepted', expectAccessible);
     await page.goto('/katas/outage-postmortem');
     await expect(page.getByRole('row', { name: /October 21/ })).toContainText('Accepted');
     await page.goto(desk);
-    await expect(page.getByText('for the standard, an incident counts once')).toBeVisible();
+    await expect(page.getByText('each incident counts only once towards the standard')).toBeVisible();
   });
 });
 
@@ -103,14 +103,14 @@ test('an analysis that is not finished at its deadline is handed in as it stands
   await expect(savedOf(page)).toBeVisible();
   await passMinutes(database, await openAttempt(page), 61);
   const over = page.locator('[data-over=expired]');
-  await expect(over).toContainText('It was not finished: it is kept, and not reviewed.');
+  await expect(over).toContainText('submitted unfinished. It’s saved but won’t be reviewed.');
   await expect(answersOf(page).first()).not.toBeEditable();
   await takeScreenshots(page, 'analysis-over', expectAccessible);
-  await over.getByRole('link', { name: 'See what was handed in' }).click();
+  await over.getByRole('link', { name: 'View analysis' }).click();
   await expect(page.getByText('Not finished in time')).toBeVisible();
   await expect(page.getByText('The network is reliable, and then the time')).toBeVisible();
   await page.goto(desk);
-  await expect(page.locator('[data-last=expired]')).toContainText('handed in as it stood, and is not reviewed');
+  await expect(page.locator('[data-last=expired]')).toContainText('submitted unfinished and won’t be reviewed');
 });
 
 test('an analysis with a text longer than its field at the deadline is no writing, and the page leads to what was written', async ({
@@ -124,12 +124,12 @@ test('an analysis with a text longer than its field at the deadline is no writin
   await expect(savedOf(page)).toBeVisible();
   await passMinutes(database, await openAttempt(page), 61);
   const over = page.locator('[data-over=expired]');
-  await expect(over).toContainText('could not be handed in: what was written stands in your history.');
+  await expect(over).toContainText('couldn’t be submitted. Any saved drafts are in your history.');
   await takeScreenshots(page, 'analysis-over-long', expectAccessible);
   await page.goto(desk);
   const last = page.locator('[data-last=expired]');
-  await expect(last).toContainText('could not be handed in; what was written stands in your history');
-  await last.getByRole('link', { name: /See/ }).click();
+  await expect(last).toContainText('couldn’t be submitted. Any saved drafts are in your history');
+  await last.getByRole('link', { name: /View/ }).click();
   await page.waitForURL(/\/attempts\//);
   await expect(page.getByText('Draft', { exact: false }).first()).toBeVisible();
 });
@@ -141,11 +141,11 @@ test('the page counts words as the server does, so that what is saved comes back
   page.on('pageerror', ({ message }) => broken.push(message));
   await start(page);
   await answersOf(page).first().fill('It was node.js, i.e. blog.example.com, from a:b on.');
-  await expect(page.locator('[data-check=words]')).toContainText('13 words of 400');
+  await expect(page.locator('[data-check=words]')).toContainText('13 words (400 to');
   await expect(savedOf(page)).toBeVisible();
   await page.reload();
   await expect(answersOf(page).first()).toBeEditable();
-  await expect(page.locator('[data-check=words]')).toContainText('13 words of 400');
+  await expect(page.locator('[data-check=words]')).toContainText('13 words (400 to');
   expect(broken).toEqual([]);
 });
 
@@ -176,8 +176,8 @@ test('two tabs that write the same analysis lose nothing: what is kept is chosen
     .getByRole('button', { name: 'Both' })
     .click();
   const failures = dialog.getByRole('group', { name: /What failure model/ });
-  await failures.getByRole('button', { name: behind === page ? 'The other' : 'This one' }).click();
-  await dialog.getByRole('button', { name: 'Keep what is chosen' }).click();
+  await failures.getByRole('button', { name: behind === page ? 'Other version' : 'This version' }).click();
+  await dialog.getByRole('button', { name: 'Keep selected' }).click();
   await expect(dialog).toHaveCount(0);
   await expect(answersOf(behind).first()).toHaveValue(/From the first tab, offline\./);
   await expect(answersOf(behind).first()).toHaveValue(/From the second tab, offline\./);

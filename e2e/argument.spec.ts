@@ -21,7 +21,7 @@ test('kata 3 counts the handler’s lines as one types, and its argument is hand
   await workbench.editor.getByRole('button', { name: 'Argument' }).click();
   const argument = workbench.editor.getByRole('textbox', { name: /Argument/ });
   await argument.fill('word '.repeat(20_000));
-  await expect(workbench.editor.getByText('An argument has at most 20,000 characters.')).toBeVisible();
+  await expect(workbench.editor.getByText('Keep your argument to 20,000 characters or fewer.')).toBeVisible();
   await expect(argument).toHaveValue('word '.repeat(20_000));
   await argument.fill(`A retry **cannot** charge twice. ${'word '.repeat(44)}`);
   await expect(workbench.editor).toContainText('49 of 50 words');
@@ -30,12 +30,12 @@ test('kata 3 counts the handler’s lines as one types, and its argument is hand
   await argument.pressSequentially(' fifty');
   await expect(workbench.editor).toContainText('50 of 50 words');
   await workbench.editor.getByRole('button', { name: /Preview/ }).click();
-  await expect(workbench.editor.getByRole('region', { name: 'Preview of the argument' }).locator('strong')).toHaveText(
+  await expect(workbench.editor.getByRole('region', { name: 'Argument preview' }).locator('strong')).toHaveText(
     'cannot',
   );
   await signedIn.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
-  await signedIn.getByRole('dialog').getByRole('button', { name: 'Hand in and end' }).click();
-  await expect(workbench.start).toContainText('Handed in');
+  await signedIn.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
+  await expect(workbench.start).toContainText('You ended the attempt');
   const writings = await database.writing.findMany({ where: { accountId: account.id } });
   expect(writings.map(({ kind, words }) => [kind, words])).toEqual([['argument', 50]]);
 });
@@ -54,6 +54,6 @@ test('where time runs out with an argument and no code, the next start says what
   await passMinutes(database, id, 31);
   await expect.poll(async () => (await newestOf(database, account)).end, { timeout: 60_000 }).toBe('expired');
   await page.reload();
-  await expect(workbench.start).toContainText('Time ran out, and your argument was handed in, without code.');
+  await expect(workbench.start).toContainText('Time ran out, and your argument was submitted without code.');
   await takeScreenshots(page, 'attempt-argument-alone', expectAccessible);
 });

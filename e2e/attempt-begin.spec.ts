@@ -23,7 +23,7 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
   await workbench.start.getByRole('button', { name: 'From memory' }).click();
-  await expect(signedIn.getByRole('dialog')).toContainText('paste and drop are off');
+  await expect(signedIn.getByRole('dialog')).toContainText('you can’t paste or drop text');
   await takeScreenshots(signedIn, 'attempt-from-memory-dialog', expectAccessible);
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Not now' }).click();
   await workbench.begin('from-memory');
@@ -35,7 +35,7 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await signedIn.evaluate(() => navigator.clipboard.writeText('PASTED'));
-  const refused = workbench.editor.getByText('Paste is off in this attempt.');
+  const refused = workbench.editor.getByText('Pasting is disabled in this attempt.');
   const typed = async (line: string) => {
     await workbench.typeLine(line);
     await expect(refused).toHaveCount(0);
@@ -97,13 +97,13 @@ test('on a slow network a press before the page’s scripts are there begins the
   expect((await newestOf(database, account)).mode).toBe('timed');
   await signedIn.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
-  await expect(workbench.start).toContainText('Given up');
+  await expect(workbench.start).toContainText('You gave up');
 
   await goBeforeScripts('/katas/logical-clocks');
   await workbench.start.getByRole('button', { name: 'From memory' }).click();
   await expect(signedIn).toHaveURL(/start=from-memory/);
   arrive();
-  await expect(signedIn.getByRole('dialog')).toContainText('paste and drop are off');
+  await expect(signedIn.getByRole('dialog')).toContainText('you can’t paste or drop text');
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(1);
 
   await goBeforeScripts('/katas/outage-postmortem/github-2012-12-22');
@@ -130,6 +130,6 @@ test('by the keyboard alone an attempt is begun and ended, and the focus is alwa
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');
-  await expect(workbench.start).toContainText('Given up');
+  await expect(workbench.start).toContainText('You gave up');
   await expect(page.locator('main')).toBeFocused();
 });

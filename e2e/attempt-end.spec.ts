@@ -21,7 +21,7 @@ test('a timed attempt is passed in time, says how long it took, and is ended', a
 
   await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
   await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
-  await expect(workbench.prompt).toContainText('noted with the attempt, never scored. Noted so far: 1.');
+  await expect(workbench.prompt).toContainText('recorded with the attempt, but never scored. Used so far: 1.');
 
   await workbench.judge(correct, 'passed');
   await expect(workbench.verdict.locator('[data-result=passed]')).toContainText(
@@ -35,10 +35,12 @@ test('a timed attempt is passed in time, says how long it took, and is ended', a
 
   await bar.getByRole('button', { name: 'End attempt' }).click();
   const dialog = signedIn.getByRole('dialog');
-  await expect(dialog).toContainText('A submission of this attempt has passed.');
+  await expect(dialog).toContainText('This attempt has a passing submission.');
   await takeScreenshots(signedIn, 'attempt-end', expectAccessible);
-  await dialog.getByRole('button', { name: 'Hand in and end' }).click();
-  await expect(workbench.start).toContainText(/Timed, first attempt\. Handed in; 1 submission judged\. Passed in/);
+  await dialog.getByRole('button', { name: 'Submit and end' }).click();
+  await expect(workbench.start).toContainText(
+    /Timed, first attempt\. You ended the attempt; 1 submission judged\. Passed in/,
+  );
   const after = await newestOf(database, account);
   expect(after.end).toBe('handed_in');
   expect(await database.submission.count({ where: { attemptId: after.id } })).toBe(1);
@@ -63,14 +65,14 @@ test('an attempt that runs out with the browser closed is handed in, and may be 
 
   const again = new Workbench(await context.newPage());
   await again.page.goto('/katas/logical-clocks');
-  await expect(again.start).toContainText('Time ran out, and your last draft was handed in');
+  await expect(again.start).toContainText('Time ran out, and your last draft was submitted');
   await again.expectVerdict('passed');
-  await again.start.getByRole('button', { name: 'Go on in overtime' }).click();
+  await again.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await again.untilReady();
-  await expect(again.page.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft handed in$/);
+  await expect(again.page.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft submitted$/);
   await takeScreenshots(again.page, 'attempt-overtime', expectAccessible);
   await again.page.getByRole('banner').getByRole('button', { name: 'Start again' }).click();
-  await expect(again.page.getByRole('dialog')).toContainText('Overtime ends.');
+  await expect(again.page.getByRole('dialog')).toContainText('This ends overtime.');
 });
 
 test('an attempt that runs out with nothing written says that nothing was handed in, and its page wakes as it was sent', async ({
@@ -88,8 +90,8 @@ test('an attempt that runs out with nothing written says that nothing was handed
   await expect(page.getByRole('timer')).toContainText(/^\+1:\d\dovertime$/);
   await expect.poll(async () => (await newestOf(database, account)).end, { timeout: 60_000 }).toBe('expired');
   await page.reload();
-  await expect(workbench.start).toContainText('Time ran out, and nothing was handed in.');
-  await workbench.start.getByRole('button', { name: 'Go on in overtime' }).click();
+  await expect(workbench.start).toContainText('Time ran out, and nothing was submitted.');
+  await workbench.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await workbench.untilReady();
   expect(complaints).toEqual([]);
 });
@@ -112,8 +114,8 @@ test('an open page learns of the end and of granted minutes by itself', async ({
   await takeScreenshots(signedIn, 'attempt-low', expectAccessible);
   await passMinutes(database, id, 5);
   await tellOf(database, id);
-  await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft handed in', { timeout: 60_000 });
-  await expect(signedIn.locator('[data-said=time]')).toContainText('The time is over.');
+  await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft submitted', { timeout: 60_000 });
+  await expect(signedIn.locator('[data-said=time]')).toContainText('Time is up.');
 });
 
 test('time runs out without a connection: the page stays, and what was written offline is saved as overtime', async ({
@@ -130,20 +132,20 @@ test('time runs out without a connection: the page stays, and what was written o
   await context.setOffline(true);
   await workbench.typeLine('// too late');
   await workbench.expectSaved('offline');
-  await expect(signedIn.locator('.offline-bar')).toContainText('The server’s clock runs on.');
+  await expect(signedIn.locator('.offline-bar')).toContainText('The clock is still running.');
   const { id } = await newestOf(database, account);
   await passMinutes(database, id, 21);
   await tellOf(database, id);
   await expect.poll(async () => (await newestOf(database, account)).end, { timeout: 60_000 }).toBe('expired');
   await expect(workbench.text).toContainText('// too late');
   await expect(signedIn.locator('.offline-bar')).toContainText(
-    'Your time is over: what was saved by then is handed in, and the rest will be kept as overtime.',
+    'Time is up. Work saved before the deadline is submitted, and later changes will be kept as overtime.',
   );
   await takeScreenshots(signedIn, 'attempt-deadline-offline', expectAccessible);
 
   await context.setOffline(false);
   await workbench.expectSaved('saved');
-  await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft handed in');
+  await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft submitted');
   expect(await firstLines(database, { attemptId: id })).toEqual(['// in time', '// too late']);
   const [submission] = await database.submission.findMany({ where: { attemptId: id } });
   expect(Buffer.from(submission!.source).toString()).not.toContain('// too late');
@@ -163,9 +165,9 @@ test('while the page that follows an end is on its way, it says that the attempt
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');
-  await expect(workbench.start).toContainText('Practice, first attempt. It has just ended.');
+  await expect(workbench.start).toContainText('Practice, first attempt. The attempt has just ended.');
   await expect(page.locator('main')).toBeFocused();
   arrive();
-  await expect(workbench.start).toContainText('Practice, first attempt. Given up');
+  await expect(workbench.start).toContainText('Practice, first attempt. You gave up');
   await expect(page.locator('main')).toBeFocused();
 });

@@ -189,6 +189,6 @@ test('Back shows the sentence that was saved last, and once it was handed in, th
   await page.keyboard.press('Control+Enter');
   await page.waitForURL(/\/writings\//);
   await page.goBack();
-  await expect(page.getByText('Waits for your own assessment')).toBeVisible();
+  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
   await expect(field).toHaveCount(0);
 });

@@ -31,14 +31,14 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await row.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Minutes to add').fill('15');
-  await dialog.getByRole('button', { name: 'Add them' }).click();
+  await dialog.getByRole('button', { name: 'Add minutes' }).click();
   await expect(row).toContainText('15 min added');
   await expect(row.getByRole('timer')).toHaveText(/^7\d:\d\d left$/);
   await expect(learner.getByText(/15 min added by Ada Learner/)).toBeVisible();
   await page.getByText('Archive', { exact: true }).click();
-  await page.getByRole('button', { name: 'Archive the cohort' }).click();
+  await page.getByRole('button', { name: 'Archive cohort' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Archive' }).click();
-  await expect(page.getByRole('button', { name: 'Restore the cohort' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Restore cohort' })).toBeVisible();
   await expect(row).toHaveCount(0);
   await page.goto('/cohorts');
   await expect(page.getByRole('row', { name: new RegExp(cohortName) })).toContainText('Archived');
@@ -61,7 +61,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto(joinLink!);
-  await learner.getByRole('button', { name: 'Join the cohort' }).click();
+  await learner.getByRole('button', { name: 'Join cohort' }).click();
   const row = page.getByRole('row', { name: /Ada Learner/ });
   await expect(row).toContainText('not met');
 
@@ -82,7 +82,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   await page.goBack();
   await expect(page.getByRole('button', { name: 'Stuck 1' })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Add them' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Add minutes' }).click();
   await expect(learner.getByText(/10 min added by Ada Learner/)).toBeVisible();
   await context.close();
 });

@@ -77,12 +77,12 @@ test('a learner’s standing goes from empty to complete by what they hand in an
 
   await test.step('in a cohort, with nothing done', async () => {
     await instructor.goto('/cohorts');
-    await instructor.getByLabel('Name of a new cohort').fill(cohortName);
+    await instructor.getByLabel('New cohort name').fill(cohortName);
     await instructor.getByRole('button', { name: 'Create cohort' }).click();
     await expect(instructor.getByRole('heading', { name: cohortName })).toBeVisible();
     await page.goto((await instructor.locator('a[href^="/join/"]').getAttribute('href'))!);
-    await page.getByRole('button', { name: 'Join the cohort' }).click();
-    await expect(page.getByText(`You have joined ${cohortName}.`)).toBeVisible();
+    await page.getByRole('button', { name: 'Join cohort' }).click();
+    await expect(page.getByText(`You’ve joined ${cohortName}.`)).toBeVisible();
     await expectMet(0);
   });
 
@@ -120,7 +120,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
       await startAnalysis(page, analysis.incident);
       await writeAnalysis(page, analysis);
       analyses.push(await handInAnalysis(page));
-      await expect(page.getByText('With the instructor')).toBeVisible();
+      await expect(page.getByText('Awaiting review')).toBeVisible();
     }
   });
 
@@ -130,7 +130,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
       const field = page.getByRole('textbox', { name: 'Your sentence' });
       await expect(field).toBeEditable();
       await field.fill(sentence);
-      await page.getByRole('button', { name: /Hand in/ }).click();
+      await page.getByRole('button', { name: /Submit/ }).click();
       await page.waitForURL(/\/writings\//);
     }
     await expectMet(3);
@@ -144,7 +144,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await instructor.getByRole('dialog').getByLabel('Reasons').fill(reason);
     await instructor.keyboard.press('Control+Enter');
     for (let waiting = 2 + sentences.length; waiting > 0; waiting -= 1) await accept(instructor, waiting);
-    await expect(instructor.getByRole('heading', { name: 'Nothing waits for a review' })).toBeVisible();
+    await expect(instructor.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     await expectMet(4);
     await expect(page.getByRole('region', { name: 'Record of completion' }).getByRole('button')).toHaveCount(0);
   });
@@ -153,26 +153,26 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await page.goto(`/writings/${analyses[0]!}`);
     await expect(page.getByText(reason)).toBeVisible();
     await takeScreenshots(page, 'analysis-returned', expectAccessible);
-    await page.getByRole('link', { name: 'Hand in again' }).click();
+    await page.getByRole('link', { name: 'Resubmit' }).click();
     const third = answersOf(page).nth(2);
     await expect(third).toBeEditable();
     await third.fill(`Order, not clocks: from 22:52 on two histories grew side by side. ${await third.inputValue()}`);
     await page.keyboard.press('Control+Enter');
     await page.waitForURL((url) => url.pathname.startsWith('/writings/') && !url.pathname.includes(analyses[0]!));
-    await expect(page.getByText('With the instructor')).toBeVisible();
+    await expect(page.getByText('Awaiting review')).toBeVisible();
   });
 
   await test.step('it is accepted, and the standing is complete', async () => {
     await instructor.goto('/reviews');
-    await expect(instructor.getByText('Handed in again:')).toBeVisible();
+    await expect(instructor.getByText('Resubmitted:')).toBeVisible();
     await accept(instructor, 1);
-    await expect(instructor.getByRole('heading', { name: 'Nothing waits for a review' })).toBeVisible();
+    await expect(instructor.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     await expectMet(5);
     await takeScreenshots(page, 'standing-met', expectAccessible);
   });
 
   await test.step('its record is read by somebody signed out, and names no self-assessment', async () => {
-    await page.getByRole('button', { name: 'Make the record' }).click();
+    await page.getByRole('button', { name: 'Create record' }).click();
     const path = (await page.getByRole('link', { name: 'Your record' }).getAttribute('href'))!;
     const reader = await browser.newPage({ baseURL: installation.url });
     await reader.goto(path);

@@ -22,7 +22,7 @@ test('two tabs that diverge are compared and merged, both stay in the history, a
   await second.page.unroute('**/api/drafts/**');
   const dialog = second.page.getByRole('dialog');
   await expect(dialog).toContainText('This draft was changed elsewhere', { timeout: 40_000 });
-  await expect(dialog).toContainText('1 line of its own');
+  await expect(dialog).toContainText('this tab differs by 1 line');
   await takeScreenshots(second.page, 'attempt-two-tabs', expectAccessible);
   await dialog.getByRole('button', { name: 'Compare and merge' }).click();
   await expect(dialog.locator('[data-diff=ready]')).toBeVisible();
@@ -32,7 +32,7 @@ test('two tabs that diverge are compared and merged, both stay in the history, a
   await dialog.getByRole('textbox', { name: 'After' }).focus();
   await second.page.keyboard.press('Control+Home');
   await second.page.keyboard.type('// merged ');
-  await dialog.getByRole('button', { name: 'Keep the merged text' }).click();
+  await dialog.getByRole('button', { name: 'Keep merged text' }).click();
   await second.expectSaved('saved');
   await expect(second.text).toContainText('// merged // from the second tab');
 
@@ -60,7 +60,7 @@ test('taking the other tab’s draft keeps one’s own in the history', async ({
   await workbench.expectSaved('saved');
   await second.page.bringToFront();
   await second.page.unroute('**/api/drafts/**');
-  await second.page.getByRole('dialog').getByRole('button', { name: 'Take the other' }).click({ timeout: 40_000 });
+  await second.page.getByRole('dialog').getByRole('button', { name: 'Use other version' }).click({ timeout: 40_000 });
   await second.expectSaved('saved');
   await expect(second.text).toContainText('// theirs');
   expect(await firstLines(database, { attempt: { accountId: account.id } })).toEqual([
@@ -87,8 +87,8 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   await workbench.typeLine('// handed in');
   await workbench.expectSaved('saved');
   await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Hand in and end' }).click();
-  await expect(workbench.start).toContainText('Handed in');
+  await page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
+  await expect(workbench.start).toContainText('You ended the attempt');
   await second.page.close();
 
   const again = new Workbench(await context.newPage());
@@ -102,8 +102,8 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   await takeScreenshots(again.page, 'attempt-kept-view', expectAccessible);
   await dialog.getByRole('button', { name: 'Close' }).click();
 
-  await kept.getByRole('button', { name: 'Take along' }).click();
-  await expect(kept).toContainText('Your next attempt opens with this text');
+  await kept.getByRole('button', { name: 'Reuse' }).click();
+  await expect(kept).toContainText('Your next attempt will open with this text');
   await takeScreenshots(again.page, 'attempt-kept', expectAccessible);
   await again.begin('from-memory');
   await expect(again.text).toContainText('class Process');
@@ -115,7 +115,7 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   await again.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
   await again.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
 
-  await kept.getByRole('button', { name: 'Take along' }).click();
+  await kept.getByRole('button', { name: 'Reuse' }).click();
   await again.begin('practice');
   await expect(again.text).toContainText('// never left this browser');
   await again.expectSaved('saved');
@@ -124,7 +124,7 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   expect(Buffer.from(draft!.source).toString()).toContain('// never left this browser');
   await again.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
   await again.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
-  await expect(again.start).toContainText('Given up');
+  await expect(again.start).toContainText('You gave up');
   await expect(kept).toHaveCount(0);
 });
 
@@ -140,7 +140,7 @@ test('what this browser kept is discarded after a question', async ({ workbench,
   await page.bringToFront();
   const kept = workbench.start.getByRole('region', { name: 'Kept in this browser' });
   await kept.getByRole('button', { name: 'Discard' }).click({ timeout: 20_000 });
-  await page.getByRole('dialog').getByRole('button', { name: 'Keep it' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Keep text' }).click();
   await kept.getByRole('button', { name: 'Discard' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click();
   await expect(kept).toHaveCount(0);

@@ -35,7 +35,7 @@ test('a draft is there again after a crash: from the server in another browser, 
   await again.open();
   await expect(again.text).toContainText('// never left this browser');
   await expect(again.text).toContainText('// reached the server');
-  await expect(again.editor).toContainText('Restored from this browser');
+  await expect(again.editor).toContainText('Restored unsaved changes from this browser');
   await again.expectSaved('saved');
 });
 
@@ -100,7 +100,7 @@ test('offline, the work is kept in the browser and says so; online again, it is 
   await takeScreenshots(page, 'attempt-offline', expectAccessible);
   await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
   await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
-  await expect(workbench.prompt).toContainText('Noted so far: 1.');
+  await expect(workbench.prompt).toContainText('Used so far: 1.');
   expect(await database.hintUse.count({ where: { attempt: { accountId: account.id } } })).toBe(0);
   await context.setOffline(false);
   await workbench.expectSaved('saved');
@@ -130,7 +130,7 @@ test('what is written in two languages without a connection is saved in both, th
   await expect(workbench.text).toContainText('// in JavaScript');
   await workbench.choose('typescript');
   await expect(workbench.text).toContainText('// in TypeScript');
-  await expect(page.getByText('Restored from this browser')).toHaveCount(0);
+  await expect(page.getByText('Restored unsaved changes from this browser')).toHaveCount(0);
 });
 
 test('signed out elsewhere, a page says in whole sentences why nothing is saved, on a phone too, and goes on after signing in', async ({
@@ -144,7 +144,7 @@ test('signed out elsewhere, a page says in whole sentences why nothing is saved,
   await workbench.typeLine('// after the session had ended');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.offline-bar')).toHaveText(
-    'Not saved. You are signed out. Sign in in another tab, then go on here. Your work is kept in this browser.',
+    'Not saved. You’re signed out. Sign in from another tab, then continue here. Your work is kept in this browser.',
   );
   await takeScreenshots(page, 'attempt-signed-out', expectAccessible);
   await signIn(context, installation, account);
@@ -164,7 +164,7 @@ test('whoever has used up the quota of a day is told so, keeps all in the browse
   await workbench.expectSaved('saved');
   await workbench.typeLine('// more than there is room for');
   await expect(page.locator('.offline-bar')).toHaveText(
-    'Not saved. You have written more than 256 MiB within a day, the most that one account may write. For the next 24 hours your draft is saved once a minute. Your work is kept in this browser.',
+    'Not saved. You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your draft will be saved once a minute. Your work is kept in this browser.',
   );
   await takeScreenshots(page, 'attempt-over-quota', expectAccessible);
   await database.quotaUse.delete({ where: { accountId: account.id } });
@@ -203,10 +203,12 @@ test.describe('beside what TypeScript says', () => {
     ]) {
       await page.setViewportSize(size);
       await expect(page.locator('.offline-bar')).toHaveText(
-        'Too large. This is more than 64 KiB, the most that can be handed in: it is kept in this browser alone. The server’s clock runs on.',
+        'Too large. This draft is over the 64 KiB limit, so it can’t be submitted and is saved only in this browser. The clock is still running.',
       );
       await expect(page.locator('.offline-bar')).toBeInViewport({ ratio: 1 });
-      await expect(page.locator('.types-line')).toContainText('275.0 KiB: more than the 64 KiB that can be handed in.');
+      await expect(page.locator('.types-line')).toContainText(
+        'Your code is 275.0 KiB, over the 64 KiB submission limit.',
+      );
       expect(await cut(), `${size.width} px wide`).toEqual([]);
     }
     await takeScreenshots(page, 'attempt-too-large', expectAccessible);

@@ -26,7 +26,7 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
   await page.getByLabel('Idempotent payments API: Due', { exact: true }).fill('2098-11-01');
   await page.getByLabel('Outage postmortem: Opens', { exact: true }).fill('2098-11-02');
   await page.getByRole('button', { name: 'Save dates' }).click();
-  await expect(page.getByText('Saved. Every date keeps its day and hour, now in New York.')).toBeVisible();
+  await expect(page.getByText('Saved. All dates keep the same day and time, now in New York.')).toBeVisible();
   await takeScreenshots(page, 'dates', expectAccessible);
 
   const context = await browser.newContext({ baseURL: installation.url, timezoneId: 'Asia/Taipei' });
@@ -91,13 +91,13 @@ test('extra time that an instructor gives in advance is told before the start, a
   await expect(dialog.getByRole('listitem').filter({ hasText: 'Outage postmortem' })).toContainText('80min');
   await takeScreenshots(page, 'extra-time', expectAccessible);
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Timed attempts here are longer by 25 % and 5 minutes.')).toBeVisible();
+  await expect(page.getByText('Timed attempts are extended by 25 % and 5 minutes.')).toBeVisible();
 
   const context = await browser.newContext({ baseURL: installation.url });
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');
-  await expect(learner.getByText('and you have 20 minutes more')).toBeVisible();
+  await expect(learner.getByText('plus your 20 extra minutes')).toBeVisible();
   await learner.getByRole('button', { name: 'Start, 80:00' }).click();
   await expect(learner.getByRole('timer')).toHaveText(/^(79|80):\d\d.*left of 80:00/);
   await expect(learner.getByText('20 min added by Ada Learner')).toBeVisible();

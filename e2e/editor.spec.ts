@@ -15,7 +15,7 @@ test('TypeScript runs in a worker of its own, and says what is not yet as the co
   const running = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name)));
   expect(running).toContain('typescript');
   await expect(workbench.editor).toContainText('Process, simulate and concurrentPairs are not exported yet');
-  await expect(workbench.editor).toContainText('verify is of another type');
+  await expect(workbench.editor).toContainText('verify has the wrong type');
 });
 
 test('completion offers the names of the contract', async ({ workbench }) => {
@@ -41,7 +41,7 @@ test('an editor that is opened second in a page completes, marks and undoes like
   page.on('console', (said) => ['error', 'warning'].includes(said.type()) && complaints.push(said.text()));
   await workbench.untilTyped(/TypeScript ready/);
   await page.evaluate(() => ((window as { same?: boolean }).same = true));
-  await page.getByRole('navigation', { name: 'Where you are' }).getByRole('link', { name: 'Katas' }).click();
+  await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Katas' }).click();
   await page.getByRole('link', { name: 'Raft leader election', exact: true }).first().click();
   await page.waitForURL('**/katas/raft-election');
   await workbench.begin('practice');
@@ -67,7 +67,7 @@ test('an editor that is opened second in a page completes, marks and undoes like
 test('a type error is counted and does not stand in the way of submitting', async ({ workbench }) => {
   await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
   await workbench.untilTyped('TypeScript ready, 1 problem');
-  await expect(workbench.editor).toContainText('Type errors never block submitting.');
+  await expect(workbench.editor).toContainText('You can submit even with type errors.');
   await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
   await workbench.submit();
   await workbench.expectVerdict('passed');
@@ -122,7 +122,7 @@ test('the starter comes back when asked for, and the draft by undoing that', asy
   await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(workbench.text).toContainText(starter.split('\n')[0]!);
-  await workbench.editor.getByRole('button', { name: 'Undo the reset' }).click();
+  await workbench.editor.getByRole('button', { name: 'Undo reset' }).click();
   await expect(workbench.text).toHaveText('// mine');
 });
 
@@ -186,7 +186,7 @@ test('a learner who has not begun sees prompt, starter and an empty verdict, on 
   await expect(workbench.prompt).toBeVisible();
   await expect(workbench.editor).toBeHidden();
   await panes.getByRole('button', { name: 'Verdict' }).click();
-  await expect(workbench.verdict).toContainText('Submit to be judged');
+  await expect(workbench.verdict).toContainText('Submit your code to test it');
   await expect(workbench.prompt).toBeHidden();
   await panes.getByRole('button', { name: 'Code' }).click();
   await page.getByRole('contentinfo').getByRole('button', { name: 'Submit' }).click();

@@ -76,7 +76,7 @@ execution('an instructor fills the screen with it, without a keyboard', async ({
   await expect(page.getByText('tick 0', { exact: true })).toBeVisible();
   await page.getByRole('slider').press('PageDown');
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);
-  await page.getByRole('button', { name: 'Leave' }).click();
+  await page.getByRole('button', { name: 'Exit' }).click();
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeVisible();
 });
 
@@ -104,7 +104,7 @@ execution('every key leads through an election', async ({ signedIn: page, store 
 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('slider').fill('3');
-  await page.getByRole('button', { name: 'Copy link to this moment' }).click();
+  await page.getByRole('button', { name: 'Copy link to this step' }).click();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(copied).toContain(`${new URL(page.url()).pathname}?at=3`);
   await page.goto(await copied());
@@ -114,8 +114,8 @@ execution('every key leads through an election', async ({ signedIn: page, store 
 
 execution('a payment’s calls fit into four columns', async ({ signedIn: page, store }) => {
   await page.goto(await store(verdictShowing('idempotent-payments', paidTwice, paidTwiceCited), paidTwiceCited.rule));
-  const story = page.getByRole('region', { name: 'The execution in words' });
-  await expect(story.getByRole('columnheader')).toHaveText(['ms', 'From', 'Call', 'Answer']);
+  const story = page.getByRole('region', { name: 'Execution events' });
+  await expect(story.getByRole('columnheader')).toHaveText(['ms', 'From', 'Call', 'Result']);
   const [table, pane] = await Promise.all([story.locator('table').boundingBox(), story.boundingBox()]);
   expect(table!.width).toBeLessThanOrEqual(pane!.width);
   await expectAccessible(page);

@@ -29,7 +29,7 @@ test('signing in works with what this site serves alone, and nothing that a page
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   await page.goto('/sign-in');
   await takeScreenshots(page, 'sign-in', expectAccessible);
-  await page.getByLabel('E-mail').fill(account.email);
+  await page.getByLabel('Email').fill(account.email);
   await page.getByLabel('Password', { exact: true }).fill(account.password);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await expect(page).not.toHaveURL(/sign-in/);

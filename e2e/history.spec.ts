@@ -88,12 +88,12 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await page.goto(`/submissions/${first!.id}`);
     await page.locator('[data-source=ready]').waitFor();
     await expect(page.locator('[data-verdict=failed]')).toContainText(invariant);
-    await expect(page.locator('.facts')).toContainText('Hints opened before0');
+    await expect(page.locator('.facts')).toContainText('Hints used0');
     await takeScreenshots(page, 'submission', expectAccessible);
     await page.goto(`/submissions/${second!.id}`);
-    await expect(page.locator('.facts')).toContainText(/Pasted: \d+\s% of it arrived at once/);
+    await expect(page.locator('.facts')).toContainText(/Pasted: \d+\s% was inserted in bulk/);
     await takeScreenshots(page, 'submission-pasted', expectAccessible);
-    await page.getByRole('link', { name: 'Compare with the one before' }).click();
+    await page.getByRole('link', { name: 'Compare with previous' }).click();
     await expect(page).toHaveURL(`/submissions/${first!.id}/compare/${second!.id}`);
     await page.locator('[data-diff=ready]').waitFor();
   });

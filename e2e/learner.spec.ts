@@ -23,7 +23,7 @@ test('an instructor goes from a learner to the submission that they are stuck on
   await page.goto(`/cohorts/${cohort}/learners/${other.id}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Ada Learner');
   await expect(page.getByText('5 tries, same rule')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'At work now' }).getByRole('timer')).toContainText('left of 60:00');
+  await expect(page.getByRole('region', { name: 'Working now' }).getByRole('timer')).toContainText('left of 60:00');
   await takeScreenshots(page, 'learner', expectAccessible);
 
   const marks = page.getByRole('link', { name: /^Submission \d, after/ });
@@ -33,7 +33,7 @@ test('an instructor goes from a learner to the submission that they are stuck on
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(brokenRule);
   await expect(page.getByRole('region', { name: 'Source' })).toContainText('try 5');
-  await page.getByRole('navigation', { name: 'Where this is' }).getByRole('link', { name: 'Ada Learner' }).click();
+  await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Ada Learner' }).click();
 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Ada Learner');
   await page.keyboard.press('j');

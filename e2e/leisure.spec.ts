@@ -25,19 +25,19 @@ test('an explanation of two sentences is refused, and one of one sentence is tak
   await page.goto('/explanations/raft-election');
   const field = page.getByRole('textbox', { name: 'Your sentence' });
   await field.fill('A leader needs a majority. No node votes twice in a term.');
-  await expect(page.locator('[data-count]')).toHaveText('2 sentences, 12 words of 6 to 60');
-  await page.getByRole('button', { name: /Hand in/ }).click();
+  await expect(page.locator('[data-count]')).toHaveText('2 sentences, 12 words (6–60 allowed)');
+  await page.getByRole('button', { name: /Submit/ }).click();
   await expect(page.getByRole('main').getByRole('alert')).toHaveText(
-    'Exactly one sentence: these are 2. Nothing is lost.',
+    'Write exactly one sentence. You have 2. Your text is still here.',
   );
   await page.reload();
   await expect(field).toHaveValue('A leader needs a majority. No node votes twice in a term.');
   await takeScreenshots(page, 'explanation', expectAccessible);
   await field.fill('A leader needs a majority, majorities share a node, and no node votes twice in a term.');
-  await page.getByRole('button', { name: /Hand in/ }).click();
+  await page.getByRole('button', { name: /Submit/ }).click();
   await page.waitForURL(/\/writings\//);
   await page.goto('/explanations/raft-election');
-  await expect(page.getByText('Waits for your own assessment')).toBeVisible();
+  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
   await expect(field).toHaveCount(0);
 });
 
@@ -47,22 +47,22 @@ test('what fell short is handed in again, and what is refused stays in the field
   await handInAnalysis(page);
   await expectMarkable(page);
   for (let line = 0; line < 6; line += 1) await page.keyboard.press('3');
-  await page.getByRole('button', { name: 'Record my marks' }).click();
-  await page.getByRole('link', { name: 'Hand in again' }).click();
+  await page.getByRole('button', { name: 'Submit marks' }).click();
+  await page.getByRole('link', { name: 'Resubmit' }).click();
   const second = answersOf(page).nth(1);
   await expect(second).toBeEditable();
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}`);
   await page.reload();
   await expect(second).toHaveValue(`${hostile}${goodGithubAnalysis.answers[1]}`);
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}${'x'.repeat(100_000)}`);
-  await expect(page.locator('[data-check=size]')).toContainText('10,000 is the most');
+  await expect(page.locator('[data-check=size]')).toContainText('the limit is 10,000');
   await second.press('End');
   await page.keyboard.type('xx');
   // With kerning, a word of that length took most of a minute: more than a test waits.
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}`);
   await takeScreenshots(page, 'writing-again', expectAccessible);
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByText('Waits for your own assessment')).toBeVisible();
+  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
   const shown = page.locator('#answer-2');
   await expect(shown).toContainText('<img src=x onerror="document.title=1">');
   await expect(shown).toContainText('⟨U+202E⟩evil');
@@ -81,7 +81,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
   const begun = `Begun at home. ${goodGithubAnalysis.answers[1]}`;
   await page.goto(again);
   await expect(answersOf(page).nth(1)).toBeEditable();
-  await expect(page.locator('[data-saved=clean]')).toContainText('Nothing changed');
+  await expect(page.locator('[data-saved=clean]')).toContainText('No changes');
   await answersOf(page).nth(1).fill(begun);
   await expect(savedOf(page)).toContainText('revision 1');
   await takeScreenshots(page, 'writing-again-saved', expectAccessible);
@@ -99,7 +99,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
 
   await test.step('the first one, which is behind, hands in nothing that it does not show', async () => {
     await page.keyboard.press('Control+Enter');
-    await expect(page.locator('.desk-write').getByRole('alert')).toContainText('This was changed elsewhere since.');
+    await expect(page.locator('.desk-write').getByRole('alert')).toContainText('This draft was changed elsewhere.');
     await expect(answersOf(page).nth(1)).toHaveValue(`${begun} Gone on with at work.`);
   });
 
@@ -118,7 +118,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     await expect(page.locator('[data-saved=diverged]')).toContainText('Changed elsewhere');
     await takeScreenshots(page, 'writing-again-diverged', expectAccessible);
     await dialog.getByRole('button', { name: 'Both' }).click();
-    await dialog.getByRole('button', { name: 'Keep what is chosen' }).click();
+    await dialog.getByRole('button', { name: 'Keep selected' }).click();
     await expect(answersOf(page).nth(1)).toHaveValue(/Later at work\.\n\n[^]*At home again\.$/);
     await expect(savedOf(page)).toContainText('revision 4');
   });
@@ -135,12 +135,12 @@ test('a returned analysis is revised in one browser, gone on with in another, an
   await test.step('a browser that has it open still is told that it was handed in, and nothing comes back', async () => {
     await answersOf(page).nth(1).fill('Too late.');
     await expect(page.locator('[data-over]')).toBeInViewport();
-    await expect(page.locator('[data-over]')).toContainText('This was handed in already.');
+    await expect(page.locator('[data-over]')).toContainText('This has already been submitted.');
     await expect(answersOf(page).nth(1)).not.toBeEditable();
-    await expect(page.locator('[data-saved=ended]')).toContainText('Not taken');
+    await expect(page.locator('[data-saved=ended]')).toContainText('Not included');
     await takeScreenshots(page, 'writing-again-over', expectAccessible);
-    await page.getByRole('link', { name: 'See how it stands' }).click();
-    await expect(page.getByText('There is a later version of it.')).toBeVisible();
+    await page.getByRole('link', { name: 'View status' }).click();
+    await expect(page.getByText('View newer version')).toBeVisible();
     expect(await database.leisureDraft.count({ where: { accountId: account.id } })).toBe(0);
   });
   await elsewhere.close();
@@ -161,8 +161,8 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   await field(page).fill('A leader needs a majority.');
   await expect(page.locator('[data-saved=offline]')).toContainText('Offline');
   await takeScreenshots(page, 'explanation-offline', expectAccessible);
-  await page.getByRole('button', { name: /Hand in/ }).click();
-  await expect(page.getByRole('main').getByRole('alert')).toContainText('The server could not be reached.');
+  await page.getByRole('button', { name: /Submit/ }).click();
+  await expect(page.getByRole('main').getByRole('alert')).toContainText('Couldn’t reach the server.');
   await expect(field(page)).toHaveValue('A leader needs a majority.');
   await context.setOffline(false);
   await expect(savedOf(page)).toContainText('revision 1');
@@ -184,12 +184,12 @@ test('an explanation begun offline is kept, saved once online, and followed by t
 
   await field(tab).fill('x'.repeat(100_000));
   await expect(savedOf(tab)).toContainText('revision 3');
-  await tab.getByRole('button', { name: /Hand in/ }).click();
+  await tab.getByRole('button', { name: /Submit/ }).click();
   await expect(tab.getByRole('main').getByRole('alert')).toHaveText(
-    'This is far more than a sentence. Nothing is lost.',
+    'This is too long for one sentence. Your text is still here.',
   );
   await expect(field(tab)).toHaveValue('x'.repeat(100_000));
   await field(tab).fill('A leader needs a majority, majorities share a node, and no node votes twice in a term.');
-  await tab.getByRole('button', { name: /Hand in/ }).click();
+  await tab.getByRole('button', { name: /Submit/ }).click();
   await tab.waitForURL(/\/writings\//);
 });

@@ -3,7 +3,7 @@ import { expect, test } from './harness/test.ts';
 
 async function signIn(page: Page, email: string, password: string): Promise<void> {
   await page.goto('/sign-in');
-  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Email').fill(email);
   await page.getByLabel('Password', { exact: true }).fill(password);
   await page.keyboard.press('Enter');
 }
@@ -23,12 +23,12 @@ test('while a stranger guesses, the owner signs in, and then ends the session of
     await signIn(own, account.email, account.password);
     await expect(own).toHaveURL('/');
   }
-  await page.getByRole('button', { name: `account of ${account.name}` }).click();
+  await page.getByRole('button', { name: `account menu for ${account.name}` }).click();
   await page.getByRole('button', { name: 'Sign out' }).click();
   await expect(page).toHaveURL('/sign-in');
 
   const alert = guessing.getByRole('main').getByRole('alert');
-  for (const told of ['4 tries', '3 tries', '2 tries', '1 try', 'last try', 'Too many tries']) {
+  for (const told of ['4 tries', '3 tries', '2 tries', '1 try', 'No tries left', 'Too many tries']) {
     await signIn(guessing, account.email, `a guess before ${told}`);
     await expect(alert).toContainText(told);
   }
@@ -44,7 +44,7 @@ test('while a stranger guesses, the owner signs in, and then ends the session of
     .getByRole('button', { name: /^Sign out/ })
     .click();
   await page.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
-  await expect(page.getByText('Signed out there.')).toBeFocused();
+  await expect(page.getByText('Session signed out.')).toBeFocused();
   await expect(sessions).toHaveCount(1);
   await atLaptop.reload();
   await expect(atLaptop).toHaveURL(/\/sign-in/);

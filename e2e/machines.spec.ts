@@ -49,7 +49,7 @@ test('a learner signs up and submits through a plain proxy that sends each form 
     const page = await context.newPage();
     await page.goto('/sign-up');
     await page.getByLabel('Name').fill('Grace Farr');
-    await page.getByLabel('E-mail').fill(email);
+    await page.getByLabel('Email').fill(email);
     await page.getByLabel('Password', { exact: true }).fill('a sentence that is fine');
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL('/');

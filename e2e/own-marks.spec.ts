@@ -31,7 +31,7 @@ test('marks of one’s own text are found again in another browser, and what two
 
   await page.goto(path);
   await expectMarkable(page);
-  await expect(page.locator('[data-saved=clean]')).toContainText('Nothing changed');
+  await expect(page.locator('[data-saved=clean]')).toContainText('No changes');
   await page.keyboard.press('1');
   await page.keyboard.press('2');
   await expect(page.getByText('2 of 3 marked')).toBeVisible();
@@ -43,24 +43,24 @@ test('marks of one’s own text are found again in another browser, and what two
   await other.goto(path);
   await expect(other.getByText('2 of 3 marked')).toBeVisible();
   await expectMarkable(other);
-  await other.getByRole('radiogroup', { name: 'Mark of line 2' }).getByText('Missing').click();
+  await other.getByRole('radiogroup', { name: 'Mark for line 2' }).getByText('Missing').click();
   await expect(savedOf(other)).toBeVisible();
 
-  await page.getByRole('radiogroup', { name: 'Mark of line 2' }).getByText('Met').click();
+  await page.getByRole('radiogroup', { name: 'Mark for line 2' }).getByText('Met').click();
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('This assessment was changed elsewhere');
   await takeScreenshots(page, 'writing-assess-diverged', expectAccessible);
-  await dialog.getByRole('button', { name: 'Keep what is chosen' }).click();
+  await dialog.getByRole('button', { name: 'Keep selected' }).click();
   await expect(savedOf(page)).toBeVisible();
-  await page.getByRole('radiogroup', { name: 'Mark of line 3' }).getByText('Met').click();
-  await page.getByRole('button', { name: 'Record my marks' }).click();
+  await page.getByRole('radiogroup', { name: 'Mark for line 3' }).getByText('Met').click();
+  await page.getByRole('button', { name: 'Submit marks' }).click();
   await expect(page.getByText('Accepted, self-assessed')).toBeVisible();
   expect(await database.leisureDraft.count({ where: { accountId: account.id } })).toBe(0);
 
-  await other.getByRole('radiogroup', { name: 'Mark of line 3' }).getByText('Partly').click();
-  await expect(other.locator('[data-over]')).toContainText('This assessment is over');
+  await other.getByRole('radiogroup', { name: 'Mark for line 3' }).getByText('Partly').click();
+  await expect(other.locator('[data-over]')).toContainText('This self-assessment is closed');
   await takeScreenshots(other, 'writing-assess-over', expectAccessible);
-  await other.getByRole('link', { name: 'See how it stands' }).click();
+  await other.getByRole('link', { name: 'View status' }).click();
   await expect(other.getByText('Accepted, self-assessed')).toBeVisible();
   await elsewhere.close();
 });

@@ -17,15 +17,17 @@ test('a password is reset by a link that works once', async ({
   await page.goto('/standing');
   await page.getByRole('link', { name: 'Forgot your password?' }).click();
   await takeScreenshots(page, 'password-request', expectAccessible);
-  await page.getByLabel('E-mail').fill(learner.email);
+  await page.getByLabel('Email').fill(learner.email);
   await page.keyboard.press('Enter');
-  await expect(page.getByText('If this address has an account, the operator now sees your request.')).toBeFocused();
+  await expect(
+    page.getByText('If an account exists for this email, the operator can now see your request.'),
+  ).toBeFocused();
 
   await operator.goto('/people');
-  await expect(operator.getByText('Somebody waits for a new password.')).toBeVisible();
+  await expect(operator.getByText('1 person has requested a password reset.')).toBeVisible();
   const first = operator.getByRole('row').nth(1);
   await expect(first).toContainText(learner.email);
-  await expect(first).toContainText('asked');
+  await expect(first).toContainText('requested');
   await first.getByRole('button', { name: /^New password link/ }).click();
   await expect(first.getByRole('button', { name: /^Copy link/ })).toBeFocused();
   await takeScreenshots(operator, 'password-link-made', expectAccessible);
@@ -44,7 +46,7 @@ test('a password is reset by a link that works once', async ({
   await expect(page).toHaveURL('/standing');
 
   await page.goto(link);
-  await expect(page.getByRole('heading', { name: 'This link has been used' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'This link has already been used' })).toBeVisible();
   await elsewhere.close();
 });
 
@@ -63,5 +65,5 @@ test('an operator who is locked out gets their link at the terminal, while the s
   await page.getByLabel('New password').fill('a sentence that is newer');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/');
-  await expect(page.getByRole('button', { name: `account of ${account.name}` })).toBeVisible();
+  await expect(page.getByRole('button', { name: `account menu for ${account.name}` })).toBeVisible();
 });

@@ -19,7 +19,7 @@ test.describe('an operator', () => {
     const filler = 'The service answered slowly for a while and nobody knew why at first. '.repeat(8);
     const file = (text: string) => ({ name: 'report.html', mimeType: 'text/html', buffer: Buffer.from(text) });
     await row.locator('input[type=file]').setInputFiles(file('<html><body><script>all()</script></body></html>'));
-    await expect(row).toContainText('0 words that a reader would see');
+    await expect(row).toContainText('0 words of visible text');
     const report = `<html><body><p>${filler}</p><p>It was ${goodGithubAnalysis.quotation}.</p></body></html>`;
     await row.locator('input[type=file]').setInputFiles(file(report));
     await expect(row).toContainText('by Ada Learner');
@@ -28,12 +28,12 @@ test.describe('an operator', () => {
     const writer = await context.newPage();
     await startAnalysis(writer, incident);
     await quotationOf(writer).fill('a line that stands in no report at all');
-    await expect(writer.locator('[data-check=verbatim]')).toContainText('Not found in the report');
+    await expect(writer.locator('[data-check=verbatim]')).toContainText('Not found in the stored report');
     await quotationOf(writer).fill(`“${goodGithubAnalysis.quotation}”`);
     await expect(writer.locator('[data-check=verbatim]')).toContainText('Found word for word in the report.');
     expect(await writer.content()).not.toContain('nobody knew why at first');
 
-    await row.getByRole('button', { name: /Take away/ }).click();
+    await row.getByRole('button', { name: /Remove/ }).click();
     await expect(row).toContainText('Not stored');
   });
 
@@ -60,23 +60,23 @@ test.describe('an operator', () => {
       await startAnalysis(learner, incident);
       await writeAnalysis(learner, goodGithubAnalysis);
       const told = learner.locator('[data-check=verbatim]');
-      await expect(told).toContainText('You can hand in: the reviewer will look at the quotation.');
+      await expect(told).toContainText('You can still submit: the reviewer will check the quotation.');
       await expect(savedOf(learner)).toBeVisible();
       await takeScreenshots(learner, 'analysis-not-found', expectAccessible);
       await learner.keyboard.press('Control+Enter');
-      await expect(learner.getByRole('dialog').locator('[data-check]')).toHaveText(/Not found in the report/);
+      await expect(learner.getByRole('dialog').locator('[data-check]')).toHaveText(/Not found in the stored report/);
       await takeScreenshots(learner, 'analysis-not-found-end', expectAccessible);
       await learner.keyboard.press('Escape');
       id = await handInAnalysis(learner);
-      await expect(learner.getByText('With the instructor')).toBeVisible();
-      await expect(learner.locator('[data-flag=quotation]')).toContainText('Not found in the report');
+      await expect(learner.getByText('Awaiting review')).toBeVisible();
+      await expect(learner.locator('[data-flag=quotation]')).toContainText('Not found in the stored report');
       await takeScreenshots(learner, 'writing-not-found', expectAccessible);
     });
 
     await test.step('the reviewer sees it beside the quotation, with a way to the line in the report', async () => {
       await page.goto(`/reviews/${id}`);
       const flag = page.locator('[data-flag=quotation]');
-      await expect(flag).toContainText('Not found in the report as it is stored here.');
+      await expect(flag).toContainText('Not found in the stored report.');
       await expect(flag.getByRole('link')).toHaveAttribute('href', /^https:\/\/github\.blog\/.*#:~:text=unable%20to/);
       await takeScreenshots(page, 'review-not-found', expectAccessible);
       await store(`It was ${goodGithubAnalysis.quotation}.`);

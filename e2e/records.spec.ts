@@ -30,7 +30,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
 
   await page.goto('/standing');
   await expect(page.getByRole('img', { name: /^5 of 5 requirements met/ })).toBeVisible();
-  await actions.getByRole('button', { name: 'Make the record' }).click();
+  await actions.getByRole('button', { name: 'Create record' }).click();
   const link = actions.getByRole('link', { name: 'Your record' });
   await expect(link).toBeVisible();
   await takeScreenshots(page, 'standing-complete', expectAccessible);
@@ -41,7 +41,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
   await test.step('signed out, it is compared with the records and shows no address', async () => {
     await reader.goto(path);
     await expect(reader.getByRole('heading', { level: 1 })).toHaveText(account.name);
-    await expect(reader.getByText(/^These entries are in this installation’s records as of .* UTC\.$/)).toBeVisible();
+    await expect(reader.getByText(/^These entries match this site’s records as of .* UTC\.$/)).toBeVisible();
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
     expect(await reader.content()).not.toContain(account.email);
     await expect(reader.locator('meta[name=robots]')).toHaveAttribute('content', /noindex/);
@@ -64,8 +64,8 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
 
   await test.step('withdrawn, it says that and nothing else; a token that is none is a page that is not there', async () => {
     await actions.getByRole('button', { name: 'Withdraw' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Withdraw the record' }).click();
-    await expect(actions.getByRole('button', { name: 'Make the record' })).toBeVisible();
+    await page.getByRole('dialog').getByRole('button', { name: 'Withdraw record' }).click();
+    await expect(actions.getByRole('button', { name: 'Create record' })).toBeVisible();
     await reader.goto(path);
     await expect(reader.getByRole('heading', { level: 1 })).toHaveText('This record was withdrawn');
     await expect(reader.getByText(account.name)).toHaveCount(0);

@@ -22,7 +22,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
   const remark = (of: Page) => of.getByLabel('Remark on line 2');
   const drafts = () => database.leisureDraft.count({ where: { accountId: account.id } });
   await page.goto(path);
-  await expect(page.locator('.decide [data-saved=clean]')).toContainText('Nothing changed');
+  await expect(page.locator('.decide [data-saved=clean]')).toContainText('No changes');
   await page.keyboard.press('2');
   await page.keyboard.press('n');
   await page.keyboard.type('On which disk?');
@@ -46,7 +46,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     await signIn(context, installation, other);
     const learner = await context.newPage();
     await learner.goto(`/writings/${id}`);
-    await expect(learner.getByText('With the instructor')).toBeVisible();
+    await expect(learner.getByText('Awaiting review')).toBeVisible();
     expect(await learner.content()).not.toContain('On which disk');
     expect((await learner.request.get(`/api/drafts/leisure/review/${id}`)).status()).toBe(404);
     await context.close();
@@ -57,11 +57,11 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('This review was changed elsewhere');
     await expect(dialog.getByRole('heading', { name: 'Remark on line 2' })).toBeVisible();
-    const mark = dialog.getByRole('group', { name: 'What is kept: Mark of line 2' });
-    await expect(mark.getByRole('button')).toHaveText(['The other', 'This one']);
+    const mark = dialog.getByRole('group', { name: 'Version to keep: Mark for line 2' });
+    await expect(mark.getByRole('button')).toHaveText(['Other version', 'This version']);
     await takeScreenshots(page, 'review-diverged', expectAccessible);
-    await dialog.getByRole('group', { name: 'What is kept: Remark on line 2' }).getByText('Both').click();
-    await dialog.getByRole('button', { name: 'Keep what is chosen' }).click();
+    await dialog.getByRole('group', { name: 'Version to keep: Remark on line 2' }).getByText('Both').click();
+    await dialog.getByRole('button', { name: 'Keep selected' }).click();
     await expect(remark(page)).toHaveValue('On which disk, and when?\n\nOn which disk?');
     await expect(page.locator('.decide [data-saved=saved]')).toBeVisible();
   });
@@ -71,7 +71,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     await remark(page).fill('Which disk?');
     await page.keyboard.press('Escape');
     await page.keyboard.press('a');
-    await expect(page.locator('.decide').getByRole('alert')).toContainText('The server could not be reached.');
+    await expect(page.locator('.decide').getByRole('alert')).toContainText('Couldn’t reach the server.');
     await takeScreenshots(page, 'review-offline', expectAccessible);
     await page.context().setOffline(false);
     await expect(page.locator('.decide [data-saved=saved]')).toBeVisible();
@@ -79,16 +79,16 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
 
   await test.step('sent, it is a draft no more, and a browser that has it open still brings nothing back', async () => {
     await page.keyboard.press('a');
-    await expect(page.getByRole('heading', { name: 'Nothing waits for a review' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     expect(await drafts()).toBe(0);
     await remark(second).fill('Too late.');
-    await expect(second.locator('[data-over]')).toContainText('This review is over');
+    await expect(second.locator('[data-over]')).toContainText('This review is closed');
     await expect(remark(second)).not.toBeEditable();
     await takeScreenshots(second, 'review-over', expectAccessible);
     expect(await drafts()).toBe(0);
     const [review] = await database.review.findMany({ where: { writingId: id } });
     expect(review).toMatchObject({ outcome: 'accepted', remarks: [{ line: 'durable', text: 'Which disk?' }] });
-    await second.getByRole('link', { name: 'See how it stands' }).click();
+    await second.getByRole('link', { name: 'View status' }).click();
     await expect(second.getByText('0 of 3 marked')).toBeVisible();
   });
   await elsewhere.close();

@@ -12,12 +12,12 @@ const hostile = 'Where is the vote kept? <img src=x onerror="document.title=1"> 
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
-async function explain(page: Page, sentence: string): Promise<string> {
+async function explain(page: Page, sentence: string, button: RegExp): Promise<string> {
   await page.goto('/explanations/raft-election');
   const field = page.getByRole('textbox', { name: /sentence/i });
   await expect(field).toBeEditable();
   await field.fill(sentence);
-  await page.getByRole('button', { name: /Hand in/ }).click();
+  await page.getByRole('button', { name: button }).click();
   await page.waitForURL(/\/writings\//);
   return page.url().split('/').at(-1)!;
 }
@@ -37,7 +37,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
 
   await test.step('the operator makes a cohort', async () => {
     await page.goto('/cohorts');
-    await page.getByLabel('Name of a new cohort').fill(cohortName);
+    await page.getByLabel('New cohort name').fill(cohortName);
     await page.getByRole('button', { name: 'Create cohort' }).click();
     await page.waitForURL(/\/cohorts\/[0-9a-f-]{36}$/);
     await expect(page.getByRole('heading', { name: cohortName })).toBeVisible();
@@ -46,23 +46,23 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
   await test.step('the learner follows its link, signs in, comes back, and is asked before joining', async () => {
     const link = (await page.locator('a[href^="/join/"]').getAttribute('href'))!;
     await learner.goto(link);
-    await learner.getByLabel('E-mail').fill(other.email);
+    await learner.getByLabel('Email').fill(other.email);
     await learner.getByLabel('Password', { exact: true }).fill(other.password);
     await learner.getByRole('button', { name: 'Sign in' }).click();
     await learner.waitForURL((url) => url.pathname === link);
-    await expect(learner.getByRole('heading', { name: 'What its instructors will see' })).toBeVisible();
+    await expect(learner.getByRole('heading', { name: 'What instructors will see' })).toBeVisible();
     await takeScreenshots(learner, 'join', expectAccessible);
-    await learner.getByRole('button', { name: 'Join the cohort' }).click();
-    await expect(learner.getByText(`You have joined ${cohortName}.`)).toBeVisible();
+    await learner.getByRole('button', { name: 'Join cohort' }).click();
+    await expect(learner.getByText(`You’ve joined ${cohortName}.`)).toBeVisible();
     await learner.goto('/join');
     await learner.getByLabel('Join code').fill('no-code');
-    await learner.getByRole('button', { name: 'Look it up' }).click();
-    await expect(learner.getByRole('main').getByRole('alert')).toContainText('This join code opens no cohort.');
+    await learner.getByRole('button', { name: 'Continue' }).click();
+    await expect(learner.getByRole('main').getByRole('alert')).toContainText('This join code isn’t valid.');
   });
 
   await test.step('hands in, and finds no page of teachers', async () => {
-    id = await explain(learner, sentence);
-    await expect(learner.getByText('With the instructor')).toBeVisible();
+    id = await explain(learner, sentence, /^Submit/);
+    await expect(learner.getByText('Awaiting review')).toBeVisible();
     for (const path of ['/reviews', `/reviews/${id}`, '/cohorts', '/people'])
       expect((await learner.request.get(path)).status(), path).toBe(404);
   });
@@ -79,31 +79,33 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await page.keyboard.press('Escape');
     await expect(page.getByText('2 of 3 marked')).toBeVisible();
     await page.keyboard.press('a');
-    await expect(page.locator('.decide').getByRole('alert')).toHaveText('Mark every line before accepting: 1 is left.');
+    await expect(page.locator('.decide').getByRole('alert')).toHaveText(
+      'Mark every line before accepting: 1 line left.',
+    );
     await page.reload();
     await expect(page.getByText('2 of 3 marked')).toBeVisible();
     await expect(page.getByLabel('Remark on line 3')).toHaveValue('Third, a remark with r and a.');
     await page.getByLabel('Remark on line 3').fill('How? '.repeat(20_000));
     await page.keyboard.press('Escape');
     await page.keyboard.press('a');
-    await expect(page.locator('.decide').getByRole('alert')).toHaveText('A remark has at most 2,000 characters.');
+    await expect(page.locator('.decide').getByRole('alert')).toHaveText('A remark must be 2,000 characters or fewer.');
     await page.getByLabel('Remark on line 3').fill('');
     await page.keyboard.press('Escape');
     await expect(page.getByLabel('Remark on line 3')).toHaveText('Remark N');
     await page.keyboard.press('r');
     const dialog = page.getByRole('dialog');
-    await dialog.getByRole('button', { name: /Return it/ }).click();
-    await expect(dialog.getByRole('alert')).toHaveText('Say why it is returned: one reason is enough.');
+    await dialog.getByRole('button', { name: /Return work/ }).click();
+    await expect(dialog.getByRole('alert')).toHaveText('Give at least one reason for returning this work.');
     const long = 'Why? '.repeat(20_000);
     await dialog.getByLabel('Reasons').fill(long);
     await page.keyboard.press('Control+Enter');
-    await expect(dialog.getByRole('alert')).toHaveText('Reasons have at most 5,000 characters.');
+    await expect(dialog.getByRole('alert')).toHaveText('Reasons must be 5,000 characters or fewer.');
     await expect(dialog.getByRole('alert')).toBeInViewport();
     await expect(dialog.getByLabel('Reasons')).toHaveValue(long);
     await dialog.getByLabel('Reasons').fill(hostile);
     await takeScreenshots(page, 'review-return', expectAccessible);
     await page.keyboard.press('Control+Enter');
-    await expect(page.getByRole('heading', { name: 'Nothing waits for a review' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     await takeScreenshots(page, 'reviews-empty', expectAccessible);
   });
 
@@ -112,22 +114,22 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await expect(learner.getByText('Where is the vote kept? <img src=x')).toBeVisible();
     await expect(learner.getByText('⟨U+202E⟩evil')).toBeVisible();
     await expect(lines(learner)).toHaveCount(0);
-    await learner.getByRole('link', { name: 'Hand in again' }).click();
-    id = await explain(learner, second);
+    await learner.getByRole('link', { name: 'Resubmit' }).click();
+    id = await explain(learner, second, /^Resubmit/);
   });
 
   await test.step('the instructor sees what changed, and accepts', async () => {
     await page.goto('/reviews');
     await page.waitForURL(`**/reviews/${id}`);
-    await expect(page.getByText('Handed in again:')).toBeVisible();
-    await expect(page.getByText('Returned the version before')).toBeVisible();
+    await expect(page.getByText('Resubmitted:')).toBeVisible();
+    await expect(page.getByText('Returned (previous version)')).toBeVisible();
     await page.getByRole('button', { name: 'What changed' }).click();
     await expect(page.locator('ins').first()).toContainText('any two');
     await takeScreenshots(page, 'review-changes', expectAccessible);
     for (const key of ['1', '1', '2']) await page.keyboard.press(key);
     await expect(page.getByText('3 of 3 marked')).toBeVisible();
     await page.keyboard.press('a');
-    await expect(page.getByRole('heading', { name: 'Nothing waits for a review' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
   });
 
   await test.step('the learner sees the key and leaves the cohort', async () => {
@@ -137,8 +139,8 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await learner.goto('/settings');
     await takeScreenshots(learner, 'settings-cohorts', expectAccessible);
     await learner.getByRole('button', { name: `Leave ${cohortName}` }).click();
-    await learner.getByRole('button', { name: 'Leave the cohort' }).click();
-    await expect(learner.getByText('You have left the cohort.')).toBeVisible();
+    await learner.getByRole('button', { name: 'Leave cohort' }).click();
+    await expect(learner.getByText('You’ve left the cohort.')).toBeVisible();
   });
   await context.close();
 });
@@ -165,7 +167,7 @@ test('an instructor goes through the queue, and where somebody else was first no
   await page.getByRole('button', { name: /^Queue/ }).click();
   await takeScreenshots(page, 'reviews-queue', expectAccessible);
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.getByRole('region', { name: 'The key, and what others said' }).focus();
+  await page.getByRole('region', { name: 'Key and earlier reviews' }).focus();
   await page.keyboard.press('j');
   await page.waitForURL(`**/reviews/${explanation}`);
   await expect(page.getByText('0 of 3 marked')).toBeVisible();
@@ -177,7 +179,7 @@ test('an instructor goes through the queue, and where somebody else was first no
   const colleague = await makeAccount(database, false);
   await database.review.create({ data: { writingId: analysis, reviewerId: colleague.id, selfAssessed: false, outcome: 'returned', marks: {}, remarks: [], reasons: 'The figures.', createdAt: new Date() } }); // prettier-ignore
   await page.keyboard.press('a');
-  await expect(page.locator('.decide').getByRole('alert')).toContainText('has reviewed this in the meantime');
+  await expect(page.locator('.decide').getByRole('alert')).toContainText('has reviewed this since you opened it');
   await page.reload();
   await expect(page.getByText('6 of 6 marked')).toBeVisible();
   await expect(page.getByLabel('Remark on answer 4')).toHaveValue('Say which rows were written where.');

@@ -20,13 +20,13 @@ const roster = Buffer.from(
 async function paste(page: Page, list: string): Promise<void> {
   await page.getByLabel('One person per line').fill(list);
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByRole('heading', { name: 'Check the list' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Preview' })).toBeVisible();
 }
 
 async function copyLink(page: Page, context: BrowserContext, name: string): Promise<string> {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const row = page.getByRole('row', { name });
-  await row.getByRole('button', { name: `Copy the link of ${name}` }).click();
+  await row.getByRole('button', { name: `Copy link for ${name}` }).click();
   await expect(row.getByText('Copied')).toBeVisible();
   return page.evaluate(() => navigator.clipboard.readText());
 }
@@ -48,10 +48,10 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await page.goto(`/cohorts/${cohort}`);
   await page.getByRole('main').getByRole('listitem').getByRole('link', { name: 'Invite people' }).click();
   await page.getByLabel('CSV file', { exact: true }).setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer: roster }); // prettier-ignore
-  const mistyped = page.getByLabel('E-mail in row 3');
-  await expect(mistyped).toHaveAccessibleDescription('The address has no @.');
+  const mistyped = page.getByLabel('Email in row 3');
+  await expect(mistyped).toHaveAccessibleDescription('The email is missing an @.');
   await expect(mistyped).toBeFocused();
-  await expect(page.getByLabel('E-mail in row 5')).toHaveAccessibleDescription('Row 2 has it already.');
+  await expect(page.getByLabel('Email in row 5')).toHaveAccessibleDescription('Same email as row 2.');
   await takeScreenshots(page, 'roster', expectAccessible);
   const importing = page.getByRole('button', { name: 'Import 2 people' });
   await expect(importing).toHaveAttribute('aria-disabled', 'true');
@@ -61,7 +61,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await page.reload();
   await expect(mistyped).toHaveValue('ines@example.test');
   expect(await database.invitation.count({ where: { cohortId: cohort } })).toBe(0);
-  await page.getByRole('button', { name: 'Leave out row 5' }).click();
+  await page.getByRole('button', { name: 'Skip row 5' }).click();
   await page.getByRole('button', { name: 'Import 3 people' }).click();
   await expect(page.getByText('3 people added.')).toBeVisible();
   await takeScreenshots(page, 'roster-links', expectAccessible);
@@ -80,12 +80,12 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await expect(page.getByText('1 of 3 have joined.')).toBeVisible();
 
   await learner.goto(link);
-  await expect(learner.getByRole('main').getByRole('alert')).toHaveText('You are in this cohort already.');
+  await expect(learner.getByRole('main').getByRole('alert')).toHaveText('You’re already in this cohort.');
   await elsewhere.clearCookies();
   await learner.goto(link);
-  await expect(learner.getByRole('main').getByRole('alert')).toContainText('This link has been used.');
+  await expect(learner.getByRole('main').getByRole('alert')).toContainText('This link has already been used.');
   await page.goto(`/cohorts/${cohort}`);
-  await expect(page.getByText('3 people have links of their own. 1 has joined.')).toBeVisible();
+  await expect(page.getByText('3 people have personal links. 1 has joined.')).toBeVisible();
   await elsewhere.close();
   await removeNewcomer(database, 'ines@example.test');
 });
@@ -110,12 +110,12 @@ test('somebody who has an account joins with it, after reading whose link it is'
   await learner.goto(link);
   await learner.getByRole('link', { name: 'I have an account' }).click();
   await expect(learner.getByRole('heading', { name: 'Sign in' })).toBeVisible();
-  await learner.getByLabel('E-mail').fill(other.email);
+  await learner.getByLabel('Email').fill(other.email);
   await learner.getByLabel('Password', { exact: true }).fill(other.password);
   await learner.keyboard.press('Enter');
   await expect(learner).toHaveURL(link);
   await expect(learner.getByText('This link belongs to Grace Hopper, grace@example.test.')).toBeVisible();
-  await learner.getByRole('button', { name: 'Join the cohort' }).click();
+  await learner.getByRole('button', { name: 'Join cohort' }).click();
   await expect(learner).toHaveURL('/');
   await learner.goto('/settings');
   await expect(learner.getByText(cohortName)).toBeVisible();
@@ -145,16 +145,16 @@ test('a list that comes again corrects an address and marks who has left it, and
   const link = await copyLink(page, context, 'Ada Lovelace');
 
   await paste(page, 'Ada Lovelace <ada@example.test>\nGrace Hopper <grace@example.test>');
-  await expect(page.getByRole('checkbox', { name: /ada@example.test, before ada@exmaple.test/ })).toBeChecked();
-  await expect(page.getByText('1 person invited before is not on this list')).toBeVisible();
+  await expect(page.getByRole('checkbox', { name: /ada@example.test, previously ada@exmaple.test/ })).toBeChecked();
+  await expect(page.getByText('1 person invited earlier is not on this list')).toBeVisible();
   await takeScreenshots(page, 'roster-again', expectAccessible);
   await page.keyboard.press('Control+Enter');
   await expect(page.getByText('1 person updated, 1 person no longer on the list.')).toBeVisible();
   await expect(page.getByRole('row', { name: 'Alan Turing' })).toContainText('not on the latest list');
   expect(await copyLink(page, context, 'Ada Lovelace')).toBe(link);
 
-  await page.getByRole('button', { name: 'More about Ada Lovelace' }).click();
-  await page.getByRole('button', { name: 'Replace the link' }).click();
+  await page.getByRole('button', { name: 'More actions for Ada Lovelace' }).click();
+  await page.getByRole('button', { name: 'Replace link' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Replace' }).click();
   await expect(page.getByText('Ada Lovelace has a new link.')).toBeVisible();
   const elsewhere = await browser.newContext({ baseURL: installation.url });

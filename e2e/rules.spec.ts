@@ -49,7 +49,7 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
 
   await page.keyboard.press('f');
   const stage = page.getByRole('main');
-  await expect(stage.getByRole('heading', { name: 'The own entry counts the own events' })).toBeVisible();
+  await expect(stage.getByRole('heading', { name: 'A process’s own entry counts its events' })).toBeVisible();
   await expect(stage).toContainText('Process 0 sends a message to process 1');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');

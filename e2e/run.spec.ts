@@ -14,7 +14,7 @@ test('Run prints fifty events and their concurrent pairs, as often as one likes,
   await expect(report.getByRole('heading', { level: 2 })).toHaveText('Ran');
   await expect(report).toContainText('50 events on 3 processes');
   await expect(report.getByRole('table', { name: 'Events of your run' }).locator('tbody tr')).toHaveCount(50);
-  await expect(report.getByRole('heading', { name: /^\d+ concurrent pairs, as your code answered$/ })).toBeVisible();
+  await expect(report.getByRole('heading', { name: /^\d+ concurrent pairs returned by your code$/ })).toBeVisible();
   expect(await report.getByRole('option').count()).toBeGreaterThan(50);
   await takeScreenshots(page, 'workbench-run', expectAccessible);
 
@@ -22,7 +22,7 @@ test('Run prints fifty events and their concurrent pairs, as often as one likes,
   await workbench.expectRun('ran');
   expect(await database.submission.count({ where: { accountId: account.id } })).toBe(0);
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
-  await expect(workbench.verdict).toContainText('Nothing handed in yet.');
+  await expect(workbench.verdict).toContainText('No submissions yet.');
 });
 
 test('what a run prints is shown as text: no colours, no hidden turns, no markup', async ({ workbench }) => {

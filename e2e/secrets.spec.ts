@@ -29,7 +29,7 @@ test('a kata that there is not, or not yet, is not found', async ({ signedIn }) 
   for (const path of ['/katas/no-such-kata', '/katas/constructor', '/katas/..%2f..%2fpackage.json', '/no-such-page']) {
     const answer = await signedIn.goto(path);
     expect(answer!.status(), path).toBe(404);
-    await expect(signedIn.getByRole('heading', { name: 'Nothing is here' })).toBeVisible();
+    await expect(signedIn.getByRole('heading', { name: 'Page not found' })).toBeVisible();
   }
   await takeScreenshots(signedIn, 'not-found', expectAccessible);
   for (const { slug } of catalogue.filter(({ status }) => status === 'coming'))

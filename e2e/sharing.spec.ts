@@ -19,7 +19,7 @@ test('a learner who joined before work was shared is asked once, agrees, and fin
   await signIn(context, installation, other);
   await page.goto('/settings');
   const settings = page.getByRole('region', { name: cohortName });
-  await expect(settings).toContainText('Unless you share it, they do not see:');
+  await expect(settings).toContainText('Unless you share it, they can’t see:');
   await takeScreenshots(page, 'settings-not-shared', expectAccessible);
   await page.goto('/');
   const question = page.getByRole('region', { name: 'Your cohort' });
@@ -27,7 +27,7 @@ test('a learner who joined before work was shared is asked once, agrees, and fin
   await takeScreenshots(page, 'share-question', expectAccessible);
   await question.getByRole('button', { name: 'Share' }).focus();
   await page.keyboard.press('Enter');
-  await expect(question.getByRole('status')).toHaveText('Your instructors now see your work.');
+  await expect(question.getByRole('status')).toHaveText('Your instructors can now see your work.');
   await expect(question.getByRole('status')).toBeFocused();
   await expect(question.getByRole('button')).toHaveCount(0);
   await page.reload();
@@ -38,7 +38,7 @@ test('a learner who joined before work was shared is asked once, agrees, and fin
   await expect(settings).not.toContainText('Unless you share it');
   await takeScreenshots(page, 'settings-shared', expectAccessible);
   await settings.getByRole('button', { name: 'Leave' }).press('Enter');
-  await settings.getByRole('button', { name: 'Leave the cohort' }).press('Enter');
-  await expect(page.getByText('You have left the cohort.')).toBeFocused();
+  await settings.getByRole('button', { name: 'Leave cohort' }).press('Enter');
+  await expect(page.getByText('You’ve left the cohort.')).toBeFocused();
   await expect(settings).toHaveCount(0);
 });

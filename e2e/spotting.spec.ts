@@ -46,7 +46,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   await test.step('a wrong answer by the keyboard', async () => {
     await press(conceptIds.filter((one) => !concepts.some((shown) => shown === one)).slice(0, concepts.length));
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('region', { name: 'Answer' })).toHaveAttribute('data-right', 'false');
+    await expect(page.getByRole('region', { name: 'Answer', exact: true })).toHaveAttribute('data-right', 'false');
     await expect(page.getByText(why)).toBeVisible();
     await takeScreenshots(page, 'spotting-answer', expectAccessible);
   });
@@ -61,15 +61,15 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
     await page.keyboard.press('Enter');
     expect(await right).toBe('true');
     await expect(story).toHaveAttribute('data-vignette', id);
-    await expect(page.getByText(/1 to repeat.*asked this one before/)).toBeVisible();
+    await expect(page.getByText(/1 to repeat.*seen this one before/)).toBeVisible();
     await press(concepts);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('region', { name: 'Answer' })).toHaveAttribute('data-right', 'true');
+    await expect(page.getByRole('region', { name: 'Answer', exact: true })).toHaveAttribute('data-right', 'true');
   });
 
   await test.step('the standing shows how each concept is spotted', async () => {
     await page.goto('/standing');
-    const table = page.getByRole('table', { name: 'Accuracy per concept in the spotting drill' });
+    const table = page.getByRole('table', { name: 'Accuracy by concept in the spotting drill' });
     await expect(table.getByRole('row', { name: /2 1 1of 2$/ })).toHaveCount(concepts.length);
     await takeScreenshots(page, 'standing-spotting');
   });
@@ -84,9 +84,9 @@ test('after the day’s new stories there is an end, and whoever wants to goes o
   const met = introduction.slice(0, newPerDay).map((vignette) => ({ ...answered, vignette }));
   await database.spotting.createMany({ data: met });
   await page.goto('/spotting');
-  await expect(page.getByText('8 new stories are asked a day')).toBeVisible();
+  await expect(page.getByText('up to 8 new stories a day')).toBeVisible();
   await takeScreenshots(page, 'spotting-day-done', expectAccessible);
-  await page.getByRole('link', { name: 'Go on with new ones' }).click();
+  await page.getByRole('link', { name: 'Continue with new stories' }).click();
   await expect(page.getByRole('article', { name: 'Story' })).toHaveAttribute('data-vignette', introduction[newPerDay]!);
   await expect(page.getByText(`${introduction.length - newPerDay} new.`)).toBeVisible();
 });
@@ -131,7 +131,7 @@ test('whoever opens the glossary in the middle of a story comes back to that sto
     const needed = findVignette(id)!.concepts.length;
     if (needed === 2) await page.keyboard.press('3');
     await page.keyboard.press('Enter');
-    const answer = page.getByRole('region', { name: 'Answer' });
+    const answer = page.getByRole('region', { name: 'Answer', exact: true });
     await expect(answer).toBeVisible();
     await answer.getByRole('link').first().click();
     await page.waitForURL('**/concepts/*');
@@ -157,6 +157,6 @@ test('the glossary is opened by the keyboard, and each concept has its page', as
   await takeScreenshots(page, 'concepts', expectAccessible);
   await page.getByRole('link', { name: 'Quorums and membership' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorums and membership');
-  await expect(page.getByText('You were not asked about it yet.')).toBeVisible();
+  await expect(page.getByText('You haven’t been asked about this concept yet.')).toBeVisible();
   await takeScreenshots(page, 'concept', expectAccessible);
 });

@@ -48,13 +48,13 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   database,
 }) => {
   const first = page.getByRole('region', { name: /^Logical clocks passed in two attempts/ });
-  const step = page.getByRole('region', { name: 'Next best step' });
+  const step = page.getByRole('region', { name: 'Suggested next step' });
 
   await test.step('nothing yet: what is missing, and where to begin without starting a clock', async () => {
     await page.goto('/standing');
     await expect(page.getByRole('img', { name: /^0 of 5 requirements met/ })).toBeVisible();
     await expect(first).toContainText('Not met');
-    await expect(first).toContainText('Pass it in two attempts against the clock, one of them from memory.');
+    await expect(first).toContainText('Pass it in two timed attempts, one of them from memory.');
     await expect(step.getByRole('link', { name: 'Start timed, 20 min' })).toHaveAttribute(
       'href',
       `/katas/${kata}?start=timed`,
@@ -119,7 +119,7 @@ test('a kata that is due says so, and is repeated from memory', async ({ signedI
   await sit(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passed });
   await page.goto('/');
   const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
-  await expect(row).toContainText(/Due for \d+ days/);
+  await expect(row).toContainText(/Due \d+ days ago/);
   await expect(row.getByRole('link', { name: /^From memory ?: Lamport/ })).toHaveAttribute(
     'href',
     `/katas/${kata}?start=from-memory`,

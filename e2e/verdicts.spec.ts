@@ -9,12 +9,12 @@ const exhausted = {
   'an endless loop while it is loaded ran too long': {
     source: atLoad('for (;;);'),
     heading: 'Ran too long',
-    says: 'Your code used all of its 5,000 ms of processor time.',
+    says: 'Your code used all 5,000 ms of CPU time.',
   },
   'a list that only grows used too much memory': {
     source: inLocalEvent('for (const kept = []; ; kept.push(new Array(1e5).fill(kept.length)));').source,
     heading: 'Used too much memory',
-    says: 'Your code held more than 256 MiB.',
+    says: 'Your code used more than 256 MiB of memory.',
   },
 };
 
@@ -68,7 +68,7 @@ test('what is larger than a solution may be is not handed in, stays in the edito
     await workbench.paste(source);
     await workbench.submit();
     await expect(workbench.verdict).toContainText(
-      'This is more than 64 KiB and was not handed in. Your code is kept here.',
+      'Your code is over the 64 KiB limit and wasn’t submitted. It’s still in the editor.',
     );
     await expectNextPasses(workbench);
   }

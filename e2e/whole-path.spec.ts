@@ -24,12 +24,12 @@ test('whoever starts an installation makes the first account, solves kata 1, bre
     const stranger = await browser.newPage({ baseURL: url });
     await stranger.goto('/');
     await expect(stranger).toHaveURL('/sign-in');
-    await expect(stranger.getByRole('main')).toContainText('Nobody has an account here yet.');
+    await expect(stranger.getByRole('main')).toContainText('There are no accounts yet.');
     await stranger.goto('/sign-up');
     await expect(stranger.getByRole('heading', { name: 'Create an account' })).toBeVisible();
     await expect(stranger.getByRole('textbox')).toHaveCount(0);
     await stranger.goto(setUpLink.slice(0, -1));
-    await expect(stranger.getByRole('heading', { name: 'This link opens nothing' })).toBeVisible();
+    await expect(stranger.getByRole('heading', { name: 'This link is no longer valid' })).toBeVisible();
     await stranger.close();
   });
 
@@ -45,14 +45,14 @@ test('whoever starts an installation makes the first account, solves kata 1, bre
     await page.keyboard.type(sentence);
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL('/');
-    await expect(page.getByRole('button', { name: 'account of Barbara Operator' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'account menu for Barbara Operator' })).toBeVisible();
     await takeScreenshots(page, 'home-new', expectAccessible);
   });
 
   await test.step('the link opens nothing any more', async () => {
     const latecomer = await browser.newPage({ baseURL: url });
     await latecomer.goto(setUpLink);
-    await expect(latecomer.getByRole('heading', { name: 'This link opens nothing' })).toBeVisible();
+    await expect(latecomer.getByRole('heading', { name: 'This link is no longer valid' })).toBeVisible();
     await expect(latecomer.getByRole('textbox')).toHaveCount(0);
     await latecomer.close();
   });
@@ -75,7 +75,7 @@ test('whoever starts an installation makes the first account, solves kata 1, bre
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(invariant);
-    await expect(verdict).toContainText('stamps and messages never change once they are handed out');
+    await expect(verdict).toContainText('stamps and messages must not change once returned');
     await expect(verdict.getByRole('img').first()).toBeVisible();
   });
 

@@ -10,12 +10,12 @@ export interface SampleAnalysis {
 
 /** The fields of the sheet, in the order of the questions. */
 export const answersOf = (page: Page): Locator => page.locator('section.answer > div > .answer-field > textarea');
-export const quotationOf = (page: Page): Locator => page.getByLabel('The line that you quote, word for word');
+export const quotationOf = (page: Page): Locator => page.getByLabel('Exact quotation from the report');
 export const savedOf = (page: Page): Locator => page.locator('[data-saved=saved]');
 
 /** Waits until a text can be marked: before that, keys and radios do nothing. */
 export const expectMarkable = (page: Page): Promise<void> =>
-  expect(page.getByRole('radiogroup', { name: 'Mark of line 1' }).getByRole('radio', { name: 'Met' })).toBeEnabled();
+  expect(page.getByRole('radiogroup', { name: 'Mark for line 1' }).getByRole('radio', { name: 'Met' })).toBeEnabled();
 
 /** Starts the clock and waits for the sheet. */
 export async function startAnalysis(page: Page, incident: string): Promise<void> {
@@ -38,7 +38,7 @@ export async function handInAnalysis(page: Page): Promise<string> {
   // Saved just now, or when the page was opened.
   await expect(savedOf(page).or(page.locator('[data-saved=clean]'))).toBeVisible();
   await page.keyboard.press('Control+Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Hand in and end' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
   await page.waitForURL(/\/writings\//);
   return page.url().split('/').at(-1)!;
 }

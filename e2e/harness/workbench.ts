@@ -109,8 +109,8 @@ export class Workbench {
   /** Ends the attempt as handed in. */
   async end(): Promise<void> {
     await this.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
-    await this.page.getByRole('dialog').getByRole('button', { name: 'Hand in and end' }).click();
-    await expect(this.start).toContainText('Handed in');
+    await this.page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
+    await expect(this.start).toContainText('You ended the attempt');
   }
 
   async choose(language: Language): Promise<void> {
