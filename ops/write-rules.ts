@@ -1,7 +1,8 @@
-/** Copies what the rules of every suite say into content/generated/rules.json, where the site finds it (content/read-rules.ts). */
+/** Copies what the rules of every open kata say into content/generated/rules.json, where the site finds it (content/read-rules.ts). */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { judgedKatas } from '../content/catalogue.ts';
 import { rulesSchema, type RuleWords } from '../content/read-rules.ts';
 import { runCommand } from './failure.ts';
 
@@ -14,7 +15,8 @@ const describedIn = (exported: unknown[]) => exported.flatMap((value) => describ
 const listed = z.object({ default: z.object({ invariants: z.array(z.string()) }) });
 
 await runCommand(async () => {
-  const katas = readdirSync(join(content, 'katas')).filter((kata) => existsSync(suiteFile(kata, 'index.ts')));
+  // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.
+  const katas = judgedKatas.map(({ slug }) => slug);
   const rules = await Promise.all(katas.map(async (kata) => [kata, await rulesOf(kata)] as const));
   mkdirSync(join(content, 'generated'), { recursive: true });
   writeFileSync(join(content, 'generated/rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));

@@ -1,5 +1,5 @@
 /** A learner's work as it stands in the records once it is done: what meets the completion standard, without doing it again in every test. */
-import { catalogue } from '../../content/catalogue.ts';
+import { requiredKatas } from '../../content/required-katas.ts';
 import { internalErrorVerdict } from '../../grader/contract/internal-error.ts';
 import type { Verdict } from '../../grader/contract/verdict.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
@@ -51,6 +51,6 @@ export async function meetAllButOnePass(database: PrismaClient, { id: accountId 
     const sitting = await sit(kata, index + 1, 'timed', incident);
     await write({ kind: 'analysis', kata, incident, attemptId: sitting, words: 640, text });
   }
-  for (const { slug: kata } of catalogue)
+  for (const kata of requiredKatas)
     await write({ kind: 'explanation', kata, words: 5, text: { sentence: `What ${kata} comes down to.` } });
 }

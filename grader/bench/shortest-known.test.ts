@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { findKata, judgedKatas } from '../../content/catalogue.ts';
 import type { Violation } from '../contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from './shortest-known.ts';
 
@@ -24,7 +25,8 @@ test('where none is known it may have two events, and whoever shows more has to 
 
 test('what is kept has an event at least for every rule, and every code kata', () => {
   const known = readShortestKnown();
-  expect(Object.keys(known).sort()).toEqual(['idempotent-payments', 'logical-clocks', 'raft-election']);
+  for (const { slug } of judgedKatas) expect(Object.keys(known)).toContain(slug);
+  for (const slug of Object.keys(known)) expect(findKata(slug), slug).toBeDefined();
   const lengths = Object.values(known).flatMap((mutants) => Object.values(mutants).flatMap((of) => Object.values(of)));
   expect(lengths.length).toBeGreaterThan(300);
   for (const length of lengths) expect(length).toBeGreaterThanOrEqual(1);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
 import type { Verdict } from '../../../grader/contract/verdict.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { catalogue } from '../../../content/catalogue.ts';
+import { requiredKatas } from '../../../content/required-katas.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { database } from '../database.ts';
@@ -57,7 +57,7 @@ async function complete(actor: Actor) {
     await write({ kind: 'analysis', kata: 'outage-postmortem', incident, attemptId: sitting, text, words: 600 });
   }
   const sentences: string[] = [];
-  for (const { slug } of catalogue) {
+  for (const slug of requiredKatas) {
     const text = encodeText({ kind: 'explanation', sentence: `What ${slug} comes down to.` });
     sentences.push(await write({ kind: 'explanation', kata: slug, text, words: 5 }));
   }

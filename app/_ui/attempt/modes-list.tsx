@@ -8,6 +8,8 @@ import { AskForm, StartForm, type StartPost } from './start-form.tsx';
 
 export interface StartProps {
   limitMinutes: number;
+  /** Whether the kata is part of the completion standard. */
+  required: boolean;
   /** Which is under way; null while none is. */
   starting: Mode | null;
   onStart(mode: Mode): void;
@@ -24,7 +26,16 @@ interface ModesListProps extends StartProps {
   withoutPractice?: boolean;
 }
 
-export function ModesList({ limitMinutes, starting, onStart, post, primary, asked, withoutPractice }: ModesListProps) {
+export function ModesList({
+  limitMinutes,
+  required,
+  starting,
+  onStart,
+  post,
+  primary,
+  asked,
+  withoutPractice,
+}: ModesListProps) {
   const [asking, setAsking] = useState(asked === 'from-memory');
   const lookOf = (mode: Mode): ButtonLook['look'] => (primary && mode === (asked ?? 'timed') ? 'primary' : 'plain');
   const limit = `${limitMinutes} min`;
@@ -43,7 +54,10 @@ export function ModesList({ limitMinutes, starting, onStart, post, primary, aske
           <h3>
             Timed <Limit text={limit} />
           </h3>
-          <p>You get the starter code, prompt and hints. A pass within the time limit counts towards the standard.</p>
+          <p>
+            You get the starter code, prompt and hints.{' '}
+            {required ? 'A pass within the time limit counts towards the standard.' : 'This kata is optional.'}
+          </p>
           <StartForm {...formOf('timed')}>{starting === 'timed' ? 'Starting' : `Start, ${limitMinutes}:00`}</StartForm>
         </li>
         <li>
@@ -51,7 +65,8 @@ export function ModesList({ limitMinutes, starting, onStart, post, primary, aske
             From memory <Limit text={limit} />
           </h3>
           <p>
-            You get only the signatures: no prompt, hints or earlier work. A pass within the time limit also counts.
+            You get only the signatures: no prompt, hints or earlier work.
+            {required && ' A pass within the time limit also counts.'}
           </p>
           <AskForm
             fields={{ start: 'from-memory', ...(language !== undefined && { language }) }}

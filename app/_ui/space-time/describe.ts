@@ -54,6 +54,7 @@ const lanesIn: Readonly<Record<Kata, [one: string, many: string]>> = {
   election: ['node', 'nodes'],
   payments: ['lane', 'lanes'],
   source: ['source', 'sources'],
+  generic: ['node', 'nodes'],
 };
 
 export function describeTrace(trace: Trace, violatedAt?: number): string {

@@ -25,7 +25,7 @@ export function toneOf(message: TraceMessage): MessageTone {
 /** What a lane is called: kata 1 speaks of processes, the others of nodes. */
 export const laneNoun = (trace: Trace): 'Process' | 'Node' | 'Lane' => nouns[kataOf(trace)];
 
-const nouns = { clocks: 'Process', election: 'Node', payments: 'Lane', source: 'Lane' } as const;
+const nouns = { clocks: 'Process', election: 'Node', payments: 'Lane', source: 'Lane', generic: 'Node' } as const;
 
 /** What the nodes call the one at this index. */
 export const nodeName = (trace: Trace, node: number): number => trace.ids?.[node] ?? node;

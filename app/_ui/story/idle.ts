@@ -38,6 +38,7 @@ export const idleness: Readonly<Record<Kata, Idleness>> = {
     leastFolded: 12,
     inWords: (run) => counted(run.length, 'local event'),
   },
+  generic: { isIdle: () => false, leastFolded: Infinity, inWords: () => '' },
   source: { isIdle: () => false, leastFolded: Infinity, inWords: () => '' },
 };
 

@@ -1,7 +1,7 @@
 /** Which of the katas' languages a trace speaks. Only nodes of an election have ids of their own. */
 import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
 
-export type Kata = 'clocks' | 'election' | 'payments' | 'source';
+export type Kata = 'clocks' | 'election' | 'payments' | 'source' | 'generic';
 
 const raftTypes: ReadonlySet<string | undefined> = new Set(['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']); // prettier-ignore
 
@@ -19,8 +19,14 @@ export function kataOf(trace: Trace): Kata {
 function lookedUp(trace: Trace): Kata {
   if (trace.lanes) return 'payments';
   if (isOfSource(trace)) return 'source';
-  return trace.ids || trace.events.some(isOfElection) ? 'election' : 'clocks';
+  if (trace.ids || trace.events.some(isOfElection)) return 'election';
+  return isOfClocks(trace) ? 'clocks' : 'generic';
 }
+
+/** If the judge could not read a single clock, the states are empty or say why. */
+const isOfClocks = ({ events }: Trace): boolean =>
+  events.some(({ state }) => 'lamport' in state || 'vector' in state || 'unreadable' in state) ||
+  events.every(({ state }) => Object.keys(state).length === 0);
 
 /** Whether the trace is one of an election: its nodes have terms. */
 export const isElection = (trace: Trace): boolean => kataOf(trace) === 'election';

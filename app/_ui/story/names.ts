@@ -14,7 +14,7 @@ export interface Names {
   id(lane: number): number;
 }
 
-const nouns = { clocks: 'Process', election: 'Node', payments: 'Lane', source: 'Source' };
+const nouns = { clocks: 'Process', election: 'Node', payments: 'Lane', source: 'Source', generic: 'Node' };
 
 export function namesOf(trace: Trace): Names {
   const noun = nouns[kataOf(trace)];

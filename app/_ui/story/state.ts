@@ -5,6 +5,7 @@ import { clocksState } from './clocks/state.ts';
 import { electionState } from './election/state.ts';
 import { flightsOf } from './flights.ts';
 import { gapNotes } from './gaps.ts';
+import { genericState } from './generic.ts';
 import { type Kata, kataOf } from './kata.ts';
 import { paymentsState } from './payments/state.ts';
 import { type Cited, type Scene, sceneOf } from './scene.ts';
@@ -35,4 +36,5 @@ const readers: Record<Kata, (scene: Scene) => PartsReader> = {
   election: electionState,
   payments: paymentsState,
   source: sourceState,
+  generic: genericState,
 };

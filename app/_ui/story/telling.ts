@@ -2,6 +2,7 @@
 import type { Trace } from '../../../grader/contract/trace.ts';
 import { clocksTelling } from './clocks/telling.ts';
 import { electionTelling } from './election/telling.ts';
+import { genericTelling } from './generic.ts';
 import { type Kata, kataOf } from './kata.ts';
 import type { KataTelling } from './kata-telling.ts';
 import type { Breach } from './breach.ts';
@@ -34,7 +35,13 @@ export function tellingOf(trace: Trace, cited: Cited = {}): Telling {
   };
 }
 
-const tellings: Record<Kata, (scene: Scene) => KataTelling> = { clocks: clocksTelling, election: electionTelling, payments: paymentsTelling, source: sourceTelling }; // prettier-ignore
+const tellings: Record<Kata, (scene: Scene) => KataTelling> = {
+  clocks: clocksTelling,
+  election: electionTelling,
+  payments: paymentsTelling,
+  source: sourceTelling,
+  generic: genericTelling,
+};
 
 function broken({ deed }: EventWords, { label, brief }: Breach): EventWords {
   const wrong = label.join(' ');

@@ -2,6 +2,7 @@
 /** What the workbench asks around an attempt: how it ends, what begins next, which of two drafts is kept. */
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/argument.ts';
+import { requiredKatas } from '../../../../content/required-katas.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { useState } from 'react';
 import { DivergedDialog } from '../../../_ui/attempt/diverged-dialog.tsx';
@@ -77,6 +78,7 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
   if (asking === 'start' && attempt.phase !== null)
     return (
       <StartDialog
+        required={requiredKatas.includes(kata.slug)}
         phase={attempt.phase}
         limitMinutes={kata.limitMinutes + extraMinutes}
         starting={attempt.starting ?? (isEnd(savingFor) ? null : savingFor)}

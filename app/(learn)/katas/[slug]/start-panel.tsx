@@ -2,6 +2,7 @@
 /** In the editor's place while no attempt is open: how the last one ended, and the ways to begin the next. */
 import { useActionState, useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
+import { requiredKatas } from '../../../../content/required-katas.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { LeftList } from '../../../_ui/attempt/left-list.tsx';
@@ -101,6 +102,7 @@ export function StartPanel({
           )}
           <LeftList behind={behind} attempts={attempts} />
           <ModesList
+            required={requiredKatas.includes(kata.slug)}
             limitMinutes={kata.limitMinutes + extraMinutes}
             starting={starting}
             onStart={(mode) => void start(mode)}

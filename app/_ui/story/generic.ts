@@ -1,0 +1,61 @@
+/** Wording for a kata that has none of its own: each event shows its state's fields, and where the judge's ledger differs. */
+import type { TraceEvent } from '../../../grader/contract/trace.ts';
+import { cellOf, fieldsOf } from '../verdict/trace-columns.ts';
+import type { KataTelling } from './kata-telling.ts';
+import { absence, type LaneState, lanesOf, laneStatesOf } from './lane-states.ts';
+import type { Names } from './names.ts';
+import { capitalised, inLine } from './reading.ts';
+import type { Scene } from './scene.ts';
+import type { PartsReader } from './state.ts';
+import type { StateCell } from './state-view.ts';
+
+export const genericTelling = ({ trace, names }: Scene): KataTelling => ({
+  event(index) {
+    const event = trace.events[index]!;
+    const fields = fieldsOf({ nodes: 1, events: [event] }).map((field) => {
+      const { text, judge } = cellOf(event, field);
+      const lines = [`${field} ${text}`, ...(judge === undefined ? [] : [`should be ${judge}`])];
+      return { text, wrong: judge !== undefined, lines: lines.map((line) => inLine(line, 80)) };
+    });
+    // The diagram has room for one field. The last is the most detailed, because lists and records come after plain values.
+    const shown = fields.findLast(({ wrong }) => wrong) ?? fields.at(-1);
+    return {
+      deed: deedOf(event, names),
+      outcome: fields.map(({ lines }) => lines.join(', ')).join('; '),
+      label: shown?.lines ?? [],
+      brief: inLine(shown?.text ?? '', 14),
+    };
+  },
+  message({ type, body }) {
+    const text = inLine(type ?? body ?? '', 24);
+    return text === '' ? null : { label: text, brief: text };
+  },
+  breach: () => null,
+});
+
+function deedOf({ kind, message }: TraceEvent, names: Names): string {
+  if (kind === 'send' && message) return `Sends a message to ${names.inText(message.to)}`;
+  if (kind === 'receive' && message) return `Receives a message from ${names.inText(message.from)}`;
+  return `${capitalised(kind)} event`;
+}
+
+export function genericState(scene: Scene): PartsReader {
+  const statesAfter = laneStatesOf(scene);
+  const columns = lanesOf(scene.trace).map(scene.names.head);
+  const fields = fieldsOf(scene.trace);
+  return (index) => {
+    const states = statesAfter(index);
+    const rows = fields.map((field) => ({
+      name: inLine(field, 40),
+      cells: states.map((state) => stateCell(state, field)),
+    }));
+    return { parts: [{ title: 'State', columns, rows }], notes: [] };
+  };
+}
+
+function stateCell(state: LaneState, field: string): StateCell {
+  if (state.kind !== 'up') return { text: absence[state.kind] };
+  const { text, judge } = cellOf(state.event, field);
+  const before = state.earlier && cellOf(state.earlier, field).text;
+  return { text, changed: state.acted && text !== before, broken: judge !== undefined };
+}
