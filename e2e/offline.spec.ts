@@ -9,7 +9,7 @@ test('without a connection, submitting says so and loses nothing, and goes throu
   await context.setOffline(true);
   await workbench.submit();
   const alert = workbench.verdict.getByRole('alert');
-  await expect(alert).toContainText('Couldn’t reach the server. Your code is saved in this browser');
+  await expect(alert).toContainText('Couldn’t reach the server. Your code is kept in this browser');
   await expect(workbench.text).not.toBeEmpty();
   await context.setOffline(false);
   await alert.getByRole('button', { name: 'Try again' }).click();

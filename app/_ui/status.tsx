@@ -45,7 +45,7 @@ export const outcomes: Record<Outcome, { tone: Tone; glyph: LucideIcon; word: st
   passed: { tone: 'held', glyph: CircleCheck, word: 'Passed' },
   failed: { tone: 'broken', glyph: DiamondX, word: 'Failed' },
   crashed: { tone: 'broken', glyph: X, word: 'Your code threw' },
-  exhausted: { tone: 'broken', glyph: Hourglass, word: 'Ran too long' },
+  exhausted: { tone: 'broken', glyph: Hourglass, word: 'Over a limit' },
   rejected: { tone: 'caution', glyph: Info, word: 'Not accepted' },
   'internal-error': { tone: 'caution', glyph: Server, word: 'Internal error' },
   queued: { tone: 'caution', glyph: CircleDashed, word: 'Queued' },

@@ -28,7 +28,7 @@ export interface ErrandWiring<State extends JudgingState> {
 /** Milliseconds before a refused event stream is asked for again; browsers reconnect by themselves only where the network broke. */
 const retryMs = 3000;
 
-const unreachable = 'Couldn’t reach the server. Your code is saved in this browser, so nothing is lost.';
+const unreachable = 'Couldn’t reach the server. Your code is kept in this browser, so nothing is lost.';
 
 export function useErrand<State extends JudgingState>(wiring: ErrandWiring<State>) {
   const [errand, dispatch] = useReducer(follow<State>, { followed: wiring.initial, sending: { kind: 'idle' } });

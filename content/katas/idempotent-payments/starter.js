@@ -1,7 +1,7 @@
 /** @import { Environment, FailureMode, Request, Response } from './idempotent-payments' */
 
 /**
- * Handles one POST /payments. Under 30 lines; other functions beside it may be as long as you like.
+ * Handles one POST /payments. Under 30 lines; helper functions can be any length.
  * @param {Request} request
  * @param {Environment} environment
  * @returns {Promise<Response>}
@@ -19,7 +19,7 @@ export const schema = `
 `;
 
 /**
- * What happens when things go wrong, for at least four different faults. Every row is tried on your own handler.
+ * What happens when things go wrong, for at least four different faults. The judge tests every row against your handler.
  * @type {FailureMode[]}
  */
 export const failureModes = [

@@ -1,6 +1,6 @@
 import type { Environment, FailureMode, Request, Response } from './idempotent-payments';
 
-/** Handles one POST /payments. Under 30 lines; other functions beside it may be as long as you like. */
+/** Handles one POST /payments. Under 30 lines; helper functions can be any length. */
 export async function handlePayment(request: Request, environment: Environment): Promise<Response> {
   const { store, charges, hash, now, sleep } = environment;
   const key = request.headers['idempotency-key'];
@@ -13,7 +13,7 @@ export const schema = `
 
 `;
 
-/** What happens when things go wrong, for at least four different faults. Every row is tried on your own handler. */
+/** What happens when things go wrong, for at least four different faults. The judge tests every row against your handler. */
 export const failureModes: FailureMode[] = [
   // { fault: 'response-lost-to-client', response: null, retryResponse: 201, charges: 1, because: '…' },
 ];

@@ -14,7 +14,7 @@ export class Process {
   }
 
   /**
-   * Something happens here that nobody else hears of.
+   * Records an event that involves no other process.
    * @returns {Stamp}
    */
   localEvent() {
@@ -22,7 +22,7 @@ export class Process {
   }
 
   /**
-   * Stamps a message for `receiver`. Whoever called delivers it, later and in any order.
+   * Stamps a message for `receiver`. The caller delivers it later, in any order.
    * @param {number} receiver
    * @returns {Message}
    */
@@ -31,7 +31,7 @@ export class Process {
   }
 
   /**
-   * Learns what the message knows, then counts the receive as an event.
+   * Merges the message's stamp, then counts the receive as an event.
    * @param {Message} message
    * @returns {Stamp}
    */
@@ -59,7 +59,7 @@ export function concurrentPairs(trace) {
 }
 
 /**
- * Every pair [a, b] where a happened before b and the stamps deny it, sorted.
+ * Every pair [a, b] where a happened before b but the stamps disagree, sorted.
  * @param {readonly TraceEvent[]} trace
  * @returns {[number, number][]}
  */

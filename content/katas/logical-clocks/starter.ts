@@ -8,17 +8,17 @@ export class Process {
     // Both clocks start at zero; the vector has one entry per process.
   }
 
-  /** Something happens here that nobody else hears of. */
+  /** Records an event that involves no other process. */
   localEvent(): Stamp {
     throw new Error('localEvent is not written yet');
   }
 
-  /** Stamps a message for `receiver`. Whoever called delivers it, later and in any order. */
+  /** Stamps a message for `receiver`. The caller delivers it later, in any order. */
   send(receiver: number): Message {
     throw new Error('send is not written yet');
   }
 
-  /** Learns what the message knows, then counts the receive as an event. */
+  /** Merges the message's stamp, then counts the receive as an event. */
   receive(message: Message): Stamp {
     throw new Error('receive is not written yet');
   }
@@ -34,7 +34,7 @@ export function concurrentPairs(trace: readonly TraceEvent[]): [number, number][
   throw new Error('concurrentPairs is not written yet');
 }
 
-/** Every pair [a, b] where a happened before b and the stamps deny it, sorted. */
+/** Every pair [a, b] where a happened before b but the stamps disagree, sorted. */
 export function verify(trace: readonly TraceEvent[]): [number, number][] {
   throw new Error('verify is not written yet');
 }

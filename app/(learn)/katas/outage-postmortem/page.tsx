@@ -43,7 +43,7 @@ export default async function ChoosePage() {
           <p className="mt-1 max-w-[68ch] text-ink-2">
             {kata.summary} Choose an incident. A timed attempt gives you {kata.limitMinutes} minutes to read and write.
             Two accepted analyses of different incidents count towards requirement 4, and a{' '}
-            <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement 5.
+            <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement&nbsp;5.
           </p>
           {open && <OpenAnalysis attempt={open} />}
           <IncidentTable title="Well known" rows={rows.slice(0, named)} />

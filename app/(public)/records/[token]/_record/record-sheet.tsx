@@ -26,8 +26,8 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
           <bdi>{visibleText(name)}</bdi>
         </h1>
         <p className="prose prose-close mt-2">
-          met all five requirements of the completion standard as of {day.format(issuedAt)}. Code was tested in
-          thousands of seeded executions with injected faults. Written work was reviewed by the person named.
+          met all five requirements of the completion standard as of {day.format(issuedAt)}. Code was tested in a
+          thousand or more seeded executions with injected faults. Written work was reviewed by the person named.
         </p>
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
           <Glyph {...smallIcon} />
