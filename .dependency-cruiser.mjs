@@ -1,5 +1,5 @@
 /**
- * The map of ARCHITECTURE.md as rules: what is not allowed here is refused. Each line says who may import what.
+ * The map of docs/architecture.md as rules: what is not allowed here is refused. Each line says who may import what.
  * `core` are Node's own modules; packages are named where it matters who has them.
  */
 const place = {

@@ -1,4 +1,4 @@
-/** What an operator may set, all of it through the environment. README.md has the same table. */
+/** What an operator may set, all of it through the environment. docs/operating.md has the same table. */
 import { createHmac } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { isAbsolute, resolve } from 'node:path';
@@ -27,7 +27,7 @@ export interface Settings {
 const isHttpUrl = (text: string): boolean => /^https?:$/.test(URL.parse(text)?.protocol ?? '');
 const isPostgresUrl = (text: string): boolean => /^postgres(ql)?:$/.test(URL.parse(text)?.protocol ?? '');
 
-const environment = z.object({
+export const environment = z.object({
   HOST: z.string().default('127.0.0.1'),
   PORT: z.coerce.number('must be a number').int('must be a whole number').min(1, 'must be between 1 and 65535').max(65_535, 'must be between 1 and 65535').default(3000), // prettier-ignore
   PUBLIC_URL: z.string().refine(isHttpUrl, 'must be an http:// or https:// URL').optional(),

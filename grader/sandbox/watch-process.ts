@@ -20,7 +20,7 @@ export type Excess =
   | { kind: 'stalled'; note: string };
 
 /** How many times `cpuMs` work may take that gets somewhere all the while: a right handler that polls has a hundred times the events of another. */
-const patience = 3;
+export const patience = 3;
 
 /** What an idle process may use for housekeeping and still counts as idle. */
 const idleCpuMs = 20;

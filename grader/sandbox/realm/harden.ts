@@ -7,7 +7,7 @@ import { freezeEverything } from './freeze.ts';
 import { repairOverrides } from './override-mistake.ts';
 
 /** Names that stay. A new engine's new global is gone until somebody thought about it. */
-const allowedGlobals = new Set<PropertyKey>([
+export const allowedGlobals = new Set<PropertyKey>([
   'globalThis', 'undefined', 'NaN', 'Infinity', 'Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol', 'BigInt', 'Date',
   'Math', 'JSON', 'Reflect', 'Proxy', 'Promise', 'RegExp', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Iterator', 'Error', 'AggregateError',
   'EvalError', 'RangeError', 'ReferenceError', 'SyntaxError', 'TypeError', 'URIError', 'SuppressedError', 'DisposableStack',

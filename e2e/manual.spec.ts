@@ -1,0 +1,73 @@
+/** Runs the manual's commands and queries as they are written. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { commandsToRun } from '../ops/manual/testing/commands.ts';
+import { blocksOf, pages } from '../ops/manual/testing/pages.ts';
+import { withDatabase } from '../ops/reach-database.ts';
+import { readSettings } from '../ops/settings.ts';
+import { createPrisma } from '../prisma/client.ts';
+import type { PrismaClient } from '../prisma/generated/client.ts';
+import { makeAccount } from './harness/account.ts';
+import { breakVotes } from './harness/broken-vote.ts';
+import { openTerminal, type Terminal } from './harness/terminal.ts';
+import { expect, test } from './harness/test.ts';
+
+async function follow(terminal: Terminal, ...followed: string[]): Promise<string> {
+  let output = '';
+  for (const command of followed.flatMap(commandsToRun)) output += await terminal.run(command);
+  return output;
+}
+
+const inDatabase = <T>({ dataDir }: Terminal, work: (database: PrismaClient) => Promise<T>) =>
+  withDatabase(readSettings({ DATA_DIR: dataDir }), (url) => {
+    const database = createPrisma(url);
+    return work(database).finally(() => database.$disconnect());
+  });
+
+const [judge, accounts, reviewing, backups] = [
+  'docs/judge.md',
+  'docs/accounts.md',
+  'docs/reviewing.md',
+  'docs/backups-and-upgrades.md',
+] as const;
+/** It edits the repository, so its own test follows it in a copy. */
+const recipe = 'docs/adding-a-kata.md';
+
+test('the example counterexample is the one that grade prints', async () => {
+  using terminal = openTerminal();
+  const output = await follow(terminal, judge);
+  for (const line of blocksOf(judge, 'text')[0]!.split('\n')) expect(output).toContain(line);
+});
+
+test('an operator restores an account, imports a report and finds both again in a restored backup', async () => {
+  using terminal = openTerminal();
+  const email = 'ada@example.org';
+  writeFileSync(
+    join(terminal.checkout, 'report.html'),
+    `<html><p>${'The primary failed over. '.repeat(20)}</p></html>`,
+  );
+  await inDatabase(terminal, async (database) => {
+    const account = await makeAccount(database, false);
+    await breakVotes(database, account, 1);
+    await database.account.update({ where: { id: account.id }, data: { email, removedAt: new Date() } });
+    expect(await follow(terminal, accounts, reviewing)).toContain('/password/');
+  });
+
+  await follow(terminal, backups);
+
+  await inDatabase(terminal, async (database) => {
+    expect(await database.account.findMany()).toMatchObject([{ email, operator: true, removedAt: null }]);
+    expect(await database.publisherText.count()).toBe(1);
+    const queries = pages.flatMap((page) => blocksOf(page, 'sql'));
+    const rows = await Promise.all(queries.map((query) => database.$queryRawUnsafe<object[]>(query)));
+    const source = 'export class Node {} // try 1\n';
+    expect(rows.flat()).toContainEqual({ email, kata: 'raft-election', outcome: 'failed', source });
+  });
+});
+
+test('every other command in the manual ends as its page says', async () => {
+  using terminal = openTerminal();
+  const covered: string[] = [judge, accounts, reviewing, backups, recipe];
+  const output = await follow(terminal, ...pages.filter((page) => !covered.includes(page)));
+  expect(output).toContain('https://dojo.example.org/set-up?token=');
+});
