@@ -38,7 +38,8 @@ export function follow(markdown: string, copy: string): string {
 }
 
 function run(script: string, cwd: string): string {
-  const env = { ...process.env, NO_COLOR: '1', npm_config_update_notifier: 'false' };
+  // One worker, because other tests are running beside this one.
+  const env = { ...process.env, VITEST_MAX_WORKERS: '1', NO_COLOR: '1', npm_config_update_notifier: 'false' };
   const { status, stdout, stderr } = spawnSync('bash', ['-ec', script], {
     cwd,
     env,

@@ -36,7 +36,7 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 /** A safe integer of at least 0; −0 counts as 0. */
 export function readCount(what: string, value: unknown): number {
   if (isCount(value)) return value + 0;
-  throw new Malformed(`${what} is ${described(value)}, not an integer of at least 0`);
+  throw new Malformed(`${what} is ${described(value)}, not a non-negative integer`);
 }
 
 /** The entries of an array or typed array, unread themselves. More than `most` are not read at all. */
@@ -45,7 +45,7 @@ export function readList(subject: Subject, what: string, value: unknown, most: n
   if (!listLike) throw new Malformed(`${what} is ${described(value)}, not an array`);
   const length = subject.touch(() => (value as unknown as Anything)['length']);
   if (typeof length !== 'number' || !Number.isSafeInteger(length) || length < 0 || length > most)
-    throw new Malformed(`${what} has ${described(length)} entries where at most ${most} are possible`);
+    throw new Malformed(`${what} has ${described(length)} entries, but the maximum is ${most}`);
   return subject.touch(() => {
     const entries: unknown[] = [];
     for (let index = 0; index < length; index++) entries.push((value as Anything)[index]);

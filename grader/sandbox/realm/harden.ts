@@ -40,7 +40,7 @@ function keepOnly(holder: object, allowed: ReadonlySet<PropertyKey>): void {
 function replaceFunctionConstructors(): void {
   const stub = (name: string, prototype: object, parent: object): object => {
     const refuse = function () {
-      throw new TypeError('Code cannot be made from text here');
+      throw new TypeError('Strings cannot be evaluated as code here');
     };
     Object.defineProperty(refuse, 'name', { value: name });
     Object.defineProperty(refuse, 'prototype', { value: prototype, writable: false });

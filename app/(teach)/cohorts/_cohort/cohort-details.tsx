@@ -85,7 +85,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
 function Archive({ cohort, archived }: { cohort: string; archived: boolean }) {
   const consequence = archived
     ? 'The join code and links will work again, and instructors will be able to see learners’ work.'
-    : 'No one will be able to join, and instructors won’t see learners’ work. Nothing is deleted, and you can restore the cohort at any time.';
+    : 'No one will be able to join, and instructors won’t see learners’ work. Learners with no other cohort will see the keys and assess themselves. Nothing is deleted, and you can restore the cohort at any time.';
   return (
     <>
       <p className="mb-2 text-13 text-ink-2">

@@ -41,7 +41,7 @@ function unfounded(moment: PaymentMoment): Breach {
   const { answer } = moment.event.state;
   if (answer === 402) return yetAnswers(moment, 'no card declined, yet', 'none declined');
   if (answer === 409) return yetAnswers(moment, 'nothing in flight, yet', 'none in flight');
-  if (answer === 422) return yetAnswers(moment, 'the same order, yet', 'same order');
+  if (answer === 422) return yetAnswers(moment, 'the same body, yet', 'same body');
   return yetAnswers(moment, 'nothing has failed, yet', 'nothing failed');
 }
 

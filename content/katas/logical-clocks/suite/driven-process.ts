@@ -40,7 +40,8 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
   ) as Guest;
 
   for (const method of ['localEvent', 'send', 'receive'] as const)
-    if (typeof subject.touch(() => process[method]) !== 'function') throw new Crash(`A Process has no ${method}()`);
+    if (typeof subject.touch(() => process[method]) !== 'function')
+      throw new Crash(`Process has no ${method}() method`);
 
   const { sights } = subject;
   sights?.set(subject, Process);

@@ -44,7 +44,7 @@ function readLine(subject: Subject, entry: unknown, processes: number): Line {
   const process = readCount('`process`', parts.process);
   if (process >= processes) throw new Malformed(`\`process\` is ${process}, and the last process is ${processes - 1}`);
   const { kind } = parts;
-  if (!isKind(kind)) throw new Malformed("`kind` is none of 'local', 'send' and 'receive'");
+  if (!isKind(kind)) throw new Malformed("`kind` must be 'local', 'send' or 'receive'");
   if (kind === 'local' && parts.message !== undefined) throw new Malformed('a local event has a `message`');
   const message = kind === 'local' ? undefined : readCount('`message`', parts.message);
   const lamport = readCount('`lamport`', parts.lamport);

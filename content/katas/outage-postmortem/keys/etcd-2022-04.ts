@@ -19,7 +19,7 @@ crashed in between resumed from the wrong position and skipped an agreed entry. 
 without malice.`,
       lookFor: [
         'Assumed: crash and recovery, from what is on disk.',
-        'Violated: position and data was not saved together, so recovery skipped an entry.',
+        'Violated: position and data were not saved together, so recovery skipped an entry.',
         'Afterwards the member gives wrong values, and nobody lies.',
       ],
     },

@@ -27,7 +27,7 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
         </h1>
         <p className="prose prose-close mt-2">
           met all five requirements of the completion standard as of {day.format(issuedAt)}. Code was tested in a
-          thousand or more seeded executions with injected faults. Written work was reviewed by the person named.
+          thousand or more seeded executions with injected faults. Written work was reviewed as stated in each entry.
         </p>
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
           <Glyph {...smallIcon} />

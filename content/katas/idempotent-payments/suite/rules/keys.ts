@@ -315,7 +315,7 @@ export const keysExpire = invariant<History>({
 
 export const firstRequestIsCharged = invariant<History>({
   id: 'first-request-is-charged',
-  title: 'A request with an unused key is charged: 200 or 201',
+  title: 'A request with a free key is charged: 200 or 201',
   explanation: 'If nothing fails, the payment goes through and the response says so.',
   source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
   check: ofAnyRun((run, history) => {
@@ -332,6 +332,6 @@ export const firstRequestIsCharged = invariant<History>({
     const declined = [run, ...mates].some((one) => creates(one).some(({ outcome }) => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED')); // prettier-ignore
     // Under a released key the processor may still know another body's charge.
     if ((!free && !nobody) || declined || chargeState(run) === 'refused') return null;
-    return finding`${Name(run)} arrived ${arrived(run)} with an unused key, but got ${answer.status} ${ended(run)}; expected 200 or 201.`;
+    return finding`${Name(run)} arrived ${arrived(run)} while its key was free, but got ${answer.status} ${ended(run)}; expected 200 or 201.`;
   }),
 });
