@@ -14,6 +14,8 @@ export default {
   // Builds of the same sources share an id. If it differed between two machines, going from one's page to the other's would be a full reload.
   generateBuildId: () => process.env.INPUTS_HASH?.slice(0, 20) ?? null,
   poweredByHeader: false,
+  // The development badge would cover the viewer's first button.
+  devIndicators: false,
   reactStrictMode: true,
   // A checkout may lie below another one: Next would take the wrong lockfile for the root.
   turbopack: {

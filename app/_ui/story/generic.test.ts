@@ -23,6 +23,11 @@ test('a new kata’s events show its own fields, and what the judge expected', (
   });
 });
 
+test('a correct event is labelled with all its values, even an empty string', () => {
+  const events: TraceEvent[] = [{ at: 0, node: 0, kind: 'local', state: { value: '', version: 1 } }];
+  expect(tellingOf({ nodes: 1, events }).event(0).label).toEqual(['"", 1']);
+});
+
 test('its state table marks only the field that is wrong', () => {
   expect(stateReaderOf(trace)(1).parts[0]!.rows).toMatchObject([
     {

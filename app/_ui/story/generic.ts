@@ -17,13 +17,14 @@ export const genericTelling = ({ trace, names }: Scene): KataTelling => ({
       const lines = [`${field} ${text}`, ...(judge === undefined ? [] : [`should be ${judge}`])];
       return { text, wrong: judge !== undefined, lines: lines.map((line) => inLine(line, 80)) };
     });
-    // The diagram has room for one field. The last is the most detailed, because lists and records come after plain values.
-    const shown = fields.findLast(({ wrong }) => wrong) ?? fields.at(-1);
+    // The diagram has room for one named field, or for all values without their names.
+    const values = inLine(fields.map(({ text }) => text).join(', '), 24);
+    const wrong = fields.findLast((field) => field.wrong);
     return {
       deed: deedOf(event, names),
       outcome: fields.map(({ lines }) => lines.join(', ')).join('; '),
-      label: shown?.lines ?? [],
-      brief: inLine(shown?.text ?? '', 14),
+      label: wrong?.lines ?? (values === '' ? [] : [values]),
+      brief: inLine(wrong?.text ?? values, 14),
     };
   },
   message({ type, body }) {

@@ -2,6 +2,7 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
+import { requiredKatas } from '../../../../content/required-katas.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { AttemptsChart } from '../../../_ui/standing/attempts-chart.tsx';
@@ -42,6 +43,7 @@ export function KataRow({ kata, number, summary, now, children }: KataRowProps) 
         <p className="mt-0.5 text-13 text-ink-2">{kata.summary}</p>
         <p className="mt-0.5 text-12 text-ink-3">
           {kata.languages.length > 0 ? kata.languages.map((one) => languageNames[one]).join(', ') : 'Prose'}
+          {!requiredKatas.includes(kata.slug) && ' · Optional'}
         </p>
       </div>
       <Facts kata={kata} summary={summary} />

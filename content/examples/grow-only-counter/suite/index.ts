@@ -13,11 +13,13 @@ const gossip = scenario<Schedule, Observed>({
   id: 'gossip',
   title: 'Nodes count and exchange their counts',
   directed: [duplicated],
+  // The percentage of seeded schedules that this scenario gets.
   share: 100,
   seeded,
   play,
   invariants,
   smaller,
+  // The schedule as a counterexample stores it.
   asData: ({ nodes, steps }) => [{ kind: 'cluster', nodes }, ...steps],
   trace: (observed) => observed,
 });
@@ -30,7 +32,7 @@ export default defineSuite({
   // Opts in to warm isolates. This suite keeps nothing between submissions, so there is nothing to clear.
   reset() {},
 
-  // A run is not judged, so its trace leaves out the correct answers.
+  // A run is not judged, so its trace leaves out the correct answers. `complaints` can list results of the wrong shape.
   visible(subject) {
     const { nodes, events } = play(duplicated, subject, silent);
     return { kind: 'ran', trace: { nodes, events: events.map(({ ledger, ...event }) => event) }, complaints: [] };

@@ -26,6 +26,7 @@ export function play({ nodes, steps }: Schedule, subject: Subject, log: Log): Ob
     const state = replicas[node]!.read();
     const ledger = { counts: expected[node]!, value: sum(expected[node]!) };
     const wrong = state.value !== ledger.value || !same(state.counts, ledger.counts);
+    // Counts the event and feeds the trace hash.
     log.event(node, state.value);
     events.push({ at: events.length, node, kind, state, ...(message && { message }), ...(wrong && { ledger }) });
   }
