@@ -31,7 +31,7 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await row.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Minutes to add').fill('15');
-  await dialog.getByRole('button', { name: 'Add minutes' }).click();
+  await dialog.getByRole('button', { name: 'Grant minutes' }).click();
   await expect(row).toContainText('15 min added');
   await expect(row.getByRole('timer')).toHaveText(/^7\d:\d\d left$/);
   await expect(learner.getByText(/15 min added by Ada Learner/)).toBeVisible();
@@ -82,7 +82,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   await page.goBack();
   await expect(page.getByRole('button', { name: 'Stuck 1' })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Add minutes' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Grant minutes' }).click();
   await expect(learner.getByText(/10 min added by Ada Learner/)).toBeVisible();
   await context.close();
 });

@@ -35,7 +35,7 @@ test('whoever starts an installation makes the first account, solves kata 1, bre
 
   await test.step('the link opens the door to the first account, by the keyboard alone', async () => {
     await page.goto(setUpLink);
-    await expect(page.getByRole('list', { name: 'This installation' })).toContainText('sandbox warm');
+    await expect(page.getByRole('list', { name: 'This installation' })).toContainText('sandbox ready');
     await takeScreenshots(page, 'set-up', expectAccessible);
     await expect(page.getByLabel('Name')).toBeFocused();
     await page.keyboard.type('Barbara Operator');

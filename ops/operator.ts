@@ -1,9 +1,9 @@
 /**
  * What an operator does with accounts at the terminal, where nobody has to be signed in.
  *
- *     npm run operator -- reset-password ADDRESS    prints a link by which they set a new password
- *     npm run operator -- make-operator ADDRESS     lets them run the installation
- *     npm run operator -- restore ADDRESS           brings a removed account back
+ *     npm run operator -- reset-password EMAIL      prints a link by which they set a new password
+ *     npm run operator -- make-operator EMAIL       lets them run the installation
+ *     npm run operator -- restore EMAIL             brings a removed account back
  *     npm run operator -- list                      everybody with an account
  */
 import { makeOperator } from '../app/_server/account/operators.ts';
@@ -47,7 +47,7 @@ async function main(): Promise<void> {
   const deed = Object.hasOwn(deeds, command) ? deeds[command] : undefined;
   if (rest.length > 0 || (deed ? address === undefined : command !== 'list' || address !== undefined))
     throw new OperatorError(
-      `usage: npm run operator -- list, or npm run operator -- ${Object.keys(deeds).join('|')} ADDRESS`,
+      `usage: npm run operator -- list, or npm run operator -- ${Object.keys(deeds).join('|')} EMAIL`,
     );
   const settings = readSettings();
   if (settings.databaseUrl === undefined && readNote(settings.dataDir, 'postgres-password') === undefined)

@@ -18,7 +18,7 @@ export function InstallationList({ status }: { status: InstallationStatus }) {
       <Line name="Judge" good={warm}>
         {workers.length === 0
           ? 'No worker has connected yet'
-          : `${counted(workers.length, 'worker')}, sandbox ${warm ? 'warm' : 'warming up'}`}
+          : `${counted(workers.length, 'worker')}, sandbox ${warm ? 'ready' : 'starting'}`}
       </Line>
       <Line name="Sandbox" good={walls.length > 0 && down.length === 0}>
         {walls.length === 0

@@ -12,7 +12,7 @@ it('names the kata, the dates and the time that a change is about', () => {
   expect(changeWords({ kind: 'extra-time-set', detail: { percent: 0, minutes: 0 } })).toMatch(/: none$/);
   const granted = { kata: 'logical-clocks', attempt: 'an id', minutes: 1 };
   expect(changeWords({ kind: 'minutes-granted', detail: granted })).toBe(
-    'Granted 1 minute in Lamport and vector clocks',
+    'Granted 1 minute for Lamport and vector clocks',
   );
 });
 

@@ -63,7 +63,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'extra-time-set':
       return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
     case 'minutes-granted':
-      return `Granted ${counted(detail.minutes, 'minute')} in ${kataTitle(detail.kata)}`;
+      return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
     case 'pass-added':
       return `Added a pass for ${kataTitle(detail.kata)} on a submission that an older suite had failed`;
     case 'text-reviewed':

@@ -1,6 +1,6 @@
 'use client';
 /** Whose account this is, and what they can do with it. */
-import { GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
+import { FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
 import Link from 'next/link';
 import { signOut } from '../auth-client.ts';
 import { icon } from '../icon.ts';
@@ -38,6 +38,9 @@ export function AccountMenu({ person }: { person: Person }) {
           </Link>
           <Link href="/cohorts" className={panelItem}>
             <GraduationCap {...icon} /> Cohorts
+          </Link>
+          <Link href="/publications" className={panelItem}>
+            <FileText {...icon} /> Publications
           </Link>
           <Link href="/changes" className={panelItem}>
             <ScrollText {...icon} /> Changes

@@ -61,7 +61,7 @@ export function explainEnding(ended: Ending): string {
     case 'rejected':
       return `${visibleText(ended.message)} Nothing was judged.`;
     case 'internal-error':
-      return 'The judge failed, not your code. It retries automatically, and you don’t lose any time.';
+      return 'The judge failed, not your code. This doesn’t count against you. Try again, and tell the operator if it keeps happening.';
   }
 }
 

@@ -36,11 +36,11 @@ export function BrokenRules({
             </span>
             <span className="num">
               {broke}
-              <span className="sr-only"> learners broke it,</span>
+              <span className="sr-only"> {broke === 1 ? 'learner' : 'learners'} broke it,</span>
             </span>
             <span className="num text-ink-3">
               {triesUntilMended ?? '–'}
-              <span className="sr-only"> tries to fix</span>
+              <span className="sr-only"> {triesUntilMended === 1 ? 'try' : 'tries'} to fix</span>
             </span>
           </li>
         ))}

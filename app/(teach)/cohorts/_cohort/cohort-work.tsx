@@ -32,7 +32,7 @@ export function CohortWork({ cohort: { id, members }, board, atWork, nowMs }: Co
   return (
     <>
       <section className="cohort-now">
-        <SideHead title="Who needs you" note="stuck, and on what" />
+        <SideHead title="Who needs you" note="stuck learners" />
         <NeedsYou cohort={id} rows={board.rows} />
       </section>
       <section className="cohort-now">

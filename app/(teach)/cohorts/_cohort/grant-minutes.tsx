@@ -61,7 +61,7 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
             )}
             <p className="mt-4 flex gap-2">
               <Button type="submit" look="primary" disabled={sending}>
-                Add minutes
+                Grant minutes
               </Button>
               <Button onClick={() => setAsking(false)}>Cancel</Button>
             </p>

@@ -49,7 +49,7 @@ function readIdentity({ node }: Turn, instance: Record<string, unknown>, { touch
   const lastLogTerm = log.at(-1) ?? 0;
   if (log.length !== node.lastLogIndex || lastLogTerm !== node.lastLogTerm)
     throw new Misuse(
-      `log ends ${logEnd({ lastLogIndex: log.length, lastLogTerm })}, not ${logEnd(node)} as it did initially`,
+      `log ${logEnd({ lastLogIndex: log.length, lastLogTerm })}, but the log it found on disk at its first start ${logEnd(node)}`,
     );
 }
 

@@ -7,6 +7,7 @@ import { selectOptionalPulse } from '../../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../../_server/cohort/queries.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { listPeople } from '../../../../_server/roster/queries.ts';
+import { signUpSetting } from '../../../../_server/settings.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
@@ -58,6 +59,11 @@ export default async function PeoplePage({ params }: { params: Promise<{ id: str
               <section className="mt-8">
                 <h2 className="mb-2">Or share one join code</h2>
                 <JoinCode code={showJoinCode(cohort.joinCode!)} link={`/join/${cohort.joinCode}`} />
+                {signUpSetting() === 'closed' && (
+                  <p className="mt-2 text-13 text-ink-2">
+                    Sign-up is closed, so the code works only for people who already have an account.
+                  </p>
+                )}
               </section>
             }
           />

@@ -22,7 +22,7 @@ export const candidacyStartsNewTerm: Rule = {
       if (message.term !== turn.term)
         return finding`${Name(node)}, in term ${turn.term}, asked ${name(books.nodes[flight.to] as NodeBook)} for a vote in term ${message.term} ${when(turn, flight)}.`;
       if (message.lastLogIndex !== node.lastLogIndex || message.lastLogTerm !== node.lastLogTerm)
-        return finding`${Name(node)} asked for votes ${when(turn, flight)} as if its log ended ${logEnd(message)}; it ends ${logEnd(node)}.`;
+        return finding`${Name(node)} asked for votes ${when(turn, flight)} and claimed that its log ${logEnd(message)}, but it ${logEnd(node)}.`;
     }
     if (!turn.election) {
       if (asks.length > 0 && turn.role !== 'Candidate')

@@ -74,11 +74,9 @@ export const name = (node: NodeBook): string => `node ${node.id}`;
 export const Name = (node: NodeBook): string => `Node ${node.id}`;
 
 export type LogEnd = Pick<NodeBook, 'lastLogIndex' | 'lastLogTerm'>;
-/** What completes "its log ends …". */
+/** Completes "its log …". */
 export const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>
-  lastLogIndex === 0 && lastLogTerm === 0
-    ? 'before its first entry'
-    : `with entry ${lastLogIndex} of term ${lastLogTerm}`;
+  lastLogIndex === 0 && lastLogTerm === 0 ? 'is empty' : `ends with entry ${lastLogIndex} of term ${lastLogTerm}`;
 
 /** How many bits of a set of voters are set. */
 export function size(set: number): number {

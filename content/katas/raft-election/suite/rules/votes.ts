@@ -84,7 +84,7 @@ export const voteNeedsUpToDateLog: Rule = {
     if (asked === null || !voteFor(turn, asked.from)) return null;
     if (upToDate(turn.node, asked.message)) return null;
     const candidate = books.nodes[asked.from] as NodeBook;
-    return finding`${Name(turn.node)}, whose log ends ${logEnd(turn.node)}, voted ${when(turn, voteFor(turn, asked.from))} for ${name(candidate)}, whose log ends ${logEnd(asked.message)}: that log is behind. ${comparison(turn.node, asked.message)}`;
+    return finding`${Name(turn.node)}, whose log ${logEnd(turn.node)}, voted ${when(turn, voteFor(turn, asked.from))} for ${name(candidate)}, whose log ${logEnd(asked.message)}: that log is behind. ${comparison(turn.node, asked.message)}`;
   },
 };
 
@@ -107,7 +107,7 @@ export const voteGrantedWhenFree: Rule = {
     const refused = finding`${Name(turn.node)} refused to vote for ${name(candidate)} in term ${asked.message.term} ${when(turn, replyTo(turn, asked.from))}, though it had not voted in that term`;
     const why = sameLogs(turn.node, asked.message)
       ? ' and the candidate’s log is equal to its own, which counts as up to date.'
-      : `. Its log ends ${logEnd(turn.node)}, the candidate’s ${logEnd(asked.message)}, so the candidate’s is more up to date. ${comparison(turn.node, asked.message)}`;
+      : `. Its log ${logEnd(turn.node)} and the candidate’s ${logEnd(asked.message)}, so the candidate’s is more up to date. ${comparison(turn.node, asked.message)}`;
     return { ...refused, message: refused.message + why };
   },
 };
