@@ -11,11 +11,16 @@ export const tryPort = (port: number, host: string): Promise<{ port: number } | 
     });
   });
 
-/** The preferred loopback port if it is free, any free one otherwise. */
+/** A chosen port stays free until its user binds it, so the kernel may offer it again. */
+const chosen = new Set<number>();
+
+/** The preferred loopback port if it is free, otherwise a free one that this process has not chosen before. */
 export async function choosePort(preferred = 0): Promise<number> {
-  for (const port of [preferred, 0]) {
+  for (const port of [preferred, 0, 0, 0, 0, 0]) {
     const tried = await tryPort(port, '127.0.0.1');
-    if ('port' in tried) return tried.port;
+    if (!('port' in tried) || (port === 0 && chosen.has(tried.port))) continue;
+    chosen.add(tried.port);
+    return tried.port;
   }
   throw new Error('No free port on 127.0.0.1.');
 }
