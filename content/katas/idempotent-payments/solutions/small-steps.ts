@@ -33,7 +33,7 @@ async function claimKey(key: string, { body }: Request, { store, hash, now }: En
   return answered(answer(409, 'Being processed'));
 }
 
-/** A stored transient failure may be tried again, and so may what somebody left behind. */
+/** A request may retry a stored transient failure, or take over an abandoned claim. */
 function mayTakeOver(found: IdempotencyRecord, now: number): boolean {
   if (found.status === 'completed') return found.response!.status >= 500 && found.createdAt < now;
   return now - found.createdAt > 2 * 60 * 1000;
@@ -64,7 +64,7 @@ async function settle(
   try {
     await store.update(key, { status: 'completed', response }, { createdAt });
   } catch {
-    // The claim stays behind; the answer is true all the same.
+    // The claim is left behind, but the answer is still true.
   }
   return response;
 }

@@ -30,7 +30,7 @@ const states = {
     const won = await c.environment.store.update(c.key, { createdAt: c.record.createdAt }, expected);
     return won ? 'charge' : reply(409, 'in flight');
   },
-  /** Tries three times where the processor is away or silent: the downstream key makes that safe. @param {Context} c */
+  /** Tries three times if the processor is down or times out: the downstream key makes that safe. @param {Context} c */
   async charge(c) {
     const { amount, currency, card_token } = c.request.body;
     for (let left = 2; ; left--) {

@@ -24,7 +24,7 @@ export const handlePayment = async (request: Request, environment: Environment):
   }
 };
 
-/** Half a second between two looks, for at most a minute. */
+/** Polls every half second, for at most a minute. */
 async function replay(key: string, requestHash: string, { store, sleep }: Environment): Promise<Response> {
   for (let look = 0; look < 120; look++) {
     const record: IdempotencyRecord | null = await store.get(key);

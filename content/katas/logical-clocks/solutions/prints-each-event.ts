@@ -146,7 +146,7 @@ export const concurrentPairs = (trace: readonly TraceEvent[]) =>
   pairs(trace.length).filter(([i, j]) => VectorClock.compare(trace[i]!.vector, trace[j]!.vector) === Order.CONCURRENT);
 
 export function verify(trace: readonly TraceEvent[]): [number, number][] {
-  /** By event: a bit for each event that happened before it. */
+  /** For each event, one bit per event that happened before it. */
   const pasts: bigint[] = [];
   const latest = new Map<number, number>();
   const sends = new Map<number, number>();

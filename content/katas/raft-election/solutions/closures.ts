@@ -3,7 +3,7 @@ import type { Environment, LogEntry, Message, Persistent } from './raft-election
 
 type Role = 'Follower' | 'Candidate' | 'Leader';
 
-/** A timer that knows how to be started over and stopped. */
+/** A timer that can be restarted and stopped. */
 function makeAlarm(environment: Environment, delay: () => number, ring: () => void) {
   let cancel = () => {};
   return {

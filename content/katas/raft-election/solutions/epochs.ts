@@ -54,7 +54,7 @@ export class Node {
     }
   }
 
-  /** Follows whoever will lead a term that it has only just heard of. */
+  /** Adopts a higher term and becomes a follower. */
   private enter(term: number): void {
     this.write({ currentTerm: term, votedFor: null });
     const led = this.state === 'Leader';
@@ -89,7 +89,7 @@ export class Node {
     this.environment.setTimer(50, () => this.lead(epoch));
   }
 
-  /** Begins a new epoch, whose end is an election. */
+  /** Begins a new epoch, and starts an election if it times out. */
   private awaitLeader(): void {
     this.epoch += 1;
     const epoch = this.epoch;

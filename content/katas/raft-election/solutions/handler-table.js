@@ -40,7 +40,7 @@ export class Node {
     return { lastLogIndex: this.log.length, lastLogTerm: this.log.length ? this.log[this.log.length - 1].term : 0 };
   }
 
-  /** Sets the one deadline. A timer that was set for an earlier one is left to find out; for a later one, it is replaced. */
+  /** Sets the only deadline. A timer that will fire too early goes back to sleep; a later one is replaced. */
   wakeIn(milliseconds) {
     this.deadline = this.env.now() + milliseconds;
     if (this.asleep && this.asleep.until <= this.deadline) return;
@@ -49,7 +49,7 @@ export class Node {
   }
 
   sleep() {
-    // At least a millisecond: what is left may be too little to move the clock.
+    // At least a millisecond: the remainder may be too small to move the clock.
     const timer = this.env.setTimer(Math.max(1, this.deadline - this.env.now()), () => this.wake());
     this.asleep = { timer, until: this.deadline };
   }
@@ -112,7 +112,7 @@ function count(node, reply, from) {
   node.leadIfElected();
 }
 
-/** By role, for messages of the node's own term. What has no entry is ignored. */
+/** By role, for messages of the node's own term. A message without an entry is ignored. */
 const handlers = {
   Follower: { RequestVote: vote, AppendEntries: follow },
   Candidate: { RequestVote: refuse, AppendEntries: follow, RequestVoteReply: count },

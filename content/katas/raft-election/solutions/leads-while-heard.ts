@@ -99,7 +99,7 @@ export class Node {
     this.env.disk.save({ currentTerm: term, votedFor, log: this.log });
   }
 
-  /** With so many others, and itself. */
+  /** Whether this node and that many others form a majority. */
   private isMajority(others: number): boolean {
     return (others + 1) * 2 > this.env.peers.length + 1;
   }

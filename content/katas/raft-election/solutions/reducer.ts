@@ -36,7 +36,7 @@ const set = (timer: TimerName): Effect => ({ kind: 'set', timer });
 const clear = (timer: TimerName): Effect => ({ kind: 'clear', timer });
 const send = (to: number, message: Message): Effect => ({ kind: 'send', to, message });
 
-/** Does `second` with what `first` led to, and keeps the effects of both, in order. */
+/** Runs `second` on the state that `first` produced, and keeps the effects of both, in order. */
 function then(first: Step, second: (state: State) => Step): Step {
   const [middle, before] = first;
   const [end, after] = second(middle);

@@ -27,7 +27,7 @@ abstract class Role {
     this.node.become(new Follower(this.node));
   }
 
-  /** The vote of this term has just gone to somebody else, or has gone there again. */
+  /** The node has just granted its vote for this term, perhaps not for the first time. */
   onGranted(): void {}
 
   protected alarm(delay: number): void {

@@ -43,7 +43,7 @@ export class Node {
         break;
       }
       case 'RequestVoteReply':
-        // A refusal may be the answer to an older request, and a vote follow it.
+        // Ignore refusals: one may answer an older request, and a vote may still follow.
         if (message.term === this.currentTerm && message.voteGranted) this.waiting.get(from)?.();
         break;
       case 'AppendEntries': {
