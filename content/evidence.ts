@@ -15,14 +15,22 @@ import {
 const counts: Counting = { kind: 'counts' };
 const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });
 
+/**
+ * A given-up attempt affects nothing: not the standing, the counts, the best time or the next repetition. Practice is never given up,
+ * although it ends as `abandoned` whenever the learner starts the clock.
+ */
+export const isGivenUp = ({ mode, end }: Pick<AttemptRecord, 'mode' | 'end'>): boolean =>
+  mode !== 'practice' && end === 'abandoned';
+
 /** What is asked of an attempt before anything in it counts; null where it may. */
 function barOf(attempt: AttemptRecord, at: Date): WhyNot | null {
   if (attempt.mode === 'practice') return 'practice';
-  if (attempt.end === 'abandoned') return 'given-up';
+  if (isGivenUp(attempt)) return 'given-up';
   return arrivedInTime(attempt.deadlineAt, at) ? null : 'overtime';
 }
 
 function countingOfSubmission({ attempt, at, outcome }: SubmissionRecord): Counting {
+  if (isGivenUp(attempt)) return not('given-up');
   switch (outcome) {
     case 'passed': {
       const bar = barOf(attempt, at);

@@ -319,3 +319,11 @@ it('is the same whatever the order of the records', () => {
   const records = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(sitting), argument(sitting)];
   expect(standingOf(records.toReversed(), allOpen)).toEqual(standingOf(records, allOpen));
 });
+
+it.each(['passed', 'failed', 'queued'] as const)(
+  'a given-up attempt is shown as given up, although it %s',
+  (outcome) => {
+    const givenUp = submission(attempt('raft-election', 'timed', { end: 'abandoned' }), { outcome });
+    expect(standingOf([givenUp]).requirements[1]!.evidence).toMatchObject([{ counting: { why: 'given-up' } }]);
+  },
+);

@@ -40,6 +40,21 @@ it('nothing done: nothing to say, and nothing due', () => {
   });
 });
 
+describe('a given-up attempt', () => {
+  const now = new Date();
+  const practised = submission(attempt('logical-clocks', 'practice', { end: 'abandoned' }));
+  it.each(['passed', 'failed', 'crashed'] as const)('changes nothing, although it %s', (outcome) => {
+    for (const mode of ['timed', 'from-memory'] as const) {
+      const givenUp = submission(attempt('logical-clocks', mode, { end: 'abandoned' }), { outcome });
+      expect(summary([practised, givenUp], now)).toEqual(summary([practised], now));
+    }
+  });
+  it('is not practice that the clock ended: that keeps its pass, and is no failure without one', () => {
+    expect(summary([practised])).toMatchObject({ passed: 1, again: { kind: 'scheduled' } });
+    expect(summary([{ ...practised, outcome: 'failed' }]).again).toEqual({ kind: 'never' });
+  });
+});
+
 describe('the personal best', () => {
   it('is the fastest pass that counts, not practice, overtime or a fail', () => {
     const [slow, quick] = [attempt('logical-clocks', 'timed'), attempt('logical-clocks', 'from-memory')];

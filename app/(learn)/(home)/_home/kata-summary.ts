@@ -1,5 +1,5 @@
 /** One kata in a learner's record, computed from the attempts alone: how often, how fast, and when again. Pure. */
-import { analysesOf, attemptsOf } from '../../../../content/evidence.ts';
+import { analysesOf, attemptsOf, isGivenUp } from '../../../../content/evidence.ts';
 import type { Kata } from '../../../../content/kata.ts';
 import { ratingOf, repetition, type Repetition, type RepetitionResult } from '../../../../content/repetition.ts';
 import type { AttemptRecord, StandingRecord } from '../../../../content/standing-record.ts';
@@ -9,7 +9,7 @@ import type { Language } from '../../../../grader/contract/request.ts';
 import type { ChartAttempt } from '../../../_ui/standing/chart-layout.ts';
 
 export interface KataSummary {
-  /** Against the clock, or with something handed in. */
+  /** Against the clock, or with something handed in. Like every field, it ignores given-up attempts. */
   attempts: number;
   /** Those of them that passed, whether that counts or not; of prose those accepted. */
   passed: number;
@@ -33,11 +33,12 @@ type Sitting = AttemptEvidence | AnalysisEvidence;
 
 export function summariseKata(
   kata: Kata,
-  { attempts, records }: { attempts: readonly AttemptRecord[]; records: readonly StandingRecord[] },
+  read: { attempts: readonly AttemptRecord[]; records: readonly StandingRecord[] },
   now: Date,
 ): KataSummary {
   const prose = kata.languages.length === 0;
-  const own = attempts.filter((attempt) => attempt.kata === kata.slug);
+  const own = read.attempts.filter((attempt) => attempt.kata === kata.slug && !isGivenUp(attempt));
+  const records = read.records.filter(({ attempt }) => attempt === null || !isGivenUp(attempt));
   const sittings: Sitting[] = (prose ? analysesOf(records, kata.slug) : attemptsOf(records, kata.slug)).toSorted(
     (a, b) => a.attempt.number - b.attempt.number,
   );
@@ -86,11 +87,11 @@ const chartAttempt = (sitting: Sitting): ChartAttempt => ({
   fromMemory: sitting.attempt.mode === 'from-memory',
 });
 
-/** What an attempt says about when to repeat: nothing before it is judged, nor while it may still pass. */
+/** What an attempt says about when to repeat: nothing before it is judged, while it may still pass, or if it was broken off. */
 function resultOf(sitting: Sitting, kata: Kata): RepetitionResult[] {
   const { attempt } = sitting;
   const passed = hasPassed(sitting);
-  if (!isJudged(sitting) || (!passed && attempt.end === null)) return [];
+  if (!isJudged(sitting) || (!passed && (attempt.end === null || attempt.end === 'abandoned'))) return [];
   const record = sitting.kind === 'attempt' ? sitting.submission : sitting.writing;
   const limitMs = attempt.deadlineAt
     ? attempt.deadlineAt.getTime() - attempt.startedAt.getTime()
