@@ -1,27 +1,40 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { notFound } from 'next/navigation';
+import { cache } from 'react';
 import { addressOf } from '../../../_server/limit/address.ts';
 import { inWords } from '../../../_server/limit/in-words.ts';
 import { linkToken } from '../../../_server/link-token.ts';
 import { selectSharedRecord } from '../../../_server/record/queries.ts';
 import { StatePage } from '../../../_ui/state-page.tsx';
+import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { RecordSheet } from './_record/record-sheet.tsx';
-
-/** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
-export const metadata: Metadata = {
-  title: 'Record of completion',
-  robots: { index: false, follow: false, nocache: true },
-  referrer: 'no-referrer',
-};
 
 interface Params {
   params: Promise<{ token: string }>;
 }
 
+/** Once per request: a lookup that fails counts against the visitor's address. */
+const selectOnce = cache(async (token: string) =>
+  selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for'))),
+);
+
+/** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
+export async function generateMetadata({ params }: Params): Promise<Metadata> {
+  const shared = await selectOnce((await params).token);
+  return {
+    title: 'Record of completion',
+    ...(shared.kind === 'valid' && {
+      title: `Record of completion: ${visibleText(shared.record.name)}`,
+      description: 'Five completed exercises in distributed systems, with the evidence for each.',
+    }),
+    robots: { index: false, follow: false, nocache: true },
+    referrer: 'no-referrer',
+  };
+}
+
 export default async function RecordPage({ params }: Params) {
-  const token = linkToken((await params).token);
-  const shared = await selectSharedRecord(token, addressOf((await headers()).get('x-forwarded-for')));
+  const shared = await selectOnce((await params).token);
   switch (shared.kind) {
     case 'unknown':
       return notFound();

@@ -14,7 +14,7 @@ const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
 export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCheck }) {
   return (
     <li data-check={check}>
-      <p>{factsOf(entry)}</p>
+      <p>{factsOf(entry)}</p>{' '}
       <p className="proof" translate="no">
         {proofOf(entry)}
       </p>

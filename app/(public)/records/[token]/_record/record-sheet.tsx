@@ -3,8 +3,10 @@ import { CircleCheck, Info } from 'lucide-react';
 import type { CheckedRecord } from '../../../../_server/record/queries.ts';
 import { smallIcon } from '../../../../_ui/icon.ts';
 import { Brand } from '../../../../_ui/shell/brand.tsx';
+import { Seal } from '../../../../_ui/standing/seal.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { EntryLine } from './entry-line.tsx';
+import { whatWasAsked, whoAssessed } from './plain-words.ts';
 import { PrintButton } from '../../../../_ui/print-button.tsx';
 
 const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
@@ -12,6 +14,7 @@ const minute = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeStyle: 
 
 export function RecordSheet({ record }: { record: CheckedRecord }) {
   const { name, issuedAt, checkedAt, holds, requirements } = record;
+  const entries = requirements.flatMap((one) => one.entries.map(({ entry }) => entry));
   const Glyph = holds ? CircleCheck : Info;
   return (
     <>
@@ -21,13 +24,22 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
         <PrintButton />
       </header>
       <main id="main" className="page record">
-        <p className="text-13 text-ink-2">Quorum Dojo, record of completion</p>
-        <h1 className="mt-1 font-serif text-36 break-words max-wide:text-26">
-          <bdi>{visibleText(name)}</bdi>
-        </h1>
-        <p className="prose prose-close mt-2">
-          met all five requirements of the completion standard as of {day.format(issuedAt)}. Code was tested in a
-          thousand or more seeded executions with injected faults. Written work was reviewed as stated in each entry.
+        <div className="record-head">
+          <div className="min-w-0">
+            <p className="text-13 text-ink-2">Quorum Dojo, record of completion</p>
+            <h1 className="mt-1 font-serif text-36 break-words max-wide:text-26">
+              <bdi>{visibleText(name)}</bdi>
+            </h1>
+          </div>
+          <Seal />
+        </div>
+        <p className="record-summary">
+          has completed five exercises in distributed systems: software that must stay correct when computers and
+          networks fail.
+        </p>
+        <p className="mt-2 text-ink-2">
+          Each piece of code passed an automatic test of a thousand or more simulated runs. {whoAssessed(entries)} The
+          site does not check identity or supervise attempts. Issued {day.format(issuedAt)}.
         </p>
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
           <Glyph {...smallIcon} />
@@ -38,16 +50,17 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
           </span>
         </p>
         <ol className="record-requirements">
-          {requirements.map(({ number, sentence, entries }) => (
+          {requirements.map(({ number, sentence, entries: evidence }) => (
             <li key={number}>
               <h2>
                 <span className="number" aria-hidden="true">
                   {number}
                 </span>
-                {sentence}
+                {whatWasAsked[number]?.title ?? sentence}
               </h2>
+              <p className="task">{whatWasAsked[number]?.task}</p>
               <ul>
-                {entries.map(({ entry, check }) => (
+                {evidence.map(({ entry, check }) => (
                   <EntryLine
                     key={entry.kind === 'attempt' ? entry.submission : entry.writing.id}
                     entry={entry}
@@ -59,8 +72,8 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
           ))}
         </ol>
         <p className="mt-5 text-12 text-ink-3">
-          Times are UTC. Suite: content hash of the judge’s tests. Trace: hash of every event in the judged executions.
-          Text: SHA-256 of the written work. Anyone with the link can open this page to verify the record again.
+          Anyone with the link can open this page to verify the record again. The codes are fingerprints of the tests
+          (suite), of the simulated runs (trace) and of the written work (text). Dates are UTC.
         </p>
       </main>
     </>

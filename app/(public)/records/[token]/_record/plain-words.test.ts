@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { standard } from '../../../../../content/standard.ts';
+import { whatWasAsked, whoAssessed } from './plain-words.ts';
+
+const accepted = (by: string | null) => ({
+  kind: 'explanation' as const,
+  kata: 'raft-election',
+  writing: { id: '', at: '', words: 9, hash: '', accepted: { at: '', by } },
+});
+const said = (...readers: (string | null)[]) => whoAssessed(readers.map(accepted)).replaceAll(/[\u2068\u2069]/g, '');
+
+test('every requirement is explained without the site’s own words', () => {
+  for (const { number } of standard) expect(whatWasAsked[number]!.task).not.toMatch(/kata|schedule|suite|invariant/i);
+});
+
+test('the record names whoever reviewed the written work, and says so if nobody did', () => {
+  expect(said(null, null)).toContain('No instructor reviewed it.');
+  expect(said('A', 'A')).toBe('A, an instructor on this site, reviewed the written work.');
+  expect(said('A', null, 'B')).toBe(
+    'A and B, instructors on this site, reviewed 2 of the 3 accepted texts. The holder assessed the rest against an answer key.',
+  );
+});
