@@ -98,6 +98,12 @@ export default {
       to: { path: place.keys },
     },
     {
+      name: 'solutions-are-read-behind-their-policy',
+      severity: 'error',
+      from: { pathNot: ['^app/_server/solution/', test] },
+      to: { path: '^app/_server/solution/read-' },
+    },
+    {
       name: 'programs-are-imported-by-nobody',
       severity: 'error',
       from: { path: '.', pathNot: [worker, cli, bench, test] },
@@ -203,6 +209,7 @@ export default {
       'monaco-editor',
       '@fontsource-variable',
     ),
+    packages('/passed/_passed/', 'lowlight', 'highlight[.]js'),
     packages('^app/api/auth/', 'next-auth'),
     packages('^app/[(]teach[)]/reviews/', 'diff'),
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { standingOf } from './standard.ts';
+import { nextSteps } from './next-best-step.ts';
+import { requirementsOf, standingOf } from './standard.ts';
 import type { StandingRecord } from './standing-record.ts';
 import {
   accepted,
@@ -31,13 +32,13 @@ it('begins with the first kata, against the clock', () => {
     kata: 'logical-clocks',
     title: 'Lamport and vector clocks',
     text: 'Pass it in two timed attempts, one of them from memory.',
-    act: 'Start timed, 20 min',
+    act: 'Open kata, 20 min',
     href: '/katas/logical-clocks?start=timed',
   });
 });
 
 it('goes on to what nothing is there of, before the first is repeated from memory', () => {
-  expect(next(pass('logical-clocks'))).toMatchObject({ kata: 'raft-election', act: 'Start timed, 60 min' });
+  expect(next(pass('logical-clocks'))).toMatchObject({ kata: 'raft-election', act: 'Open kata, 60 min' });
 });
 
 it('says so where it is the only requirement with nothing accepted or waiting', () => {
@@ -99,7 +100,31 @@ it('never sends anybody to a kata that is not open yet', () => {
   expect(step.title).toBe('The remaining katas aren’t open yet');
 });
 
-it('repeats what is due once all is met', () => {
+it('leads to the record of completion once all is met', () => {
   const all = [...clocksMet, pass('raft-election'), ...paid(), analysed('a'), analysed('b'), ...everySentence];
-  expect(next(...all)).toMatchObject({ kind: 'repeat', href: '/' });
+  expect(next(...all)).toMatchObject({ kind: 'complete', href: '/standing#record' });
+});
+
+it('names the sentence so that it cannot be mistaken for the kata', () => {
+  expect(next(...clocksMet).title).toBe('One sentence on Lamport and vector clocks');
+});
+
+it('asks a learner without a cohort to assess their argument, but never holds back their record for it', () => {
+  const sitting = attempt('idempotent-payments', 'timed');
+  const own = argument(sitting, { review: { kind: 'waiting', for: 'writer' } });
+  expect(next(submission(sitting), own)).toMatchObject({ kind: 'assess', href: `/writings/${own.id}` });
+  expect(next(submission(sitting), { ...own, review: selfAssessed }).kind).toBe('explain');
+  const rest = [...clocksMet, pass('raft-election'), analysed('a'), analysed('b'), ...everySentence];
+  expect(next(...rest, submission(sitting), own).kind).toBe('complete');
+});
+
+it('offers one step per requirement after a pass, starting with the sentence about that kata', () => {
+  const steps = nextSteps(requirementsOf([pass('logical-clocks')], allOpen), allOpen, 'logical-clocks');
+  expect(steps.map(({ standing, step }) => [standing.requirement.number, step.href])).toEqual([
+    [5, '/explanations/logical-clocks'],
+    [2, '/katas/raft-election?start=timed'],
+    [3, '/katas/idempotent-payments?start=timed'],
+    [4, '/katas/outage-postmortem'],
+    [1, '/katas/logical-clocks?start=from-memory'],
+  ]);
 });

@@ -1,15 +1,34 @@
 /** What brings a standing on most: pure, from where each requirement stands. */
+import { findExplanationTask } from './explanations.ts';
 import type { Kata } from './kata.ts';
-import type { AttemptMode } from './standing-record.ts';
+import type { AttemptMode, WritingRecord } from './standing-record.ts';
 import type { NextBestStep, RequirementStanding } from './standing.ts';
 
+/** A step, and the requirement that it belongs to. */
+export interface RequirementStep {
+  standing: RequirementStanding;
+  step: NextBestStep;
+}
+
+/** The first of `nextSteps`, or why there is none. */
+export const nextBestStep = (
+  requirements: readonly RequirementStanding[],
+  katas: readonly Kata[],
+  justPassed?: string,
+): NextBestStep => nextSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
+
 /**
- * First what is nearly done: an argument to add to a running attempt, an assessment of one's own, a text that came back, a sentence about a
- * kata while it is fresh. Then the first requirement of which nothing is there, then the first of which something is. What repeats a kata
- * comes last of all: from memory means little on the day on which it was written.
+ * At most one step per requirement, best first. Nearly finished work comes first: an argument to add to a running attempt, a
+ * self-assessment, a returned text, a sentence about a kata while it is fresh. Untouched requirements follow, then partly met ones.
+ * Repeating a kata comes last, because from memory means little on the day of the first pass.
  */
-export function nextBestStep(requirements: readonly RequirementStanding[], katas: readonly Kata[]): NextBestStep {
+export function nextSteps(
+  requirements: readonly RequirementStanding[],
+  katas: readonly Kata[],
+  justPassed?: string,
+): RequirementStep[] {
   const unmet = requirements.filter(({ state }) => state !== 'met');
+  if (unmet.length === 0) return [];
   const fresh = requirements.filter(({ state }) => state === 'met').flatMap(({ requirement }) => requirement.katas);
   const inOrder = [
     ...unmet.filter(({ state }) => state === 'open'),
@@ -17,23 +36,26 @@ export function nextBestStep(requirements: readonly RequirementStanding[], katas
     ...unmet.filter(({ state }) => state === 'in-review'),
   ];
   const openOnly = inOrder.filter(({ state }) => state === 'open').length === 1;
-  return (
-    firstOf(unmet, (one) => resume(one, katas)) ??
-    firstOf(unmet, assess) ??
-    firstOf(unmet, revise) ??
-    firstOf(unmet, (one) => explain(one, katas, (kata) => fresh.includes(kata))) ??
-    firstOf(inOrder, (one) => begin(one, katas, openOnly && one.state === 'open')) ??
-    nothingToBegin(unmet)
-  );
+  const all = [
+    ...stepsOf(unmet, (one) => resume(one, katas)),
+    ...stepsOf(unmet, assess),
+    ...stepsOf(requirements, assessArgument),
+    ...stepsOf(unmet, revise),
+    ...stepsOf(unmet, (one) => explain(one, katas, (kata) => kata === justPassed)),
+    ...stepsOf(unmet, (one) => explain(one, katas, (kata) => fresh.includes(kata))),
+    ...stepsOf(inOrder, (one) => begin(one, katas, openOnly && one.state === 'open')),
+  ];
+  return all.filter((one) => one === all.find(({ standing }) => standing === one.standing));
 }
 
-function firstOf<T>(all: readonly T[], stepOf: (one: T) => NextBestStep | null): NextBestStep | null {
-  for (const one of all) {
-    const step = stepOf(one);
-    if (step !== null) return step;
-  }
-  return null;
-}
+const stepsOf = (
+  requirements: readonly RequirementStanding[],
+  stepOf: (standing: RequirementStanding) => NextBestStep | null,
+): RequirementStep[] =>
+  requirements.flatMap((standing) => {
+    const step = stepOf(standing);
+    return step === null ? [] : [{ standing, step }];
+  });
 
 /** The attempt has passed and is still open: only the argument is missing. */
 function resume({ evidence }: RequirementStanding, katas: readonly Kata[]): NextBestStep | null {
@@ -55,17 +77,28 @@ function resume({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
 
 function assess({ evidence }: RequirementStanding): NextBestStep | null {
   for (const { writing } of proseOf(evidence, 'waits'))
-    if (writing.review.kind === 'waiting' && writing.review.for === 'writer')
-      return {
-        kind: 'assess',
-        kata: writing.kata,
-        title: `Your ${writing.kind}`,
-        text: 'You’ve submitted it. Now assess it against the key shown next to it.',
-        act: 'Assess your work',
-        href: hrefOf(writing),
-      };
+    if (awaitsWriter(writing)) return assessStep(writing, 'It counts once you’ve compared it with the key.');
   return null;
 }
+
+/** An argument counts as soon as it is submitted, but outside a cohort only its writer will ever check it. */
+function assessArgument({ evidence }: RequirementStanding): NextBestStep | null {
+  const [best] = evidence;
+  if (best?.kind !== 'attempt' || best.counting.kind !== 'counts' || best.argument === null) return null;
+  if (!awaitsWriter(best.argument)) return null;
+  return assessStep(best.argument, 'It already counts. Compare it with the key to see what it misses.');
+}
+
+const awaitsWriter = ({ review }: WritingRecord): boolean => review.kind === 'waiting' && review.for === 'writer';
+
+const assessStep = ({ id, kind, kata }: WritingRecord, text: string): NextBestStep => ({
+  kind: 'assess',
+  kata,
+  title: `Assess your ${kind}`,
+  text,
+  act: 'Compare with the key',
+  href: `/writings/${id}`,
+});
 
 function revise({ evidence }: RequirementStanding): NextBestStep | null {
   const returned = proseOf(evidence, 'does-not-count').find(
@@ -76,7 +109,7 @@ function revise({ evidence }: RequirementStanding): NextBestStep | null {
   return {
     kind: 'revise',
     kata: writing.kata,
-    title: `Your ${writing.kind}`,
+    title: `Revise your ${writing.kind}`,
     text: 'It was returned. Read the feedback, then submit a revision.',
     act: 'Read feedback',
     href: hrefOf(writing),
@@ -104,9 +137,9 @@ function explain(
   return {
     kind: 'explain',
     kata,
-    title: titleOf(kata, katas),
-    text: 'Explain its core technique in one sentence.',
-    act: 'Write explanation',
+    title: `One sentence on ${titleOf(kata, katas)}`,
+    text: findExplanationTask(kata)?.question ?? 'Explain its core technique.',
+    act: 'Write the sentence',
     href: `/explanations/${kata}`,
   };
 }
@@ -124,7 +157,8 @@ function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: 
   const about = { kind: 'begin', kata: kata.slug, title: kata.title, text } as const;
   if (kata.languages.length === 0) return { ...about, act: 'Choose an incident', href: `/katas/${kata.slug}` };
   const mode = modeOf(standing);
-  const act = mode === 'from-memory' ? 'From memory' : 'Start timed';
+  // The link shows the prompt and starts no clock, so its label must not say “start”.
+  const act = mode === 'from-memory' ? 'From memory' : 'Open kata';
   const href = `/katas/${kata.slug}?start=${mode}`;
   return { ...about, act: `${act}, ${kata.limitMinutes} min`, href };
 }
@@ -136,18 +170,22 @@ function modeOf({ requirement, evidence }: RequirementStanding): Exclude<Attempt
   return requirement.number === 1 && passes.length > 0 && !remembered ? 'from-memory' : 'timed';
 }
 
-function nothingToBegin(unmet: readonly RequirementStanding[]): NextBestStep {
-  const common = { kata: null, act: 'See what’s due', href: '/' };
+function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestStep {
+  const unmet = requirements.filter(({ state }) => state !== 'met');
   if (unmet.length === 0)
     return {
-      kind: 'repeat',
-      ...common,
+      kind: 'complete',
+      kata: null,
       title: 'All five requirements are met',
-      text: 'Repeat each kata when it’s due, and it sticks.',
+      text: 'Your record of completion tells an employer what you did, and lets them verify it.',
+      act: 'Get your record',
+      href: '/standing#record',
     };
   return {
     kind: 'wait',
-    ...common,
+    kata: null,
+    act: 'See what’s due',
+    href: '/',
     title: unmet.some(({ state }) => state === 'in-review')
       ? 'Your part is done'
       : 'The remaining katas aren’t open yet',

@@ -86,7 +86,7 @@ export interface Distinction {
 
 /** What brings a standing on most, with the words and the link of its button. A link never starts a clock. */
 export interface NextBestStep {
-  kind: 'begin' | 'resume' | 'assess' | 'revise' | 'explain' | 'wait' | 'repeat';
+  kind: 'begin' | 'resume' | 'assess' | 'revise' | 'explain' | 'wait' | 'complete';
   /** Null where it concerns no single one. */
   kata: string | null;
   /** What it is about. */

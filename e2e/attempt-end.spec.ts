@@ -36,8 +36,12 @@ test('a timed attempt is passed in time, says how long it took, and is ended', a
   await bar.getByRole('button', { name: 'End attempt' }).click();
   const dialog = signedIn.getByRole('dialog');
   await expect(dialog).toContainText('This attempt has a passing submission.');
+  await expect(dialog).toContainText('nothing in this attempt counts, not even its pass');
+  await expect(dialog.getByRole('button').first()).toHaveText('Keep working');
   await takeScreenshots(signedIn, 'attempt-end', expectAccessible);
   await dialog.getByRole('button', { name: 'Submit and end' }).click();
+  await expect(signedIn.getByRole('heading', { level: 1 })).toHaveText('Lamport and vector clocks, passed');
+  await signedIn.getByRole('link', { name: 'Back to the kata' }).click();
   await expect(workbench.start).toContainText(
     /Timed, first attempt\. You ended the attempt; 1 submission judged\. Passed in/,
   );

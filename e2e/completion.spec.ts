@@ -3,35 +3,12 @@ import { goodResolverAnalysis } from '../content/katas/outage-postmortem/samples
 import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { signIn } from './harness/account.ts';
 import { answersOf, handInAnalysis, startAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
+import { passCodingKatas, sentences } from './harness/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correct, correctElection, correctPayments } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
 
 const cohortName = 'From nothing to complete';
-const argument = `A retry is answered from the record. The claim of a key is one insert, so that of two requests with one key only one
-goes on to the processor, and the other waits or is told to come back. The charge carries the same key, so that a crash between charging
-and writing down what came of it is mended by asking again: the processor answers with the charge that it has.`;
 const reason = 'Answer 3 says what clocks did not do. Say what order did.';
-
-const sentences: [kata: string, sentence: string][] = [
-  [
-    'logical-clocks',
-    'Each process counts its events and takes over the larger count from every message, so a cause always has the smaller number.',
-  ],
-  [
-    'raft-election',
-    'A leader needs the votes of a majority, two majorities share a node, and a node gives one vote in a term and keeps it on disk.',
-  ],
-  [
-    'idempotent-payments',
-    'The first request with a key claims it in one atomic insert, and every later one gets the answer that was recorded under it.',
-  ],
-  [
-    'outage-postmortem',
-    'One looks for what the design took for granted about failures, time and agreement, and for the moment at which that was not true.',
-  ],
-];
 
 // The one whom `signedIn` is runs the installation and instructs; `other` learns.
 test.use({ operator: true });
@@ -61,6 +38,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
   browser,
   installation,
   other,
+  database,
 }) => {
   test.slow();
   const context = await browser.newContext({
@@ -69,7 +47,6 @@ test('a learner’s standing goes from empty to complete by what they hand in an
   });
   await signIn(context, installation, other);
   const page = await context.newPage();
-  const workbench = new Workbench(page);
   const expectMet = async (met: number) => {
     await page.goto('/standing');
     await expect(page.getByRole('img', { name: new RegExp(`^${met} of 5 requirements met`) })).toBeVisible();
@@ -86,33 +63,9 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await expectMet(0);
   });
 
-  await test.step('logical clocks, timed, and typed from memory', async () => {
-    await workbench.open('/katas/logical-clocks', 'timed');
-    await workbench.judge(correct, 'passed');
-    await workbench.end();
-    await workbench.open('/katas/logical-clocks', 'from-memory');
-    await workbench.type(correct);
-    await workbench.submit();
-    await workbench.expectVerdict('passed');
-    await workbench.end();
-    await expectMet(1);
-  });
-
-  await test.step('Raft’s election, timed', async () => {
-    await workbench.open('/katas/raft-election', 'timed');
-    await workbench.judge(correctElection, 'passed');
-    await workbench.end();
-    await expectMet(2);
-  });
-
-  await test.step('payments, timed, with an argument beside the code', async () => {
-    await workbench.open('/katas/idempotent-payments', 'timed');
-    await workbench.judge(correctPayments, 'passed');
-    await workbench.editor.getByRole('button', { name: 'Argument' }).click();
-    await workbench.editor.getByRole('textbox', { name: /Argument/ }).fill(argument);
-    await workbench.end();
-    await expectMet(3);
-  });
+  // leading-on.spec.ts earns these in the browser.
+  await passCodingKatas(database, other, { bothClocks: true });
+  await expectMet(3);
 
   const analyses: string[] = [];
   await test.step('two outages, analysed against the clock', async () => {
@@ -120,12 +73,12 @@ test('a learner’s standing goes from empty to complete by what they hand in an
       await startAnalysis(page, analysis.incident);
       await writeAnalysis(page, analysis);
       analyses.push(await handInAnalysis(page));
-      await expect(page.getByText('Awaiting review')).toBeVisible();
+      await expect(page.getByText('Awaiting review', { exact: true })).toBeVisible();
     }
   });
 
   await test.step('each technique, in one sentence', async () => {
-    for (const [kata, sentence] of sentences) {
+    for (const [kata, sentence] of Object.entries(sentences)) {
       await page.goto(`/explanations/${kata}`);
       const field = page.getByRole('textbox', { name: 'Your sentence' });
       await expect(field).toBeEditable();
@@ -143,7 +96,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await instructor.keyboard.press('r');
     await instructor.getByRole('dialog').getByLabel('Reasons').fill(reason);
     await instructor.keyboard.press('Control+Enter');
-    for (let waiting = 2 + sentences.length; waiting > 0; waiting -= 1) await accept(instructor, waiting);
+    for (let waiting = 2 + Object.keys(sentences).length; waiting > 0; waiting -= 1) await accept(instructor, waiting);
     await expect(instructor.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     await expectMet(4);
     await expect(page.getByRole('region', { name: 'Record of completion' }).getByRole('button')).toHaveCount(0);
@@ -159,7 +112,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await third.fill(`Order, not clocks: from 22:52 on two histories grew side by side. ${await third.inputValue()}`);
     await page.keyboard.press('Control+Enter');
     await page.waitForURL((url) => url.pathname.startsWith('/writings/') && !url.pathname.includes(analyses[0]!));
-    await expect(page.getByText('Awaiting review')).toBeVisible();
+    await expect(page.getByText('Awaiting review', { exact: true })).toBeVisible();
   });
 
   await test.step('it is accepted, and the standing is complete', async () => {
@@ -180,6 +133,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
     await expect(reader.locator('[data-check=differs]')).toHaveCount(0);
     await expect(reader.getByText(/self-assessed/)).toHaveCount(0);
+    await expect(reader.getByRole('main')).toContainText('an instructor on this site, reviewed the written work.');
     await reader.close();
   });
   await context.close();

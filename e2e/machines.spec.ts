@@ -57,7 +57,7 @@ test('a learner signs up and submits through a plain proxy that sends each form 
     const workbench = new Workbench(page);
     await workbench.open();
     await workbench.judge(correct, 'passed');
-    await workbench.end();
+    await workbench.endPassed();
   } finally {
     await context.close();
     proxy.close();

@@ -94,7 +94,7 @@ test.describe('an operator', () => {
       await takeScreenshots(learner, 'analysis-not-found-end', expectAccessible);
       await learner.keyboard.press('Escape');
       id = await handInAnalysis(learner);
-      await expect(learner.getByText('Awaiting review')).toBeVisible();
+      await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
       await expect(learner.locator('[data-flag=quotation]')).toContainText('Not found in the stored report');
       await takeScreenshots(learner, 'writing-not-found', expectAccessible);
     });

@@ -46,7 +46,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     await signIn(context, installation, other);
     const learner = await context.newPage();
     await learner.goto(`/writings/${id}`);
-    await expect(learner.getByText('Awaiting review')).toBeVisible();
+    await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
     expect(await learner.content()).not.toContain('On which disk');
     expect((await learner.request.get(`/api/drafts/leisure/review/${id}`)).status()).toBe(404);
     await context.close();

@@ -63,7 +63,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
 
   await test.step('hands in, and finds no page of teachers', async () => {
     id = await explain(learner, sentence, /^Submit/);
-    await expect(learner.getByText('Awaiting review')).toBeVisible();
+    await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
     for (const path of ['/reviews', `/reviews/${id}`, '/cohorts', '/people'])
       expect((await learner.request.get(path)).status(), path).toBe(404);
   });

@@ -55,7 +55,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await expect(page.getByRole('img', { name: /^0 of 5 requirements met/ })).toBeVisible();
     await expect(first).toContainText('Not met');
     await expect(first).toContainText('Pass it in two timed attempts, one of them from memory.');
-    await expect(step.getByRole('link', { name: 'Start timed, 20 min' })).toHaveAttribute(
+    await expect(step.getByRole('link', { name: 'Open kata, 20 min' })).toHaveAttribute(
       'href',
       `/katas/${kata}?start=timed`,
     );

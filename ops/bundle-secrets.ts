@@ -13,7 +13,7 @@ export interface Leak {
 
 /** Suites, solutions and mutants; and the keys of what people judge. */
 const secretPath =
-  /^content\/(katas\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|[^/]+-key)|spotting\/.*)\.(ts|js)$/;
+  /^content\/(katas\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|solutions|[^/]+-key)|spotting\/.*)\.(ts|js|json)$/;
 const publicPath =
   /^(app\/.*|content\/(katas\/([^/]+|outage-postmortem\/incidents)\/|concepts\/)?[^/]+|grader\/contract\/.*)$/;
 const leastLength = 24;

@@ -5,12 +5,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readSolutions } from '../../app/_server/solution/read-solutions.ts';
 import type { Language } from '../../grader/contract/request.ts';
 import type { Verdict } from '../../grader/contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../grader/bench/shortest-known.ts';
 import { createJudge, type Judge } from '../../grader/judge.ts';
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata.ts';
+import { countSentences } from '../prose.ts';
 import { readKataTexts } from '../read-kata.ts';
 import { troubleSeeing } from './legible.ts';
 import { mutantsOf } from './mutants.ts';
@@ -105,6 +107,17 @@ async function testJudgedContentOf(kata: Kata): Promise<void> {
       expect(starters[language]).toMatch(/export class|export function|export const/);
     expect(solutions.length).toBeGreaterThanOrEqual(4);
     expect(mutants.length).toBeGreaterThanOrEqual(30);
+  });
+
+  test('shows solutions in every language after a pass, each with one sentence about lines that it has', async () => {
+    const shown = await readSolutions(kata);
+    expect(new Set(shown.map(({ language }) => language))).toEqual(new Set(kata.languages));
+    expect(new Set(shown.map(({ id }) => id)).size).toBe(shown.length);
+    for (const { id, differs, source, marked } of shown) {
+      expect(countSentences(differs), id).toBe(1);
+      expect(marked.at(-1), id).toBeLessThan(source.split('\n').length);
+      for (const [, name] of differs.matchAll(/`(.+?)`/g)) expect(source, id).toContain(name);
+    }
   });
 
   test('type-checks: starters and solutions against the contract, as the editor would', timeout, () => {

@@ -11,8 +11,24 @@ type Written = Pick<Prisma.WritingUncheckedCreateInput, 'kind' | 'kata' | 'words
   text: object;
 };
 
-/** All five requirements, but for the timed pass of logical clocks, which is the first attempt. */
-export async function meetAllButOnePass(database: PrismaClient, { id: accountId }: TestAccount): Promise<void> {
+export const argument = `A retry is answered from the record. The claim of a key is one insert, so that of two requests with one key only one
+goes on to the processor, and the other waits or is told to come back. The charge carries the same key, so that a crash between charging
+and writing down what came of it is mended by asking again: the processor answers with the charge that it has.`;
+
+/** By kata. */
+export const sentences: Readonly<Record<string, string>> = {
+  'logical-clocks':
+    'Each process counts its events and takes over the larger count from every message, so a cause always has the smaller number.',
+  'raft-election':
+    'A leader needs the votes of a majority, two majorities share a node, and a node gives one vote in a term and keeps it on disk.',
+  'idempotent-payments':
+    'The first request with a key claims it in one atomic insert, and every later one gets the answer that was recorded under it.',
+  'outage-postmortem':
+    'One looks for what the design took for granted about failures, time and agreement, and for the moment at which that was not true.',
+};
+
+/** Writes a learner's work from three days ago. */
+function recordsOf(database: PrismaClient, { id: accountId }: TestAccount) {
   const startedAt = new Date(Date.now() - 3 * 24 * 3_600_000);
   const later = (minutes: number) => new Date(startedAt.getTime() + minutes * 60_000);
 
@@ -31,20 +47,37 @@ export async function meetAllButOnePass(database: PrismaClient, { id: accountId 
     await database.submission.create({ data: { ...work, ...times, state: 'done', verdict } });
     return attemptId;
   };
-  const write = async ({ text, ...about }: Written) => {
+  const handIn = async ({ text, ...about }: Written) => {
     const bytes = new TextEncoder().encode(JSON.stringify(text));
-    const { id: writingId } = await database.writing.create({
-      data: { accountId, complete: true, createdAt: later(15), text: bytes, ...about },
-    });
+    const data = { accountId, complete: true, createdAt: later(15), text: bytes, ...about };
+    return (await database.writing.create({ data })).id;
+  };
+  const selfAssess = async (writingId: string) => {
     const review = { reviewerId: accountId, selfAssessed: true, outcome: 'accepted' as const, marks: {}, remarks: [] };
     await database.review.create({ data: { ...review, writingId, reasons: '', createdAt: later(60) } });
   };
+  return { sit, pass, handIn, selfAssess };
+}
 
+/** The first three requirements, with or without the timed pass of logical clocks. Returns the id of the argument, which nobody has assessed. */
+export async function passCodingKatas(
+  database: PrismaClient,
+  account: TestAccount,
+  { bothClocks }: { bothClocks: boolean },
+): Promise<string> {
+  const { pass, handIn } = recordsOf(database, account);
+  if (bothClocks) await pass('logical-clocks', 100, 'timed');
   await pass('logical-clocks', 101, 'from_memory');
   await pass('raft-election', 1, 'timed');
   const attemptId = await pass('idempotent-payments', 1, 'timed');
-  const argument = { argument: 'word '.repeat(60) };
-  await write({ kind: 'argument', kata: 'idempotent-payments', attemptId, words: 60, text: argument });
+  return handIn({ kind: 'argument', kata: 'idempotent-payments', attemptId, words: 60, text: { argument } });
+}
+
+/** All five requirements, but for the timed pass of logical clocks. */
+export async function meetAllButOnePass(database: PrismaClient, account: TestAccount): Promise<void> {
+  const { sit, handIn, selfAssess } = recordsOf(database, account);
+  const write = async (written: Written) => selfAssess(await handIn(written));
+  await selfAssess(await passCodingKatas(database, account, { bothClocks: false }));
   for (const [index, incident] of ['roblox-2021-10-28', 'github-2018-10-21'].entries()) {
     const kata = 'outage-postmortem';
     const text = { incident, answers: Array<string>(6).fill('An answer.'), quotation: 'A line.', concepts: [] };

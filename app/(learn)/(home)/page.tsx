@@ -36,7 +36,7 @@ export default async function HomePage() {
       aside={
         <>
           <ShareQuestion cohort={unanswered} />
-          <StandingPanel standing={standing} />
+          <StandingPanel standing={standing} record={home.record} />
           <Recent records={recent} />
         </>
       }

@@ -38,6 +38,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/join':                                   [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/join/[code]':                            [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/katas/[slug]':                           [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
+  // It shows solutions only after one's own pass: accessToSolutions (solution/policy.ts).
+  '/katas/[slug]/passed':                    [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/katas/outage-postmortem':                [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/katas/outage-postmortem/[incident]':     [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/settings':                               [signIn,    opens,     opens,     opens,     opens,     opens,     opens],

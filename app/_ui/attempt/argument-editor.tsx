@@ -30,7 +30,7 @@ export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRef
       <p className="flex-none border-b border-line px-5 py-3 text-13 text-ink-2">
         Explain why money moves effectively once even though any message can be lost, delayed or duplicated. Say what
         each part guarantees and where that guarantee ends. Write at least {argumentLeastWords} words in Markdown. If
-        you’re in a cohort, an instructor reviews it.
+        you’re in a cohort, an instructor reviews it. Otherwise you assess it yourself afterwards.
       </p>
       {preview ? (
         <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">

@@ -9,6 +9,8 @@ export type EndAs = 'handed-in' | 'abandoned';
 interface EndDialogProps {
   /** What is true of the work now: that it has passed, what is still missing. */
   standing: string | null;
+  practice: boolean;
+  passed: boolean;
   /** Under way. */
   ending: EndAs | null;
   refusal: string | null;
@@ -16,16 +18,17 @@ interface EndDialogProps {
   onClose(): void;
 }
 
-export function EndDialog({ standing, ending, refusal, onEnd, onClose }: EndDialogProps) {
+export function EndDialog({ standing, practice, passed, ending, refusal, onEnd, onClose }: EndDialogProps) {
   const id = useId();
+  const leaving = leavingWords(practice, passed);
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[32rem]">
       <div className="p-5">
         <h2 id={id}>End this attempt?</h2>
         {standing && <p className="mt-2">{standing}</p>}
         <p className="mt-2 text-ink-2">
-          Submitting stops the clock and sends your current code to the judge, unless it’s already been judged. If you
-          give up, your drafts are kept but the attempt doesn’t count. Either way, this can’t be undone.
+          Submitting {!practice && 'stops the clock and '}sends your current code to the judge, unless it’s already been
+          judged. {leaving.means} Either way, this can’t be undone.
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
@@ -33,17 +36,25 @@ export function EndDialog({ standing, ending, refusal, onEnd, onClose }: EndDial
           </p>
         )}
         <p className="mt-4 flex flex-wrap gap-2">
-          <Button look="primary" disabled={ending !== null} onClick={() => onEnd('handed-in')}>
-            {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
-          </Button>
-          <Button disabled={ending !== null} onClick={() => onEnd('abandoned')}>
-            {ending === 'abandoned' ? 'Giving up' : 'Give up'}
-          </Button>
-          <Button look="ghost" data-first-focus onClick={onClose}>
+          <Button look={passed ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
             Keep working
+          </Button>
+          <Button look="ghost" className="wide:mr-auto" disabled={ending !== null} onClick={() => onEnd('abandoned')}>
+            {ending === 'abandoned' ? leaving.underWay : leaving.act}
+          </Button>
+          <Button look={passed ? 'primary' : 'plain'} disabled={ending !== null} onClick={() => onEnd('handed-in')}>
+            {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
           </Button>
         </p>
       </div>
     </Modal>
   );
+}
+
+/** What ending without a submission means. A pass in practice cannot be given up: it never counted. */
+function leavingWords(practice: boolean, passed: boolean): Record<'act' | 'underWay' | 'means', string> {
+  if (practice && passed)
+    return { act: 'Just end', underWay: 'Ending', means: 'If you just end it, your drafts and your pass are kept.' };
+  const counts = passed ? 'nothing in this attempt counts, not even its pass' : 'the attempt doesn’t count at all';
+  return { act: 'Give up', underWay: 'Giving up', means: `If you give up, your drafts are kept but ${counts}.` };
 }

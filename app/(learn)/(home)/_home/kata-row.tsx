@@ -44,6 +44,14 @@ export function KataRow({ kata, number, summary, now, children }: KataRowProps) 
         <p className="mt-0.5 text-12 text-ink-3">
           {kata.languages.length > 0 ? kata.languages.map((one) => languageNames[one]).join(', ') : 'Prose'}
           {!requiredKatas.includes(kata.slug) && ' · Optional'}
+          {kata.languages.length > 0 && summary.passed > 0 && !summary.running && (
+            <>
+              {' · '}
+              <Link href={`/katas/${kata.slug}/passed#solutions`} prefetch={false}>
+                Other solutions<span className="sr-only"> of {kata.title}</span>
+              </Link>
+            </>
+          )}
         </p>
       </div>
       <Facts kata={kata} summary={summary} />
@@ -87,7 +95,7 @@ function Ways({ kata, summary }: { kata: Kata; summary: KataSummary }) {
 function wayOf(kata: Kata, { running, passed, again, mode }: KataSummary): { act: string; start: string | null } {
   if (running) return { act: 'Continue', start: null };
   if (kata.languages.length === 0) return { act: 'Choose incident', start: null };
-  if (passed === 0) return { act: 'Start timed', start: 'timed' };
+  if (passed === 0) return { act: 'Open kata', start: 'timed' };
   const due = again.kind === 'scheduled' && again.due;
   return due && mode === 'from-memory' ? { act: 'From memory', start: mode } : { act: 'Repeat', start: 'timed' };
 }

@@ -4,6 +4,7 @@ import { buttonClass } from '../../../_ui/button.tsx';
 import type { Violation } from '../../../../grader/contract/verdict.ts';
 import { exchange } from '../../../_ui/space-time/exchange.ts';
 import { SpaceTimeThumbnail } from '../../../_ui/space-time/thumbnail.tsx';
+import { Seal } from '../../../_ui/standing/seal.tsx';
 import type { NextStep } from './next-step.ts';
 import { nextWords } from './next-words.tsx';
 
@@ -15,7 +16,9 @@ export function NextPanel({ next, violation }: { next: NextStep; violation: Viol
       className="mt-5 mb-2 flex items-center gap-6 rounded-2 border border-line bg-panel px-5 py-4 max-wide:-mx-4 max-wide:mt-4 max-wide:flex-col max-wide:items-stretch max-wide:gap-3 max-wide:rounded-none max-wide:border-x-0 max-wide:px-4"
     >
       <div className="flex-none max-wide:order-2 max-wide:self-center">
-        {violation ? (
+        {next.kind === 'complete' ? (
+          <Seal />
+        ) : violation ? (
           <SpaceTimeThumbnail title="Space-time diagram of the counterexample" {...violation.counterexample} />
         ) : (
           <SpaceTimeThumbnail title="Space-time diagram of three processes" trace={exchange} />

@@ -14,12 +14,12 @@ import {
 import { summariseKata } from './kata-summary.ts';
 import { nextStep } from './next-step.ts';
 
-function next(records: StandingRecord[], now = new Date(0), more: AttemptRecord[] = []) {
+function next(records: StandingRecord[], now = new Date(0), more: AttemptRecord[] = [], record: string | null = null) {
   const attempts = [...new Set([...records.flatMap((record) => record.attempt ?? []), ...more])];
   const summaries = Object.fromEntries(
     allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, records }, now)]),
   );
-  return nextStep({ katas: allOpen, summaries, records, step: standingOf(records, allOpen).next });
+  return nextStep({ katas: allOpen, summaries, records, step: standingOf(records, allOpen).next, record });
 }
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 
@@ -51,7 +51,7 @@ test('an attempt whose clock runs comes before everything else', () => {
   expect(next([judged], into(running, 5), [running])).toMatchObject({ kind: 'running', attempt: { id: running.id } });
 });
 
-test('with everything met the kata that is due the longest is repeated, from memory', () => {
+test('with everything met the record comes first, and then the kata that has been due the longest', () => {
   const paid = attempt('idempotent-payments', 'timed');
   const sitting = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const all = [
@@ -65,10 +65,11 @@ test('with everything met the kata that is due the longest is repeated, from mem
     ...allOpen.map(({ slug }) => explanation(slug, { review: accepted })),
   ].toSorted((a, b) => a.at.getTime() - b.at.getTime());
   const inTenYears = new Date('2037-01-01');
-  expect(next(all, inTenYears)).toMatchObject({
+  expect(next(all, inTenYears)).toMatchObject({ kind: 'complete', record: null });
+  expect(next(all, inTenYears, [], 'token')).toMatchObject({
     kind: 'repeat',
     kata: { slug: 'idempotent-payments' },
     mode: 'from-memory',
   });
-  expect(next(all, all[0]!.at)).toMatchObject({ kind: 'advance', kata: null, step: { kind: 'repeat' } });
+  expect(next(all, all[0]!.at, [], 'token')).toMatchObject({ kind: 'complete', record: 'token' });
 });

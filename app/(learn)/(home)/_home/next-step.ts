@@ -11,6 +11,8 @@ export type NextStep =
   | { kind: 'await'; kata: Kata; submission: SubmissionRecord }
   /** What the standing asks for. `mend`: the newest submission of its kata, where that did not pass and none before it did. */
   | { kind: 'advance'; step: NextBestStep; kata: Kata | null; first: boolean; mend: SubmissionRecord | null }
+  /** All five requirements are met. `record`: the token of the learner's record of completion, once they have one. */
+  | { kind: 'complete'; step: NextBestStep; record: string | null }
   /** The standing asks for nothing that can be done now, and this kata is the longest due. */
   | { kind: 'repeat'; kata: Kata; mode: 'timed' | 'from-memory' };
 
@@ -20,9 +22,11 @@ export interface Situation {
   /** Oldest first. */
   records: readonly StandingRecord[];
   step: NextBestStep;
+  /** The token of the learner's record of completion. */
+  record: string | null;
 }
 
-export function nextStep({ katas, summaries, records, step }: Situation): NextStep {
+export function nextStep({ katas, summaries, records, step, record }: Situation): NextStep {
   const open = katas.filter((kata) => kata.status === 'open');
   for (const kata of open) {
     const attempt = summaries[kata.slug]?.running;
@@ -31,10 +35,12 @@ export function nextStep({ katas, summaries, records, step }: Situation): NextSt
   const newest = records.findLast((record) => record.kind === 'submission');
   const newestKata = open.find(({ slug }) => slug === newest?.kata);
   if (newest && newestKata && isBeingJudged(newest)) return { kind: 'await', kata: newestKata, submission: newest };
-  if (step.kata === null) {
+  // The record comes before any repetition, until the learner has one.
+  if (step.kata === null && (step.kind !== 'complete' || record !== null)) {
     const due = longestDue(open, summaries);
     if (due) return { kind: 'repeat', kata: due, mode: summaries[due.slug]!.mode };
   }
+  if (step.kind === 'complete') return { kind: 'complete', step, record };
   const kata = open.find(({ slug }) => slug === step.kata) ?? null;
   return { kind: 'advance', step, kata, first: records.length === 0, mend: kata && toMend(kata, summaries, records) };
 }

@@ -48,7 +48,7 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
       };
     case 'repeat': {
       const { kata, mode } = next;
-      const word = mode === 'from-memory' ? 'From memory' : 'Start timed';
+      const word = mode === 'from-memory' ? 'From memory' : 'Open kata';
       return {
         title: `Due: ${kata.title}`,
         text: 'Rebuild it from scratch and it will stick.',
@@ -57,6 +57,14 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
           practise(kata.slug),
         ],
       };
+    }
+    case 'complete': {
+      const { step, record } = next;
+      const act =
+        record === null
+          ? { href: step.href, word: step.act }
+          : { href: `/records/${record}`, word: 'View your record' };
+      return { title: step.title, text: step.text, acts: [{ ...act, look: 'primary' }] };
     }
     case 'advance':
       return advance(next, violation);

@@ -4,7 +4,8 @@ import type { Standing } from '../../../../content/standing.ts';
 import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
 
-export function StandingPanel({ standing }: { standing: Standing }) {
+/** `record`: the token of the learner's record of completion. */
+export function StandingPanel({ standing, record }: { standing: Standing; record: string | null }) {
   const { met, waiting, requirements } = standing;
   return (
     <section aria-labelledby="standing">
@@ -26,6 +27,11 @@ export function StandingPanel({ standing }: { standing: Standing }) {
               ,<br />
               {waiting} awaiting review
             </>
+          )}
+          {(record !== null || met === requirements.length) && (
+            <Link className="block" href={record === null ? standing.next.href : `/records/${record}`} prefetch={false}>
+              Record of completion
+            </Link>
           )}
         </p>
       </div>

@@ -2,8 +2,10 @@
 /** What the workbench asks around an attempt: how it ends, what begins next, which of two drafts is kept. */
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/argument.ts';
+import { isGivenUp } from '../../../../content/evidence.ts';
 import { requiredKatas } from '../../../../content/required-katas.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { DivergedDialog } from '../../../_ui/attempt/diverged-dialog.tsx';
 import { EndDialog, type EndAs } from '../../../_ui/attempt/end-dialog.tsx';
@@ -27,6 +29,7 @@ interface AttemptDialogsProps {
 
 export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: AttemptDialogsProps) {
   const { attempt, solution, row } = props;
+  const router = useRouter();
   const { draft } = solution;
   const { sync } = draft.kept;
   /** What waits for the last save: said at once, as that may take its time. */
@@ -47,7 +50,9 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
     // What is handed in is what the server has: all of it, first. And what is given up stays in the history, if it can.
     const unsaved = await saveFor(as);
     if (as === 'handed-in' && unsaved !== null) return attempt.refuse(unsaved);
-    if (await attempt.end(as)) onAsk(null);
+    if (!(await attempt.end(as))) return;
+    onAsk(null);
+    if (row?.passed && !isGivenUp({ mode: row.mode, end: as })) router.push(`/katas/${kata.slug}/passed`);
   };
   const start = async (mode: Mode) => {
     // The practice that this ends keeps all of it, too.
@@ -69,6 +74,8 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
     return (
       <EndDialog
         standing={standingOf(kata, row, solution)}
+        practice={attempt.sitting?.mode === 'practice'}
+        passed={row?.passed != null}
         ending={attempt.ending ?? (isEnd(savingFor) ? savingFor : null)}
         refusal={attempt.refusal}
         onEnd={(as) => void end(as)}

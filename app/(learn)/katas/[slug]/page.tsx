@@ -12,6 +12,8 @@ import { requestRun, submitSolution } from '../../../_server/submission/actions.
 import { readAsked } from './asked.ts';
 import { Markdown } from './markdown.tsx';
 import { layoutCookie, readLayout } from './pane-layout.ts';
+import { attemptsMax } from './result.ts';
+import { selectOnward } from './select-onward.ts';
 import { selectShown } from './select-shown.ts';
 import { sittingOf, workOf } from './sitting-of.ts';
 import { Workbench } from './workbench.tsx';
@@ -20,9 +22,6 @@ interface WorkbenchPageProps {
   params: Promise<{ slug: string }>;
   searchParams: Promise<Partial<Record<'submission' | 'start' | 'language', string | string[]>>>;
 }
-
-/** More than a personal best and "the third attempt" need. */
-const attemptsMax = 200;
 
 const actions = {
   start: startAttempt,
@@ -70,6 +69,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         }
       }
       attempts={attempts}
+      onward={await selectOnward(actor, attempts[0])}
       extraMinutes={extraMinutes}
       asked={asked}
       layout={readLayout(cookieStore.get(layoutCookie)?.value)}

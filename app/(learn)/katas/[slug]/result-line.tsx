@@ -3,8 +3,12 @@
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/argument.ts';
 import type { Prose } from '../../../../grader/contract/draft.ts';
+import type { SubmissionState } from '../../../../grader/contract/progress.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import { RequirementRing } from '../../../_ui/standing/ring.tsx';
+import type { Followed } from '../../../_ui/verdict/errand.ts';
 import { passedSentence } from './result.ts';
+import type { Onward } from './select-onward.ts';
 import { argumentOf } from './use-solution.ts';
 
 interface ResultLineProps {
@@ -13,21 +17,45 @@ interface ResultLineProps {
   kata: Kata;
   attempts: readonly AttemptRow[];
   prose: Prose | null;
+  onward: Onward | null;
+  /** The submission whose verdict is shown below. */
+  below: Followed<SubmissionState> | null;
 }
 
-export function ResultLine({ row, kata, attempts, prose }: ResultLineProps) {
+export function ResultLine({ row, kata, attempts, prose, onward, below }: ResultLineProps) {
   const sentence = row && passedSentence(row, attempts);
-  if (!row || !sentence) return null;
+  if (!row?.passed || !sentence) return null;
   const check = kata.prose === 'argument' ? checkArgument({ argument: argumentOf(prose) }) : null;
   const open = row.state.kind === 'open';
+  const met = onward?.states.filter((state) => state === 'met').length;
+  const verdict = below?.state.kind === 'done' ? below.state.verdict.kind : null;
+  const failed = verdict !== null && verdict !== 'passed' && verdict !== 'internal-error';
   return (
-    <p className={`note mb-4 ${row.passed?.inTime ? 'note-held' : 'note-ochre'}`} role="status" data-result="passed">
-      <span>
+    <div
+      className={`note mb-4 items-center ${failed ? '' : row.passed.inTime ? 'note-held' : 'note-ochre'}`}
+      role="status"
+      data-result="passed"
+    >
+      {onward?.achieved && !failed && (
+        <span className="flex-none *:size-14">
+          <RequirementRing
+            states={onward.states}
+            label={`${met} of ${onward.states.length} requirements met`}
+            size="small"
+          />
+        </span>
+      )}
+      <p>
+        {failed ? (
+          <b className="block">The submission below didn’t pass, but your pass stands. </b>
+        ) : (
+          onward?.achieved && <b className="block">{onward.achieved} </b>
+        )}
         {sentence}
         {open && check?.kind === 'too-short' && ` You still need to finish the argument (${check.message}).`}
         {open && check?.kind === 'too-long' && ` ${check.message}`}
-        {open && (check === null || check.kind === 'ready') && ' End the attempt when you are done.'}
-      </span>
-    </p>
+        {open && (check === null || check.kind === 'ready') && ' End the attempt to see what comes next.'}
+      </p>
+    </div>
   );
 }

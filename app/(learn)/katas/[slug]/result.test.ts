@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { requirementsOf } from '../../../../content/standard.ts';
+import { attempt, submission } from '../../../../content/testing/standing-records.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import { endSentence, passedSentence, personalBestMs } from './result.ts';
+import { endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');
 const minute = 60_000;
@@ -41,6 +43,26 @@ test('overtime and practice are kept, and said not to count', () => {
   expect(passedSentence(row('a', passedAfter(23, false)), [])).toMatch(/^Passed in overtime, 3:00 after the deadline/);
   expect(passedSentence(row('a', { mode: 'practice', deadlineAt: null }), [])).toMatch(/^Passed in practice/);
   expect(passedSentence(row('a', { passed: null }), [])).toBeNull();
+});
+
+test('a given-up attempt claims no pass, but practice that was merely ended keeps its own', () => {
+  const state = { kind: 'ended', end: 'abandoned', endedAt: at(15) } as const;
+  expect(passedSentence(row('a', { state }), [])).toBe('Its pass doesn’t count.');
+  expect(personalBestMs([row('a', { state })])).toBeNull();
+  const practice = row('a', { state, mode: 'practice', deadlineAt: null });
+  expect(`${endSentence(practice)} ${passedSentence(practice, [])}`).toMatch(
+    /^You ended the attempt.*Passed in practice/,
+  );
+});
+
+test('a pass says what it does for the standard, if it does anything', () => {
+  const said = (kata: string, mode: 'timed' | 'practice') => {
+    const pass = submission(attempt(kata, mode));
+    return requirementSentence(requirementsOf([pass]), pass.attempt.id);
+  };
+  expect(said('raft-election', 'timed')).toBe('The second requirement is met.');
+  expect(said('logical-clocks', 'timed')).toBe('This counts towards the first requirement.');
+  expect(said('raft-election', 'practice')).toBeNull();
 });
 
 test('neither practice nor overtime makes a personal best', () => {

@@ -1,15 +1,22 @@
 /** What an attempt has come to, in a sentence. Pure. */
+import { isGivenUp } from '../../../../content/evidence.ts';
+import type { RequirementStanding } from '../../../../content/standing.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
+import { ordinal } from '../../../_ui/attempt/mode-words.ts';
+
+/** How many attempts a page reads: more than a personal best needs. */
+export const attemptsMax = 200;
+
+const wasGivenUp = ({ mode, state }: AttemptRow): boolean =>
+  isGivenUp({ mode, end: state.kind === 'ended' ? state.end : null });
 
 const counted = (value: number, noun: string) => `${value} ${noun}${value === 1 ? '' : 's'}`;
 
 /** Attempts that count: with a clock, passed within its limit, and not given up. Milliseconds of the quickest; null where there is none. */
 export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
-  const times = attempts.flatMap(({ mode, passed, state }) =>
-    mode !== 'practice' && passed?.inTime && !(state.kind === 'ended' && state.end === 'abandoned')
-      ? [passed.usedMs]
-      : [],
+  const times = attempts.flatMap((one) =>
+    one.mode !== 'practice' && one.passed?.inTime && !wasGivenUp(one) ? [one.passed.usedMs] : [],
   );
   return times.length === 0 ? null : Math.min(...times);
 }
@@ -18,6 +25,7 @@ export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
 export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRow[]): string | null {
   const { passed, mode, startedAt, deadlineAt } = attempt;
   if (passed === null) return null;
+  if (wasGivenUp(attempt)) return 'Its pass doesn’t count.';
   const sentences: string[] = [];
   if (mode === 'practice' || deadlineAt === null)
     sentences.push('Passed in practice mode. The result is saved but doesn’t count.');
@@ -40,6 +48,16 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
   return [...sentences, hintsSentence(attempt.hintsOpened)].join(' ');
 }
 
+/** "The second requirement is met." Null if the attempt counts towards none. */
+export function requirementSentence(requirements: readonly RequirementStanding[], attempt: string): string | null {
+  const served = requirements.find(({ evidence }) =>
+    evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
+  );
+  if (served === undefined) return null;
+  const name = `${ordinal(served.requirement.number)} requirement`;
+  return served.state === 'met' ? `The ${name} is met.` : `This counts towards the ${name}.`;
+}
+
 export const hintsSentence = (hints: number): string =>
   hints === 0 ? 'No hints used.' : `${counted(hints, 'hint')} used.`;
 
@@ -56,6 +74,7 @@ export function endSentence(attempt: AttemptRow): string {
     case 'expired':
       return `Time ran out${expiredWords(attempt, tries)}.${argument === 'unfinished' ? unfinishedWords : ''}`;
     case 'abandoned':
+      if (attempt.mode === 'practice' && attempt.passed) return `You ended the attempt; ${tries}.`;
       return `You gave up; ${tries}. Your drafts are in your history.`;
   }
 }

@@ -1,5 +1,6 @@
 'use client';
-/** In the editor's place while no attempt is open: how the last one ended, and the ways to begin the next. */
+/** In the editor's place while no attempt is open: how the last one ended, the standard's next step, and the ways to begin again. */
+import Link from 'next/link';
 import { useActionState, useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { requiredKatas } from '../../../../content/required-katas.ts';
@@ -12,14 +13,17 @@ import type { Asked } from './asked.ts';
 import { useLeftBehind, type CompareCopy } from '../../../_ui/attempt/use-left-behind.ts';
 import type { Mode } from '../../../_ui/attempt/sitting.ts';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
+import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { languageNames } from './language-names.ts';
 import { endSentence, passedSentence, personalBestMs } from './result.ts';
+import type { Onward } from './select-onward.ts';
 import type { AttemptInHand } from './use-attempt.ts';
 
 interface StartPanelProps {
   account: string;
   kata: Kata;
   attempts: readonly AttemptRow[];
+  onward: Onward | null;
   attempt: AttemptInHand;
   /** The mode and the language that a link asked for. */
   asked: Asked;
@@ -38,6 +42,7 @@ export function StartPanel({
   account,
   kata,
   attempts,
+  onward,
   attempt,
   asked,
   onOvertime,
@@ -69,6 +74,9 @@ export function StartPanel({
     }
     await attempt.start(mode, behind.carry);
   };
+  // A link that asked for a mode has chosen the next step already.
+  const step = asked.mode === null ? onward?.step : null;
+  const leadsOn = Boolean(step && last?.passed && onward?.solutions);
   const starting = attempt.starting ?? waiting;
   return (
     <section className="pane h-full" aria-label="Start" id="editor">
@@ -80,7 +88,12 @@ export function StartPanel({
           {last && (
             <div className="note mb-4 flex-wrap" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
               <span className="grow">
-                <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)}
+                <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)}{' '}
+                {onward?.solutions && (
+                  <Link href={`/katas/${kata.slug}/passed#solutions`} prefetch={false}>
+                    See other solutions
+                  </Link>
+                )}
               </span>
               {onOvertime && (
                 <AskForm fields={{ start: 'overtime' }} onAsk={onOvertime}>
@@ -89,6 +102,7 @@ export function StartPanel({
               )}
             </div>
           )}
+          {step && <NextStepNote step={step} primary={leadsOn} className="mb-4 border-b border-line pb-4" />}
           <p className="text-13 text-ink-2">
             {kata.title} has a time limit of {kata.limitMinutes} minutes{extraText(extraMinutes)}.
             {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`} The clock runs on the server. Your work is
@@ -107,7 +121,7 @@ export function StartPanel({
             starting={starting}
             onStart={(mode) => void start(mode)}
             post={{ action: post, fields: { kata: kata.slug, ...(asked.language && { language: asked.language }) } }}
-            primary
+            primary={!leadsOn}
             asked={asked.mode}
           />
           <p className={waiting ? 'mt-3 text-13 text-ink-2' : 'sr-only'} role="status">

@@ -27,6 +27,7 @@ import { PaneSwitch } from './pane-switch.tsx';
 import { Panes, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
 import { ResultLine } from './result-line.tsx';
+import type { Onward } from './select-onward.ts';
 import type { ShownSubmission } from './select-shown.ts';
 import { StartPanel, type PostStart } from './start-panel.tsx';
 import { useAttempt, type AttemptActions } from './use-attempt.ts';
@@ -51,6 +52,7 @@ export interface WorkbenchProps {
   texts: { prompt: ReactNode; contract: ReactNode; hints: readonly ReactNode[] } | null;
   /** Of this kata, newest first. */
   attempts: readonly AttemptRow[];
+  onward: Onward | null;
   /** What this learner has beyond the kata's limit, in advance. */
   extraMinutes: number;
   /** By the address: offered first, never started by itself. */
@@ -215,6 +217,7 @@ function Bench({ account, kata, actions, arrivals, ...props }: WorkbenchProps & 
                 account={account}
                 kata={kata}
                 attempts={props.attempts}
+                onward={props.onward}
                 attempt={attempt}
                 asked={props.asked}
                 extraMinutes={props.extraMinutes}
@@ -230,7 +233,16 @@ function Bench({ account, kata, actions, arrivals, ...props }: WorkbenchProps & 
               onTab={setTab}
               submission={judging.submission}
               run={judging.runErrand}
-              result={<ResultLine row={row} kata={kata} attempts={props.attempts} prose={solution.prose} />}
+              result={
+                <ResultLine
+                  row={row}
+                  kata={kata}
+                  attempts={props.attempts}
+                  prose={solution.prose}
+                  onward={props.onward}
+                  below={judging.submission.followed}
+                />
+              }
               submissions={props.submissions}
               schedules={kata.schedules}
               linksOf={linksOf}

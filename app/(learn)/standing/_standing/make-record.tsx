@@ -27,7 +27,7 @@ export function MakeRecord() {
         Create a page with your name and evidence to print or share. Anyone with the link can view it until you withdraw
         it.
       </p>
-      <Button aria-disabled={pending} onClick={make}>
+      <Button look="primary" aria-disabled={pending} onClick={make}>
         Create record
       </Button>
       {refusal && (

@@ -19,16 +19,20 @@ export function StandingSide({ standing }: { standing: Standing }) {
           <span className="text-ink-3">of {requirements.length} met</span>
         </p>
       </div>
-      <section aria-labelledby="next-step" className="print:hidden">
-        <h2 id="next-step" className="text-14">
-          Suggested next step
-        </h2>
-        <p className="mt-1">{next.title}</p>
-        <p className="mb-3 text-ink-2">{next.text}</p>
-        <Link href={next.href} className={buttonClass({ look: 'primary' })}>
-          {next.act}
-        </Link>
-      </section>
+      {next.kind === 'complete' ? (
+        <RecordActions standing={standing} />
+      ) : (
+        <section aria-labelledby="next-step" className="print:hidden">
+          <h2 id="next-step" className="text-14">
+            Suggested next step
+          </h2>
+          <p className="mt-1">{next.title}</p>
+          <p className="mb-3 text-ink-2">{next.text}</p>
+          <Link href={next.href} className={buttonClass({ look: 'primary' })}>
+            {next.act}
+          </Link>
+        </section>
+      )}
       <section aria-labelledby="distinctions">
         <h2 id="distinctions" className="border-b border-line-strong pb-1.5 text-14">
           Distinctions
@@ -39,7 +43,7 @@ export function StandingSide({ standing }: { standing: Standing }) {
           ))}
         </ul>
       </section>
-      <RecordActions standing={standing} />
+      {next.kind !== 'complete' && <RecordActions standing={standing} />}
     </div>
   );
 }

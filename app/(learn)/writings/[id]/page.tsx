@@ -5,10 +5,12 @@ import { requireActor } from '../../../_server/account/session.ts';
 import { quotedIn } from '../../../_server/publication/queries.ts';
 import { submitSelfAssessment } from '../../../_server/review/actions.ts';
 import { selectOptionalLeisureDraft } from '../../../_server/review/leisure-drafts.ts';
-import { selectOptionalWriting } from '../../../_server/review/queries.ts';
+import { selectOptionalWriting, type WritingDetail } from '../../../_server/review/queries.ts';
+import { selectNextStep } from '../../../_server/standing/progress.ts';
 import { otherDraft } from '../../../_ui/attempt/save-draft.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { WritingDesk } from './_writing/writing-desk.tsx';
 
 interface WritingPageProps {
@@ -24,6 +26,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
   if (!writing.own) redirect(`/reviews/${writing.id}`);
   const quoted = await quotedIn(writing);
   const draft = await selectOptionalLeisureDraft(actor, { kind: 'assessment', writing: writing.id });
+  const step = isSettled(writing) ? await selectNextStep(actor) : null;
   return (
     <div className="app">
       <TopBar person={actor} />
@@ -36,6 +39,11 @@ export default async function WritingPage({ params }: WritingPageProps) {
         quoted={quoted}
         onAssess={submitSelfAssessment}
       />
+      {step && <NextStepNote step={step} primary className="flex-none border-t border-line bg-page px-4 py-3" />}
     </div>
   );
 }
+
+/** The writer has nothing left to do about this text. */
+const isSettled = ({ state, may }: WritingDetail): boolean =>
+  state.kind === 'accepted' || (state.kind === 'waiting' && !may.selfAssess);

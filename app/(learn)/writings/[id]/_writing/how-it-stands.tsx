@@ -55,6 +55,8 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
           <p className="mt-1 text-13 text-ink-2">
             {may.selfAssess && rubric === null ? (
               'The key is hidden while you have an open attempt at the same task. Assess your work after that attempt ends.'
+            ) : may.selfAssess && bare ? (
+              'You aren’t in a cohort, so you assess your own work.'
             ) : may.selfAssess ? (
               <>
                 You aren’t in a cohort, so you assess your own work. Compare your text with the key, line by line. Press{' '}

@@ -40,7 +40,8 @@ export function WritingDesk({ account, writing, draft: server, name, quoted, onA
   useFreshPage();
   const { rubric, reviews, may, text } = writing;
   const latest = reviews.at(-1);
-  const [front, setFront] = useState<'text' | 'key'>('text');
+  // A phone shows one pane: the one with something to do, or with the outcome.
+  const [front, setFront] = useState<'text' | 'key'>(may.selfAssess || latest ? 'key' : 'text');
   const assessing = may.selfAssess && rubric !== null;
   const work = useLeisureDraft({
     account,

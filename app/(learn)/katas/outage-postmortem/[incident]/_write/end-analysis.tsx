@@ -37,17 +37,17 @@ export function EndAnalysis({ findings, ending, refusal, onEnd, onClose }: EndAn
           </p>
         )}
         <p className="mt-4 flex flex-wrap gap-2">
+          <Button look={ready ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
+            Keep working
+          </Button>
+          <Button look="ghost" className="wide:mr-auto" disabled={ending !== null} onClick={() => onEnd('abandoned')}>
+            Give up
+          </Button>
           {ready && (
-            <Button look="primary" data-first-focus disabled={ending !== null} onClick={() => onEnd('handed-in')}>
+            <Button look="primary" disabled={ending !== null} onClick={() => onEnd('handed-in')}>
               {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
             </Button>
           )}
-          <Button look={ready ? 'ghost' : 'plain'} disabled={ending !== null} onClick={() => onEnd('abandoned')}>
-            Give up
-          </Button>
-          <Button look={ready ? 'plain' : 'primary'} data-first-focus={ready ? undefined : true} onClick={onClose}>
-            Keep working
-          </Button>
         </p>
       </div>
     </Modal>

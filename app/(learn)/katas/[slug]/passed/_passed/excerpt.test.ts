@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { excerptOf, linesOf, linesWith } from './excerpt.ts';
+
+test('the excerpt shows the place where the learner deals most with the subject', () => {
+  expect(excerptOf(100, [5, 60, 62, 65, 90], 10)).toEqual({ first: 58, last: 67 });
+  expect(excerptOf(100, [5, 60], 10)).toEqual({ first: 3, last: 12 });
+});
+
+test('it stays within the file, and starts at the top if nothing is marked', () => {
+  expect(excerptOf(100, [99], 10)).toEqual({ first: 91, last: 100 });
+  expect(excerptOf(4, [3], 10)).toEqual({ first: 1, last: 4 });
+  expect(excerptOf(100, [], 10)).toEqual({ first: 1, last: 10 });
+});
+
+test('only code is marked, whatever the line endings', () => {
+  const lines = linesOf('import { save } from "x";\r\n  // save first\r/** save */\n  save();\n\n');
+  expect(lines).toHaveLength(4);
+  expect(linesWith(lines, ['save'])).toEqual([4]);
+});

@@ -1,0 +1,47 @@
+'use client';
+/** Numbered source lines, some of them marked. The text comes with the page and the colours follow. */
+import { useEffect, useState, type CSSProperties } from 'react';
+import type { Token } from './colour-lines.ts';
+import type { Excerpt } from './excerpt.ts';
+
+interface ListingProps {
+  /** The whole file: colours depend on what comes before the excerpt. */
+  lines: readonly string[];
+  marked: readonly number[];
+  excerpt: Excerpt;
+}
+
+export function Listing({ lines, marked, excerpt: { first, last } }: ListingProps) {
+  const [coloured, setColoured] = useState<{ text: string; tokens: Token[][] } | null>(null);
+  const text = lines.join('\n');
+  useEffect(() => {
+    let gone = false;
+    import('./colour-lines.ts').then(
+      ({ colourLines }) => gone || setColoured({ text, tokens: colourLines(text.split('\n')) }),
+      // Plain text will do.
+      () => undefined,
+    );
+    return () => void (gone = true);
+  }, [text]);
+  const tokens = coloured?.text === text ? coloured.tokens : null;
+  const marks = new Set(marked);
+  return (
+    <code className="listing" translate="no">
+      {lines.slice(first - 1, last).map((line, offset) => {
+        const number = first + offset;
+        const Line = marks.has(number) ? 'mark' : 'span';
+        const indent = { '--indent': Math.min(line.length - line.trimStart().length, 12) } as CSSProperties;
+        return (
+          <Line key={number} data-line={number} style={indent}>
+            {tokens?.[number - 1]?.map(({ text: part, className }, index) => (
+              <span key={index} className={className}>
+                {part}
+              </span>
+            )) ?? line}
+            {'\n'}
+          </Line>
+        );
+      })}
+    </code>
+  );
+}

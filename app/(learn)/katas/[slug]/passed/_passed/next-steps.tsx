@@ -1,0 +1,44 @@
+/** What the standard still asks, best step first. The first button is the page's only filled one. */
+import Link from 'next/link';
+import { nextBestStep, nextSteps } from '../../../../../../content/next-best-step.ts';
+import type { Progress } from '../../../../../_server/standing/progress.ts';
+import { buttonClass } from '../../../../../_ui/button.tsx';
+import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
+import { RequirementGlyph, requirementWord } from '../../../../../_ui/standing/requirement-state.tsx';
+
+/** More would push the solutions off the screen, and Standing lists everything. */
+const stepsMax = 3;
+
+export function NextSteps({ progress: { byDate, katas }, kata }: { progress: Progress; kata: string }) {
+  const steps = nextSteps(byDate, katas, kata).slice(0, stepsMax);
+  return (
+    <section aria-labelledby="asks" className="mt-6">
+      <div className="side-head">
+        <h2 id="asks">{steps.length > 0 ? 'What the standard asks next' : 'The standard'}</h2>
+        <Link className="text-12" href="/standing">
+          Standing
+        </Link>
+      </div>
+      {steps.length === 0 ? (
+        <NextStepNote step={nextBestStep(byDate, katas)} primary className="border-b border-line py-3" />
+      ) : (
+        <ol className="asks">
+          {steps.map(({ standing, step }, index) => (
+            <li key={standing.requirement.number}>
+              <RequirementGlyph state={standing.state} />
+              <div>
+                <h3>{step.title}</h3>
+                <p>{step.text}</p>
+              </div>
+              <span className="num text-13 text-ink-3">{requirementWord(standing)}</span>
+              <Link href={step.href} className={buttonClass({ look: index === 0 ? 'primary' : 'plain' })}>
+                {step.act}
+                <span className="sr-only">: {step.title}</span>
+              </Link>
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}

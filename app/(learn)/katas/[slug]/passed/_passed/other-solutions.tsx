@@ -1,0 +1,72 @@
+/** One of the kata's solutions beside the learner's own, under the sentence that sets it apart. */
+import Link from 'next/link';
+import type { KataSolution } from '../../../../../_server/solution/queries.ts';
+import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
+import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
+import { counted } from '../../../../../_ui/verdict/words.ts';
+import { languageNames } from '../../language-names.ts';
+import { excerptOf, linesOf, linesWith } from './excerpt.ts';
+import { Listing } from './listing.tsx';
+import type { Passed } from './load-passed.ts';
+import { SolutionList } from './solution-list.tsx';
+
+interface OtherSolutionsProps extends Pick<Passed, 'solutions' | 'own'> {
+  /** An id from the address. If it names no solution, the first one in the learner's language is shown. */
+  chosen: string | null;
+  /** Whole files rather than excerpts. */
+  whole: boolean;
+}
+
+const excerptLines = 16;
+
+export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherSolutionsProps) {
+  const isOwnLanguage = ({ language }: KataSolution) => Number(language === own.language);
+  const solutions = listed.toSorted((a, b) => isOwnLanguage(b) - isOwnLanguage(a));
+  const other = solutions.find(({ id }) => id === chosen) ?? solutions[0];
+  if (other === undefined) return null;
+  const hrefOf = ({ id }: KataSolution, all: boolean) => `?solution=${id}${all ? '&whole=1' : ''}`;
+  const items = solutions.map((one) => ({
+    href: hrefOf(one, whole),
+    title: one.title,
+    about: `${one.style}, ${languageNames[one.language]}`,
+  }));
+  const ownLines = linesOf(visibleText(own.source));
+  const sides = [
+    { name: 'Yours', language: own.language, lines: ownLines, marked: linesWith(ownLines, other.yours) },
+    { name: other.title, language: other.language, lines: linesOf(other.source), marked: other.marked },
+  ];
+  return (
+    <section aria-labelledby="solutions" className="mt-8">
+      <div className="side-head">
+        <h2 id="solutions">Other ways to write it</h2>
+        <span className="text-12 text-ink-3">All pass the same rules</span>
+      </div>
+      <div className="beside">
+        <SolutionList items={items} current={solutions.indexOf(other)} />
+        <p className="differs" aria-live="polite">
+          <WithCode>{other.differs}</WithCode>
+        </p>
+        <p className="beside-tools">
+          <Link href={hrefOf(other, !whole)} prefetch={false} scroll={false} replace>
+            {whole ? 'Show excerpts' : 'Compare the whole files'}
+          </Link>
+          <span className="max-wide:hidden">
+            <kbd translate="no">[</kbd> <kbd translate="no">]</kbd> another solution
+          </span>
+        </p>
+        {sides.map(({ name, language, lines, marked }, index) => (
+          <figure key={index}>
+            <figcaption>
+              <b>{name}</b>, {languageNames[language]}, {counted(lines.length, 'line')}
+            </figcaption>
+            <Listing
+              lines={lines}
+              marked={marked}
+              excerpt={excerptOf(lines.length, marked, whole ? lines.length : excerptLines)}
+            />
+          </figure>
+        ))}
+      </div>
+    </section>
+  );
+}

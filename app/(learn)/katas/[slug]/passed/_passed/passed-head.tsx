@@ -1,0 +1,58 @@
+/** The pass in two lines, beside the learner's standing. */
+import Link from 'next/link';
+import type { Kata } from '../../../../../../content/kata.ts';
+import { findRule } from '../../../../../../content/read-rules.ts';
+import { attemptName } from '../../../../../_ui/attempt/mode-words.ts';
+import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
+import { StandingRing } from '../../../../../_ui/standing/ring.tsx';
+import { count } from '../../../../../_ui/verdict/words.ts';
+import { passedSentence } from '../../result.ts';
+import type { Passed } from './load-passed.ts';
+
+export function PassedHead({ kata, passed: { pass, verdict, attempts, progress } }: { kata: Kata; passed: Passed }) {
+  const { standing, read } = progress;
+  const row = attempts.find(({ id }) => id === pass.attempt.id);
+  const argument = read.records.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
+  return (
+    <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
+      <div className="min-w-0 grow basis-[30rem]">
+        <h1>{kata.title}, passed</h1>
+        <p className="mt-1 text-ink-2">
+          {attemptName(pass.attempt)}. {row && passedSentence(row, attempts)}
+        </p>
+        <p className="text-ink-2">
+          All {verdict.invariants} rules held in {count(verdict.schedules)} schedules.{' '}
+          {verdict.bonus.map((rule) => (
+            <Bonus key={rule} kata={kata.slug} rule={rule} word="earned" />
+          ))}
+          {verdict.bonusViolations.map(({ invariant }) => (
+            <Bonus key={invariant} kata={kata.slug} rule={invariant} word="missed" />
+          ))}
+        </p>
+        <p className="mt-1 flex flex-wrap gap-x-4 max-wide:leading-8">
+          <Link href={`/submissions/${pass.id}`}>See the verdict</Link>
+          {argument && <Link href={`/writings/${argument.id}`}>Your argument</Link>}
+          <Link href={`/katas/${kata.slug}`}>Back to the kata</Link>
+        </p>
+      </div>
+      <div className="flex items-center gap-4">
+        <StandingRing standing={standing} size="small" />
+        <p className="text-ink-2">
+          <b className="block text-20 text-ink">
+            {standing.met} of {standing.requirements.length}
+          </b>
+          requirements met
+        </p>
+      </div>
+    </header>
+  );
+}
+
+async function Bonus({ kata, rule, word }: { kata: string; rule: string; word: 'earned' | 'missed' }) {
+  const title = (await findRule(kata, rule))?.title ?? rule;
+  return (
+    <>
+      Bonus {word}: “<WithCode>{title}</WithCode>”.{' '}
+    </>
+  );
+}

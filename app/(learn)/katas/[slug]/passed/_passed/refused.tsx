@@ -1,0 +1,38 @@
+/** In place of the solutions, while the learner may not see them. */
+import Link from 'next/link';
+import type { Kata } from '../../../../../../content/kata.ts';
+import type { RefusedSolutions } from '../../../../../_server/solution/queries.ts';
+import { modeNames } from '../../../../../_ui/attempt/mode-words.ts';
+import { buttonClass } from '../../../../../_ui/button.tsx';
+import { EmptyRing } from '../../../../../_ui/empty-ring.tsx';
+
+export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
+  const { title, text, act } = wordsOf(kata, why);
+  return (
+    <div className="mx-auto mt-12 flex max-w-[44ch] flex-col items-center text-center" data-refused={why.kind}>
+      <EmptyRing />
+      <h1 className="mt-4 text-20 tracking-normal">{title}</h1>
+      <p className="mt-1 text-ink-2">{text}</p>
+      <Link href={`/katas/${kata.slug}`} className={buttonClass({ look: 'primary' }, 'mt-4')}>
+        {act}
+      </Link>
+    </div>
+  );
+}
+
+function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | 'act', string> {
+  switch (why.kind) {
+    case 'not-passed':
+      return {
+        title: 'Solutions open after a pass',
+        text: `Pass ${kata.title} in any mode to compare your code with other solutions.`,
+        act: 'Open kata',
+      };
+    case 'attempt-open':
+      return {
+        title: 'Solutions are hidden during an attempt',
+        text: `Your ${modeNames[why.attempt.mode].toLowerCase().replace(' ', '-')} attempt at ${kata.title} is still open. End it to see them.`,
+        act: 'Continue attempt',
+      };
+  }
+}

@@ -1,0 +1,51 @@
+/** After a pass: what it achieved, what the standard asks next, and other ways to write it. */
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { findKata } from '../../../../../content/catalogue.ts';
+import { requireActor } from '../../../../_server/account/session.ts';
+import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { KeepFresh } from './_passed/keep-fresh.tsx';
+import { loadPassed } from './_passed/load-passed.ts';
+import { NextSteps } from './_passed/next-steps.tsx';
+import { OtherSolutions } from './_passed/other-solutions.tsx';
+import { PassedHead } from './_passed/passed-head.tsx';
+import { Refused } from './_passed/refused.tsx';
+
+interface PassedPageProps {
+  params: Promise<{ slug: string }>;
+  searchParams: Promise<Partial<Record<'solution' | 'whole', string | string[]>>>;
+}
+
+export async function generateMetadata({ params }: PassedPageProps): Promise<Metadata> {
+  const kata = findKata((await params).slug);
+  return { title: kata && `Next steps and solutions: ${kata.title}` };
+}
+
+export default async function PassedPage({ params, searchParams }: PassedPageProps) {
+  const kata = findKata((await params).slug);
+  if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
+  const actor = await requireActor();
+  const [passed, { solution, whole }] = await Promise.all([loadPassed(actor, kata), searchParams]);
+  return (
+    <>
+      <TopBar person={actor} />
+      <KeepFresh />
+      <main id="main" tabIndex={-1} className="page outline-none">
+        {passed.kind === 'shown' ? (
+          <>
+            <PassedHead kata={kata} passed={passed} />
+            <NextSteps progress={passed.progress} kata={kata.slug} />
+            <OtherSolutions
+              solutions={passed.solutions}
+              own={passed.own}
+              chosen={typeof solution === 'string' ? solution : null}
+              whole={whole !== undefined}
+            />
+          </>
+        ) : (
+          <Refused kata={kata} why={passed} />
+        )}
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import type { AttemptRecord, SubmissionRecord } from '../../../content/standing-record.ts';
+import { afterDeadline, attempt, submission } from '../../../content/testing/standing-records.ts';
+import { accessToSolutions } from './policy.ts';
+
+const kata = 'raft-election';
+const open = { end: null, endedAt: null };
+const access = (records: SubmissionRecord[], ...attempts: AttemptRecord[]) =>
+  accessToSolutions(kata, { records, attempts: [...records.map((record) => record.attempt), ...attempts] });
+
+test.each(['failed', 'crashed', 'exhausted', 'rejected', 'internal-error', 'queued', 'running'] as const)(
+  'a submission that is %s opens no solution',
+  (outcome) => expect(access([submission(attempt(kata, 'timed'), { outcome })])).toEqual({ kind: 'not-passed' }),
+);
+
+test('nor does a pass of another kata, or one in a given-up attempt', () => {
+  expect(access([]).kind).toBe('not-passed');
+  expect(access([submission(attempt('logical-clocks', 'timed'))]).kind).toBe('not-passed');
+  expect(access([submission(attempt(kata, 'timed', { end: 'abandoned' }))]).kind).toBe('not-passed');
+});
+
+test('a pass opens them, in practice and overtime too, and the latest one stands beside them', () => {
+  const expired = attempt(kata, 'timed', { end: 'expired' });
+  const passes = [
+    submission(attempt(kata, 'from-memory')),
+    submission(expired, { at: afterDeadline(expired, 60_000) }),
+    submission(attempt(kata, 'practice', { end: 'abandoned' })),
+    submission(attempt(kata, 'practice', open)),
+  ];
+  for (const pass of passes) expect(access([pass])).toEqual({ kind: 'shown', pass });
+  expect(access(passes)).toEqual({ kind: 'shown', pass: passes.at(-1) });
+});
+
+test.each(['timed', 'from-memory'] as const)('an open %s attempt closes them, even if it has passed', (mode) => {
+  const [earlier, running] = [submission(attempt(kata, 'timed')), attempt(kata, mode, open)];
+  expect(access([earlier], running)).toEqual({ kind: 'attempt-open', attempt: running });
+  expect(access([submission(running)]).kind).toBe('attempt-open');
+  expect(access([earlier], attempt('logical-clocks', mode, open)).kind).toBe('shown');
+});

@@ -1,0 +1,24 @@
+/** Who may see a kata's own solutions. The rule has no exception for instructors or operators. */
+import { isGivenUp } from '../../../content/evidence.ts';
+import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../content/standing-record.ts';
+
+export type SolutionAccess =
+  /** `pass`: the latest one. */
+  { kind: 'shown'; pass: SubmissionRecord } | { kind: 'attempt-open'; attempt: AttemptRecord } | { kind: 'not-passed' };
+
+/**
+ * Any pass opens them, in practice and overtime too, unless its attempt was given up. A timed or from-memory attempt closes them until
+ * its row says that it has ended, so that time granted at the last moment finds nothing revealed. `records` are oldest first.
+ */
+export function accessToSolutions(
+  kata: string,
+  { attempts, records }: { attempts: readonly AttemptRecord[]; records: readonly StandingRecord[] },
+): SolutionAccess {
+  const attempt = attempts.find((one) => one.kata === kata && one.mode !== 'practice' && one.end === null);
+  if (attempt) return { kind: 'attempt-open', attempt };
+  const pass = records.findLast(
+    (record): record is SubmissionRecord =>
+      record.kind === 'submission' && record.kata === kata && record.outcome === 'passed' && !isGivenUp(record.attempt),
+  );
+  return pass ? { kind: 'shown', pass } : { kind: 'not-passed' };
+}

@@ -1,0 +1,25 @@
+/** The standard's next step, where a piece of work ends. */
+import Link from 'next/link';
+import type { NextBestStep } from '../../../content/standing.ts';
+import { buttonClass } from '../button.tsx';
+
+interface NextStepNoteProps {
+  step: NextBestStep;
+  /** Whether it is the filled button of its screen. */
+  primary: boolean;
+  className: string;
+}
+
+export function NextStepNote({ step, primary, className }: NextStepNoteProps) {
+  return (
+    <section aria-label="Next step" className={`flex flex-wrap items-center gap-x-4 gap-y-2 ${className}`}>
+      <p className="min-w-0 grow basis-64">
+        <b className="block">{step.kata === null ? step.title : `Next: ${step.title}`}</b>
+        <span className="text-13 text-ink-2">{step.text}</span>
+      </p>
+      <Link href={step.href} className={buttonClass({ look: primary ? 'primary' : 'plain' }, 'max-wide:grow')}>
+        {step.act}
+      </Link>
+    </section>
+  );
+}

@@ -1,0 +1,112 @@
+import type { Page } from '@playwright/test';
+import { goodResolverAnalysis } from '../content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
+import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { answersOf, expectMarkable, handInAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
+import { argument, sentences } from './harness/completion.ts';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { correct, correctElection, correctPayments } from './harness/sources.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+/** Presses the page's one filled button, which must say `act`. */
+async function follow(page: Page, act: string, to: RegExp): Promise<void> {
+  const filled = page.locator('.btn-primary:visible');
+  await expect(filled).toContainText(act);
+  await filled.click();
+  await page.waitForURL(to);
+}
+
+async function assess(page: Page): Promise<void> {
+  await expectMarkable(page);
+  const marked = page.getByText(/^\d of \d marked$/);
+  const lines = Number(/of (\d)/.exec(await marked.innerText())![1]);
+  for (let line = 1; line <= lines; line += 1) {
+    await page.keyboard.press('1');
+    await expect(marked).toHaveText(`${line} of ${lines} marked`);
+  }
+  await page.getByRole('button', { name: 'Submit marks' }).click();
+  await expect(page.getByText('Accepted, self-assessed')).toBeVisible();
+}
+
+async function explain(page: Page, kata: string): Promise<void> {
+  await follow(page, 'Write the sentence', new RegExp(`/explanations/${kata}$`));
+  const field = page.getByRole('textbox', { name: 'Your sentence' });
+  await expect(field).toBeEditable();
+  await field.fill(sentences[kata]!);
+  await follow(page, 'Submit', /\/writings\//);
+  await assess(page);
+}
+
+test('a learner on their own gets from a first pass to “5 of 5” and a record by following the filled button', async ({
+  signedIn: page,
+  account,
+}) => {
+  test.slow();
+  const workbench = new Workbench(page);
+  const pass = async (kata: string, source: string) => {
+    await follow(page, 'Open kata', new RegExp(`/katas/${kata}\\?`));
+    await workbench.begin('timed');
+    await workbench.judge(source, 'passed');
+  };
+  const end = async (met: number) => {
+    await workbench.endPassed();
+    await expect(page.getByRole('main')).toContainText(`${met} of 5`);
+  };
+  const analyse = async (analysis: typeof goodGithubAnalysis) => {
+    await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
+    await page.locator(`main a[href$="/${analysis.incident}"]`).first().click();
+    await page.getByRole('button', { name: 'Start, 60:00' }).click();
+    await expect(answersOf(page).first()).toBeEditable();
+    await writeAnalysis(page, analysis);
+    await handInAnalysis(page);
+    await assess(page);
+  };
+
+  await page.goto('/');
+  await pass('logical-clocks', correct);
+  await end(0);
+  await explain(page, 'logical-clocks');
+  await takeScreenshots(page, 'writing-leads-on', expectAccessible);
+
+  await pass('raft-election', correctElection);
+  await expect(workbench.verdict).toContainText('The second requirement is met.');
+  await takeScreenshots(page, 'passed-requirement', expectAccessible);
+  await end(1);
+  await takeScreenshots(page, 'passed-raft', expectAccessible);
+  await explain(page, 'raft-election');
+
+  await pass('idempotent-payments', correctPayments);
+  await workbench.editor.getByRole('button', { name: 'Argument' }).click();
+  await workbench.editor.getByRole('textbox', { name: /Argument/ }).fill(argument);
+  await end(2);
+  await expect(page.getByRole('main')).toContainText('Bonus missed');
+  await takeScreenshots(page, 'passed-payments', expectAccessible);
+  await follow(page, 'Assess your argument', /\/writings\//);
+  await assess(page);
+  await explain(page, 'idempotent-payments');
+
+  await analyse(goodGithubAnalysis);
+
+  await follow(page, 'From memory', /start=from-memory/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Start, 20:00' }).click();
+  await workbench.untilReady();
+  await workbench.type(correct);
+  await workbench.submit();
+  await workbench.expectVerdict('passed');
+  await end(3);
+
+  await analyse(goodResolverAnalysis);
+  await explain(page, 'outage-postmortem');
+  await expect(page.getByRole('region', { name: 'Next step' })).toContainText('All five requirements are met');
+
+  await page.getByRole('link', { name: 'Katas' }).click();
+  await expect(page.getByRole('heading', { name: 'All five requirements are met' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Standing' })).toContainText('5 of 5');
+  await takeScreenshots(page, 'home-complete', expectAccessible);
+  await follow(page, 'Get your record', /\/standing/);
+  await page.getByRole('button', { name: 'Create record' }).click();
+  await page.getByRole('link', { name: 'Your record', exact: true }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(account.name);
+  await expect(page.getByRole('main')).toContainText('No instructor reviewed it.');
+  await expect(page.getByRole('heading', { name: 'Never charging a customer twice' })).toBeVisible();
+});

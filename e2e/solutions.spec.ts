@@ -1,0 +1,76 @@
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { correct, mutant } from './harness/sources.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+const path = '/katas/logical-clocks/passed';
+/** From a solution that the learner in this test does not submit, and from its sentence. */
+const [code, sentence] = ['private advance(lamport', 'Each event builds a new vector'];
+
+test('the kata’s solutions are refused before a pass and during timed and from-memory attempts', async ({
+  signedIn: page,
+}) => {
+  const workbench = new Workbench(page);
+  const main = page.getByRole('main');
+  /** Asks the server itself, as a page and as the data of a navigation. */
+  const expectServed = async (served: boolean) => {
+    for (const headers of [{}, { rsc: '1' }] as Record<string, string>[]) {
+      const text = await (await page.request.get(`${path}?solution=immutable-values&whole=1`, { headers })).text();
+      expect([text.includes(code), text.includes(sentence)]).toEqual([served, served]);
+    }
+  };
+  const giveUp = async () => {
+    await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
+    await expect(workbench.start).toContainText('You gave up');
+  };
+
+  await test.step('before any work, after a failure, and after a pass that was given up', async () => {
+    await page.goto(path);
+    await expect(main).toContainText('Solutions open after a pass');
+    await takeScreenshots(page, 'solutions-not-passed', expectAccessible);
+    await expectServed(false);
+    await workbench.open('/katas/logical-clocks', 'timed');
+    await workbench.judge(correct, 'passed');
+    await workbench.judge(mutant('receive-does-not-tick.ts').source, 'failed');
+    await expect(workbench.verdict).toContainText('The submission below didn’t pass, but your pass stands.');
+    await takeScreenshots(page, 'passed-then-failed', expectAccessible);
+    await expectServed(false);
+    await giveUp();
+    await expect(workbench.start).toContainText('Its pass doesn’t count.');
+    await expectServed(false);
+  });
+
+  await test.step('a pass opens them beside one’s own code, which stays text', async () => {
+    await workbench.begin('practice');
+    await workbench.judge(`// </code><img src=x onerror=alert(1)>\n${correct}`, 'passed');
+    await workbench.endPassed();
+    await expectServed(true);
+    await expect(main.locator('.hljs-keyword').first()).toBeVisible();
+    await page.keyboard.press(']');
+    await expect(main).toContainText(sentence);
+    await expect(main.locator('mark').filter({ hasText: code })).toBeVisible();
+    await takeScreenshots(page, 'solutions', expectAccessible);
+    await main.getByRole('link', { name: 'Compare the whole files' }).click();
+    await expect(main.getByRole('figure', { name: /^Yours/ })).toContainText('// </code><img src=x onerror=alert(1)>');
+    await takeScreenshots(page, 'solutions-whole', expectAccessible);
+  });
+
+  await test.step('the clock closes them again, also for the Back button', async () => {
+    await main.getByRole('link', { name: 'Back to the kata' }).click();
+    await expect(workbench.start.getByRole('link', { name: 'Write the sentence' })).toBeVisible();
+    await takeScreenshots(page, 'start-leads-on', expectAccessible);
+    await workbench.begin('timed');
+    await expectServed(false);
+    await page.goBack();
+    await expect(main).toContainText('Your timed attempt at Lamport and vector clocks is still open.');
+    await takeScreenshots(page, 'solutions-attempt-open', expectAccessible);
+    await main.getByRole('link', { name: 'Continue attempt' }).click();
+    await workbench.untilReady();
+    await giveUp();
+    await workbench.begin('from-memory');
+    await expectServed(false);
+    await giveUp();
+    await expectServed(true);
+  });
+});
