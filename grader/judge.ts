@@ -9,11 +9,12 @@ import { fileURLToPath } from 'node:url';
 import { catalogue } from '../content/catalogue.ts';
 import type { GradeRequest, RunRequest } from './contract/request.ts';
 import { runReportSchema, type RunReport } from './contract/run-report.ts';
+import type { StaticRule } from './contract/static-checks.ts';
 import { verdictSchema, type Verdict } from './contract/verdict.ts';
 import { admit, type Admission } from './sandbox/admit.ts';
 import { bundleJudge, hashModule, stopBundling, type JudgeScript } from './sandbox/bundle.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
-import { runEnding, verdictEnding, withStaticFindings, type Ending } from './sandbox/endings.ts';
+import { runEnding, verdictEnding, withStaticFindings, withStaticRules, type Ending } from './sandbox/endings.ts';
 import { createParser, type Parser } from './sandbox/parser.ts';
 import { createPool, type PoolOutcome, type SuiteDescription } from './sandbox/pool.ts';
 import { wellFormedJson } from './sandbox/printable.ts';
@@ -94,6 +95,7 @@ interface Case {
   description: SuiteDescription;
   /** What is checked beside the sandbox; undefined where nothing is. */
   checker: StaticChecker | undefined;
+  staticRules: readonly StaticRule[];
   /** Ids of the invariants, bonuses apart. */
   invariants: readonly string[];
   /** The suite's version, static checks included. */
@@ -130,9 +132,10 @@ export function createJudge(options: JudgeOptions): Judge {
     const description = await pool.describe(script);
     const statics = kata.staticFile === undefined ? undefined : await staticsOf(kata.staticFile);
     const suite = statics ? mergedHash(script.hash, statics.hash) : script.hash;
-    const invariants = [...description.invariants, ...(statics?.invariants ?? [])];
+    const staticRules = statics?.invariants ?? [];
+    const invariants = [...description.invariants, ...staticRules.map(({ id }) => id)];
     const seed = request.seed ?? seedOf(suite, request.source, await seedKey?.());
-    return { script, description, checker: statics?.checker, invariants, suite, seed, startedAt };
+    return { script, description, checker: statics?.checker, staticRules, invariants, suite, seed, startedAt };
   };
   /** Admits and judges; what fails of ours on the way is an outcome, too. */
   const decide = async (
@@ -192,7 +195,12 @@ export function createJudge(options: JudgeOptions): Judge {
         const statics = texts && (await opened.checker?.check({ ...request, texts }));
         const ending =
           statics?.kind === 'broken' ? fail(statics.notes) : withStaticFindings(judged, statics, opened.seed);
-        return verdictSchema.parse(wellFormedJson({ ...provenance(), ...ending }));
+        const listed = withStaticRules(
+          ending,
+          opened.staticRules,
+          statics?.kind === 'checked' ? statics.findings : null,
+        );
+        return verdictSchema.parse(wellFormedJson({ ...provenance(), ...listed }));
       } catch (error) {
         return { ...provenance(), ...fail([textOf(error)]) };
       }

@@ -12,7 +12,9 @@ const load = (kata: string, file: string): Promise<object> => import(suiteFile(k
 
 const described = z.object({ id: z.string(), title: z.string(), explanation: z.string(), source: z.string() });
 const describedIn = (exported: unknown[]) => exported.flatMap((value) => described.safeParse(value).data ?? []);
-const listed = z.object({ default: z.object({ invariants: z.array(z.string()) }) });
+/** A suite lists ids, and static checks list the rules themselves. */
+const ruleId = z.union([z.string(), z.object({ id: z.string() }).transform(({ id }) => id)]);
+const listed = z.object({ default: z.object({ invariants: z.array(ruleId) }) });
 
 await runCommand(async () => {
   // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.

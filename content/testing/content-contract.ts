@@ -7,14 +7,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readSolutions } from '../../app/_server/solution/read-solutions.ts';
 import type { Language } from '../../grader/contract/request.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import type { Trace } from '../../grader/contract/trace.ts';
+import { type RuleResult, rulesOf, type Verdict } from '../../grader/contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../grader/bench/shortest-known.ts';
 import { createJudge, type Judge } from '../../grader/judge.ts';
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata.ts';
 import { countSentences } from '../prose.ts';
 import { readKataTexts } from '../read-kata.ts';
-import { troubleSeeing } from './legible.ts';
+import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { mutantsOf } from './mutants.ts';
 import { typeProblems } from './type-problems.ts';
 
@@ -34,8 +35,14 @@ const outcomeOf = (verdict: Verdict): string =>
       ? `crashed: ${verdict.error}`
       : verdict.kind;
 
-/** Declares the tests of one kata of the catalogue. */
-export async function testContentOf(slug: string): Promise<void> {
+/** Of the required rules. */
+const idsOf = (verdict: Verdict, outcome: RuleResult['outcome']): string[] =>
+  (rulesOf(verdict) ?? []).filter((rule) => !rule.bonus && rule.outcome === outcome).map(({ id }) => id);
+
+type ExpectTypical = (sample: Trace) => void;
+
+/** Declares the tests of one kata of the catalogue. `expectTypical` checks the sample of every solution's pass. */
+export async function testContentOf(slug: string, expectTypical?: ExpectTypical): Promise<void> {
   const kata = catalogue.find((one) => one.slug === slug);
   if (!kata) throw new Error(`${slug} is not listed in content/catalogue.ts`);
   if (kata.status === 'coming') return test.todo('meets the content contract once it is open');
@@ -45,7 +52,7 @@ export async function testContentOf(slug: string): Promise<void> {
   });
   testTextsOf(kata);
   // Prose is judged by people: there is no suite to hold its content to.
-  if (kata.languages.length > 0) await testJudgedContentOf(kata);
+  if (kata.languages.length > 0) await testJudgedContentOf(kata, expectTypical);
 }
 
 function testTextsOf({ slug }: Kata): void {
@@ -62,7 +69,7 @@ function testTextsOf({ slug }: Kata): void {
   });
 }
 
-async function testJudgedContentOf(kata: Kata): Promise<void> {
+async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): Promise<void> {
   const { slug } = kata;
   let judge: Judge;
   /** With a sandbox process of its own, which has judged other things before: nothing of that may show. */
@@ -135,6 +142,8 @@ async function testJudgedContentOf(kata: Kata): Promise<void> {
     const source = (await readKataTexts(slug)).starters[language] ?? '';
     const verdict = await judge.grade({ kata: slug, language, source });
     expect(['failed', 'crashed']).toContain(verdict.kind);
+    // Code that does nothing breaks few rules, and must not get the credit for the others.
+    expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
   });
 
   // Several at a time, so that neither process waits for the other.
@@ -144,6 +153,14 @@ async function testJudgedContentOf(kata: Kata): Promise<void> {
     async (file) => {
       const verdicts = await judgeWith(file, textOf(slug, 'solutions', file), [2, 7301], true);
       expect(verdicts.map(outcomeOf)).toEqual(['passed', 'passed', 'passed']);
+      for (const verdict of verdicts) {
+        // Otherwise the suite has a rule that no schedule puts to the test.
+        expect(idsOf(verdict, 'not-reached')).toEqual([]);
+        expect(idsOf(verdict, 'held')).toHaveLength(verdict.invariants);
+        if (verdict.kind !== 'passed') continue;
+        expect(troubleSeeingSample(verdict.sample)).toEqual([]);
+        expectTypical?.(verdict.sample);
+      }
     },
   );
 
@@ -162,6 +179,8 @@ async function testJudgedContentOf(kata: Kata): Promise<void> {
         const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
         expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
         expect(verdict.violations.flatMap(troubleSeeing)).toEqual([]);
+        const shown = verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant);
+        expect(idsOf(verdict, 'broken')).toEqual(expect.arrayContaining(shown));
       }
     },
   );

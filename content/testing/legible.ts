@@ -2,6 +2,7 @@
 import { layoutSpaceTime } from '../../app/_ui/space-time/layout.ts';
 import { silentCauses, troubleReading } from '../../app/_ui/space-time/legibility.ts';
 import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
+import type { Trace } from '../../grader/contract/trace.ts';
 import type { Violation } from '../../grader/contract/verdict.ts';
 
 const places = [
@@ -21,3 +22,7 @@ export function troubleSeeing({ invariant, counterexample }: Violation): string[
     return [...troubleReading(layout), ...silent].map((trouble) => `${where}: ${trouble}`);
   });
 }
+
+/** The same for the sample of a pass. */
+export const troubleSeeingSample = (sample: Trace): string[] =>
+  places.flatMap((place) => troubleReading(layoutSpaceTime(sample, place)));

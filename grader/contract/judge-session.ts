@@ -2,7 +2,7 @@
  * The seam inside the isolate, between the realm (hardening, modules, console: grader/sandbox/realm) and a kata's suite (grader/kit).
  * Types only, as both sides are bundled into the judge's script. The suite never touches the guest but through `Guest`.
  */
-import type { Counterexample, Remark, Violation } from './verdict.ts';
+import type { Counterexample, Remark, RuleResult, Violation } from './verdict.ts';
 import type { Trace } from './trace.ts';
 
 /** One exported name of a kata's contract, and what it must be. */
@@ -64,8 +64,8 @@ export type LocatedRemark = Remark & { column?: number };
 
 /** What a session has to say so far, or at its end. Everything in it was built by the judge, never by the guest. */
 export type SessionResult =
-  | { kind: 'explored'; schedules: number; events: number; traceHash: string; coverage: Record<string, number>; violations: LocatedViolation[]; sample: Trace; bonus: string[] }
-  | { kind: 'crashed'; error: string; line?: number; column?: number; schedules: number; events: number; traceHash: string; coverage: Record<string, number>; counterexample?: Counterexample }; // prettier-ignore
+  | { kind: 'explored'; schedules: number; events: number; traceHash: string; coverage: Record<string, number>; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] }
+  | { kind: 'crashed'; error: string; line?: number; column?: number; schedules: number; events: number; traceHash: string; coverage: Record<string, number>; counterexample?: Counterexample; rules?: RuleResult[] }; // prettier-ignore
 
 export type RunResult =
   | { kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] }

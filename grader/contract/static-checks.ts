@@ -20,9 +20,14 @@ export interface StaticFinding {
   state: TraceEvent['state'];
 }
 
+export interface StaticRule {
+  id: string;
+  title: string;
+}
+
 export interface StaticChecks {
-  /** Ids of the invariants, worst first. */
-  invariants: readonly string[];
+  /** Worst first. */
+  invariants: readonly StaticRule[];
   /** Loads whatever takes its time to load. */
   warm(): Promise<void>;
   /** What breaks a rule, worst first; empty where all hold. Hostile input never makes it reject; what it does then is our failure. */

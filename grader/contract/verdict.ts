@@ -47,6 +47,22 @@ export const remarkSchema = z.object({
 });
 export type Remark = z.infer<typeof remarkSchema>;
 
+/** `held`: a schedule put the rule to the test, and none broke it. `not-reached`: no schedule put it to the test. */
+export const ruleOutcomes = ['broken', 'not-reached', 'held'] as const;
+
+/** What became of one rule. It carries its title, so that a verdict stays readable after the suite has changed. */
+export const ruleResultSchema = z.object({
+  id: z.string(),
+  /** Code stands in backticks. */
+  title: z.string(),
+  bonus: z.boolean(),
+  outcome: z.enum(ruleOutcomes),
+});
+export type RuleResult = z.infer<typeof ruleResultSchema>;
+
+/** Every rule of the suite, worst first. Absent in older verdicts, and if the judge was stopped before it could conclude. */
+const rules = z.array(ruleResultSchema).optional();
+
 const provenance = {
   kata: z.string(),
   /** Content hash of the hidden suite, as 12 hex digits. */
@@ -109,6 +125,7 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     bonus: z.array(z.string()),
     bonusViolations: z.array(violationSchema),
     sample: traceSchema,
+    rules,
   }),
   z.object({
     ...provenance,
@@ -116,10 +133,21 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     violations: z.array(violationSchema).min(1),
     /** Absent where there are none, and in older verdicts. */
     remarks: z.array(remarkSchema).optional(),
+    rules,
   }),
-  crashedSchema.extend({ ...provenance, counterexample: counterexampleSchema.optional() }),
+  crashedSchema.extend({ ...provenance, counterexample: counterexampleSchema.optional(), rules }),
   exhaustedSchema.extend(provenance),
   rejectedSchema.extend(provenance),
   internalErrorSchema.extend(provenance),
 ]);
 export type Verdict = z.infer<typeof verdictSchema>;
+
+/** Undefined if the verdict does not list its rules. */
+export const rulesOf = (verdict: Verdict): readonly RuleResult[] | undefined =>
+  'rules' in verdict ? verdict.rules : undefined;
+
+/** The broken rules that the verdict shows with a counterexample, missed bonuses included. */
+export function violationsOf(verdict: Verdict): readonly Violation[] {
+  if (verdict.kind === 'failed') return verdict.violations;
+  return verdict.kind === 'passed' ? verdict.bonusViolations : [];
+}

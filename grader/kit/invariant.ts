@@ -10,6 +10,11 @@ export interface Invariant<Observed> {
   explanation: string;
   /** The paper and section that says so, or the sentence of the contract. */
   source: string;
+  /**
+   * Whether this execution put the rule to the test: a rule about receives is not reached if nothing was received. A verdict calls a rule
+   * held only once this was true. Default: every execution of its scenario does.
+   */
+  reached?(observed: Observed): boolean;
   /** How this execution broke it, first occurrence, or null. Looks at what was observed and at nothing else. */
   check(observed: Observed): Finding | null;
 }

@@ -42,6 +42,10 @@ export interface Plan<Schedule, Observed> {
    * them; what comes after the rule was broken, or changed nothing, need not be.
    */
   told?(observed: Observed, finding: Finding): readonly number[];
+  /** Schedules that show the kata at its most typical. They count for nothing: after a pass, one is played to be its sample. */
+  typical?: readonly Schedule[];
+  /** The part of a typical execution to show, or null to try the next. Default: its whole trace. */
+  sample?(observed: Observed): Trace | null;
 }
 
 /** What playing a schedule led to. */
@@ -49,7 +53,10 @@ export type Outcome =
   | {
       kind: 'played';
       findings: ReadonlyMap<string, Finding>;
+      /** Those of the given rules that it put to the test. */
+      reached(among: ReadonlySet<string>): string[];
       trace(): Trace;
+      sample(): Trace | null;
       /** Null: all. */
       told(finding: Finding): readonly number[] | null;
     }
@@ -66,8 +73,9 @@ export interface Play {
 export interface Scenario {
   id: string;
   share: number;
-  invariants: readonly string[];
+  invariants: readonly { id: string; title: string }[];
   directed: readonly Play[];
+  typical: readonly Play[];
   seeded(random: Random): Play;
 }
 
@@ -85,8 +93,9 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
   return {
     id: plan.id,
     share: plan.share,
-    invariants: plan.invariants.map((rule) => rule.id),
+    invariants: plan.invariants,
     directed: plan.directed.map(bind),
+    typical: plan.typical?.map(bind) ?? [],
     seeded: (random) => bind(plan.seeded(random)),
   };
 }
@@ -113,7 +122,10 @@ function* attempt<Schedule, Observed>(
   return {
     kind: 'played',
     findings,
+    reached: (among) =>
+      plan.invariants.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
     trace: () => plan.trace(observed),
+    sample: () => (plan.sample ? plan.sample(observed) : plan.trace(observed)),
     told: (finding) => plan.told?.(observed, finding) ?? null,
   };
 }

@@ -12,14 +12,15 @@ import { crashOf, type Shrinking, type Told, violationOf } from './counterexampl
 import { located } from './located.ts';
 import { type SessionLog, sessionLog } from './log.ts';
 import { replay } from './replay.ts';
+import { type ListedRule, ruleSheet } from './rule-sheet.ts';
+import { typicalSample } from './sample.ts';
 import type { Play, Scenario } from './scenario.ts';
 import type { Crash, Subject } from './subject.ts';
 
 export interface SessionOptions {
   scenarios: readonly Scenario[];
-  /** Ids of the invariants, worst first. */
-  severity: readonly string[];
-  bonus: ReadonlySet<string>;
+  /** Worst first. */
+  rules: readonly ListedRule[];
   /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
   eventsMax: number;
   subject: Subject;
@@ -42,7 +43,10 @@ const shrinkTries = 1_000;
 const shrinkEvents = 40_000;
 
 export function openSession(options: SessionOptions): Required<JudgeSession> {
-  const { guest, subject, severity, bonus, effort = 1 } = options;
+  const { guest, subject, rules, effort = 1 } = options;
+  const severity = rules.map(({ id }) => id);
+  const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
+  const sheet = ruleSheet(rules);
   const log = sessionLog();
   const shrinking: Shrinking = {
     guest,
@@ -54,7 +58,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const directed = options.scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
   const failures = new Map<string, Broken>();
   let crashed: { play: Play; seed: number; crash: Crash } | undefined;
-  let sample: Trace = { nodes: 1, events: [] };
+  let first: Trace = { nodes: 1, events: [] };
   let explored = 0;
   let firstFailure: number | undefined;
   let eventsAtFailure = 0;
@@ -76,12 +80,13 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     const before = log.events;
     const outcome = yield* replay(options, play, seed, log);
     explored += 1;
+    sheet.note(outcome);
     if (outcome.kind === 'crashed') {
       // A crash after a broken rule is more likely its consequence, and says less; after a broken bonus it is all that there is to say.
       if (firstFailure === undefined) crashed = { play, seed, crash: outcome.crash };
       return;
     }
-    if (explored === 1) sample = outcome.trace();
+    if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const events = outcome.told(finding)?.length ?? log.events - before;
       noteBreach(failures, id, { play, seed, finding, events }, outcome, breachesKept * effort);
@@ -98,7 +103,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       return { schedules: explored, broken, finished: finished() };
     },
     *concluding(): Steps<SessionResult> {
-      const tally = { schedules: explored, ...toldBy(log) };
+      const tally = { schedules: explored, ...toldBy(log), rules: sheet.results() };
       if (crashed)
         return { kind: 'crashed', ...(yield* crashOf(shrinking, crashed.play, crashed.seed, crashed.crash)), ...tally };
       const broken = severity.filter((id) => failures.has(id));
@@ -108,8 +113,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         told.push(yield* violationOf(shrinking, id, failures.get(id) as Broken, bonus.has(id)));
       const violations: LocatedViolation[] = [];
       for (const one of told) violations.push(yield* located(shrinking, one));
+      const typical = firstFailure === undefined ? yield* typicalSample(options) : null;
       const kept = [...bonus].filter((id) => !failures.has(id));
-      return { kind: 'explored', ...tally, violations, sample, bonus: kept };
+      return { kind: 'explored', ...tally, violations, sample: typical ?? first, bonus: kept };
     },
   };
   return {

@@ -11,6 +11,8 @@ export class Crash extends Error {
   readonly column: number | undefined;
   /** What had happened until then, where the scenario can tell. The last event is the one that did not come to its end. */
   trace: Trace | undefined = undefined;
+  /** Ids of the rules that the execution had broken by then, if the scenario checks them event by event. */
+  broken: readonly string[] = [];
 
   constructor(error: string, line?: number, column?: number) {
     super(error);

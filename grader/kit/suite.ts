@@ -34,11 +34,14 @@ export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'r
 /** Throws where the definition contradicts itself: an author's mistake, found when the suite is loaded. */
 export function defineSuite(definition: SuiteDefinition): KitSuite {
   const ids = definition.invariants.map((rule) => rule.id);
-  const checked = new Set(definition.scenarios.flatMap((scenario) => scenario.invariants));
-  for (const id of checked) if (!ids.includes(id)) throw new Error(`invariant ${id} is checked but not listed`);
+  const checked = new Map(
+    definition.scenarios.flatMap((scenario) => scenario.invariants).map(({ id, title }) => [id, title]),
+  );
+  for (const id of checked.keys()) if (!ids.includes(id)) throw new Error(`invariant ${id} is checked but not listed`);
   for (const id of ids) if (!checked.has(id)) throw new Error(`invariant ${id} is listed but never checked`);
 
   const bonus = new Set(definition.invariants.flatMap((rule) => (rule.bonus ? [rule.id] : [])));
+  const rules = ids.map((id) => ({ id, title: checked.get(id) as string, bonus: bonus.has(id) }));
   return {
     exports: definition.exports,
     invariants: ids.filter((id) => !bonus.has(id)),
@@ -48,8 +51,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
     open: (guest, options) =>
       openSession({
         scenarios: definition.scenarios,
-        severity: ids,
-        bonus,
+        rules,
         eventsMax: (definition.eventsPerSchedule ?? Infinity) * Math.max(1_000, options.schedules),
         subject: subjectOf(guest),
         guest,

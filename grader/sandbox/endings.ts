@@ -1,9 +1,9 @@
 /** From how a submission ended in the sandbox to what its verdict or report says: in the learner's own lines, and nothing of ours. */
 import type { z } from 'zod';
 import type { RunReport } from '../contract/run-report.ts';
-import type { StaticFinding } from '../contract/static-checks.ts';
+import type { StaticFinding, StaticRule } from '../contract/static-checks.ts';
 import type { LocatedRemark, LocatedViolation } from '../contract/judge-session.ts';
-import type { Counterexample, exhaustedSchema, Remark, Verdict, Violation } from '../contract/verdict.ts';
+import type { Counterexample, exhaustedSchema, Remark, RuleResult, Verdict, Violation } from '../contract/verdict.ts';
 import { tooDeep, type Admission } from './admit.ts';
 import type { Endless } from './child-protocol.ts';
 import type { Limits } from './limits.ts';
@@ -31,7 +31,7 @@ export function verdictEnding(admission: Admission, outcome: Reached | undefined
   if (outcome?.kind === 'concluded') {
     const { result } = outcome;
     if (result.kind === 'crashed') {
-      const { schedules, events, traceHash, coverage, counterexample } = result;
+      const { schedules, events, traceHash, coverage, counterexample, rules } = result;
       const ending = crash(result, positions, limits);
       return {
         schedules,
@@ -40,12 +40,12 @@ export function verdictEnding(admission: Admission, outcome: Reached | undefined
         coverage,
         ...ending,
         ...(ending.kind === 'crashed'
-          ? { counterexample: counterexample && inOwnWords(counterexample, positions) }
+          ? { counterexample: counterexample && inOwnWords(counterexample, positions), rules }
           : {}),
       };
     }
-    const { sample, bonus, schedules, events, traceHash, coverage } = result;
-    const tally = { schedules, events, traceHash, coverage };
+    const { sample, bonus, schedules, events, traceHash, coverage, rules } = result;
+    const tally = { schedules, events, traceHash, coverage, rules };
     const violations = result.violations.map((violation) => inOwnLines(violation, positions));
     return violations.some((violation) => !violation.bonus)
       ? { kind: 'failed', violations, ...remarksIn(outcome.remarks, positions), ...tally }
@@ -96,6 +96,21 @@ export function withStaticFindings(
   if (ending.kind === 'failed') return { ...ending, violations: [...ending.violations, ...found] };
   const { bonus: _, bonusViolations, sample: __, ...tally } = ending;
   return { ...tally, kind: 'failed', violations: [...found, ...bonusViolations] };
+}
+
+/** Adds the static rules to the ending's list of rules, if it has one. `findings` is null if the checks did not run. */
+export function withStaticRules(
+  ending: Ending,
+  staticRules: readonly StaticRule[],
+  findings: readonly StaticFinding[] | null,
+): Ending {
+  if (!('rules' in ending) || !ending.rules) return ending;
+  const outcomeOf = (id: string): RuleResult['outcome'] => {
+    if (findings === null) return 'not-reached';
+    return findings.some(({ invariant }) => invariant === id) ? 'broken' : 'held';
+  };
+  const added = staticRules.map(({ id, title }) => ({ id, title, bonus: false, outcome: outcomeOf(id) }));
+  return { ...ending, rules: [...ending.rules, ...added] };
 }
 
 /** What breaks a rule without anything having happened is shown as the one event of an execution. */

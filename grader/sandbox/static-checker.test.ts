@@ -19,7 +19,7 @@ const quiet = { kind: 'checked', findings: [] };
 describe('static checks', () => {
   test('say which invariants they check, and what breaks them', async () => {
     const { invariants, check } = checkerOf();
-    expect(await invariants()).toEqual(['is-quiet']);
+    expect(await invariants()).toEqual([{ id: 'is-quiet', title: 'It is quiet' }]);
     expect(await check('quiet')).toEqual(quiet);
     expect(await check('loud')).toMatchObject({
       findings: [{ invariant: 'is-quiet', state: { texts: { schema: 'x' } } }],

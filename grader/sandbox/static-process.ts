@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { StaticFinding, Submitted } from '../contract/static-checks.ts';
+import type { StaticFinding, StaticRule, Submitted } from '../contract/static-checks.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import type { Attempt, HelperProcess } from './helper.ts';
 import { createInbox } from './inbox.ts';
@@ -11,7 +11,7 @@ import { within, type Allowance } from './watch-process.ts';
 
 /** What the process says. */
 export type StaticMessage =
-  | { kind: 'ready'; invariants: string[] }
+  | { kind: 'ready'; invariants: StaticRule[] }
   /** `spent`: it is to be asked nothing more. */
   | { kind: 'checked'; findings: StaticFinding[]; spent: boolean }
   | { kind: 'broken'; note: string };
@@ -23,8 +23,8 @@ const heapMib = 256;
 const childFile = fileURLToPath(new URL('./static-child.ts', import.meta.url));
 
 export interface StaticProcess extends HelperProcess<Submitted, StaticFinding[]> {
-  /** The ids of the invariants. */
-  ready: Promise<readonly string[]>;
+  /** Resolves to the invariants. */
+  ready: Promise<readonly StaticRule[]>;
   pid(): number;
 }
 

@@ -1,3 +1,15 @@
+import { expect } from 'vitest';
 import { testContentOf } from '../../testing/content-contract.ts';
 
-await testContentOf('raft-election');
+await testContentOf('raft-election', ({ nodes, events }) => {
+  // Only a real node starts: the judge's own peers have no events.
+  expect([nodes, events.filter(({ kind }) => kind === 'start').length]).toEqual([3, 3]);
+  const first = events.find(({ state }) => state.state === 'Leader')!;
+  const second = events.find(({ state }) => state.state === 'Leader' && state.currentTerm === 2)!;
+  const crash = events.find(({ kind }) => kind === 'crash')!;
+  expect([first.state.currentTerm, crash.node]).toEqual([1, first.node]);
+  expect(second.node).not.toBe(first.node);
+  expect(second.at).toBeGreaterThan(crash.at);
+  expect(events.at(-1)).toMatchObject({ node: first.node, state: { state: 'Follower', currentTerm: 2 } });
+  expect(events.length).toBeLessThanOrEqual(32);
+});

@@ -4,7 +4,7 @@ import type { StaticChecks } from '../../contract/static-checks.ts';
 let spoilt = false;
 
 const checks: StaticChecks = {
-  invariants: ['is-quiet'],
+  invariants: [{ id: 'is-quiet', title: 'It is quiet' }],
   warm: () => Promise.resolve(),
   async check({ source, texts }) {
     if (source === 'loops') for (;;);

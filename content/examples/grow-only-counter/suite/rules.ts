@@ -24,6 +24,8 @@ export const mergeTakesMaximum = invariant<Observed>({
   title: 'A merge keeps the larger value of each entry',
   explanation: 'The maximum is the same however often, and in whatever order, messages arrive.',
   source: 'The prompt, rule 2',
+  // Without this, a verdict would call the rule held even if no merge was ever checked.
+  reached: (observed) => !firstWrongCounts(observed) && observed.events.some(({ kind }) => kind === 'receive'),
   check(observed) {
     const event = firstWrongCounts(observed);
     if (!event?.ledger || event.kind !== 'receive') return null;

@@ -115,6 +115,7 @@ export const failureModesHold = invariant<Tested>({
   explanation:
     'Each row must describe your own handler. A false claim is worse than a missing one, because someone will rely on it.',
   source: 'the contract: “Every row must hold”',
+  reached: ({ table, fault }) => table.claims.some((claim) => claim.fault === fault),
   check(tested): Finding | null {
     const { table, fault, history } = tested;
     const outcome = outcomeOf(history);

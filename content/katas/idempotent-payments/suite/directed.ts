@@ -49,9 +49,12 @@ export const alone: readonly Schedule[] = [
   ...oddKeys.map((key) => schedule([request(at0, { key }), request(soon, { key })])),
 ];
 
+/** The response is lost on its way, and the client retries: a pass shows this one. */
+export const lostResponse = schedule([request(at0, { lost: true }), request(soon)]);
+
 export const retries: readonly Schedule[] = [
   schedule([request(at0), request(soon), request(soon)]),
-  schedule([request(at0, { lost: true }), request(soon)]),
+  lostResponse,
   schedule([request(at0), request(soon, { reordered: true })]),
   schedule([request(at0, { reordered: true }), request(soon)]),
   schedule([request(at0), request(soon, { proxied: true }), request(soon)]),

@@ -64,6 +64,7 @@ const play = (id: string, title: string, schedules: readonly Schedule[], share =
     asData,
     trace: traceOf,
     told: (_, finding) => toldOf(finding),
+    typical: schedules.filter((schedule) => schedule === directed.lostResponse),
   });
 
 export default defineSuite({

@@ -20,6 +20,7 @@ export const traceLeftAsGiven = invariant<Answer>({
   title: 'The input trace is not modified',
   explanation: 'The caller still needs it afterwards.',
   source: 'the contract: `readonly TraceEvent[]`',
+  reached: ({ given }) => given.history.length > 0,
   check: ({ asked, changedLine }) =>
     changedLine === null ? null : finding`${asked} modified the trace it was given, starting with ${theEvent(changedLine)}.`, // prettier-ignore
 });
@@ -46,6 +47,7 @@ export const concurrentPairsAreConcurrent = invariant<Answer>({
   explanation:
     'Two events are concurrent when neither vector is less than the other; an event is not concurrent with itself.',
   source: 'Mattern 1988, section 8',
+  reached: ({ first }) => first.pairs.length > 0,
   check: ofAny((answer, read) => {
     const wrong = notIn(answer.right.map(sorted), read.pairs.map(sorted), answer);
     if (!wrong) return null;
@@ -62,6 +64,7 @@ export const concurrentPairsComplete = invariant<Answer>({
   explanation:
     'This includes events that are far apart in the trace or have different Lamport counters: Lamport counters order even concurrent events.',
   source: 'Mattern 1988, section 8; Lamport 1978 on the converse of the clock condition',
+  reached: ({ right }) => right.length > 0,
   check: ofAny((answer, read) => {
     const missing = notIn(read.pairs.map(sorted), answer.right);
     if (!missing) return null;
@@ -75,6 +78,7 @@ export const verifyReportsOnlyFaults = invariant<Answer>({
   title: 'verify() reports no false positives',
   explanation: 'It reports a pair only if the first event happened before the second and their stamps do not show it.',
   source: 'the contract: verify',
+  reached: ({ given, first }) => first.malformed === null && given.history.length > 1,
   check: ofAny((answer, read) => {
     const wrong = notIn(answer.right, read.pairs, answer);
     if (!wrong) return null;
@@ -94,6 +98,7 @@ export const verifyReportsEveryFault = invariant<Answer>({
   explanation:
     'It checks both clocks against process order, each send before its receive, and everything that follows transitively.',
   source: 'Lamport 1978, the clock condition; Mattern 1988, theorem 10',
+  reached: ({ right }) => right.length > 0,
   check: ofAny((answer, read) => {
     const missing = notIn(read.pairs, answer.right);
     if (!missing) return null;
@@ -107,6 +112,7 @@ export const pairsInOrderOnce: Invariant<Answer> = invariant({
   title: 'Pairs are sorted, unique and the right way round',
   explanation: 'Sort by first index, then by second. In a concurrent pair, the smaller index comes first.',
   source: 'the contract: “Sorted by i, then j” and “Sorted by a, then b”',
+  reached: ({ first }) => first.pairs.length > 1,
   check: ofAny((answer, read) => {
     const { pairs } = read;
     const backward = answer.asked === 'concurrentPairs()' ? pairs.find(([i, j]) => i > j) : undefined;

@@ -16,11 +16,14 @@ function firstOf(execution: Clocked, check: (tick: number) => Finding | null): F
   return null;
 }
 
+export const hasReceive = ({ events }: Clocked): boolean => events.some(({ sentAt }) => sentAt !== undefined);
+
 export const ownEntryCountsEvents = invariant<Clocked>({
   id: 'own-entry-counts-events',
   title: 'A process’s own entry counts its events',
   explanation: 'Every event, including a receive, adds exactly one to the process’s own entry.',
   source: 'Fidge 1988, rule RA2; Mattern 1988, section 7',
+  reached: ({ events }) => events.length > 0,
   check: (execution) =>
     firstOf(execution, (tick) => {
       const { process, kind, clock } = execution.events[tick]!;
@@ -36,6 +39,7 @@ export const onlyOwnEntryMoves = invariant<Clocked>({
   title: 'A process learns about others only through messages',
   explanation: 'A local event or a send tells a process nothing new about other processes.',
   source: 'Fidge 1988, rules RA2 and RA3',
+  reached: ({ events }) => events.some(({ kind, clock }) => kind !== 'receive' && clock.vector.length > 1),
   check: (execution) =>
     firstOf(execution, (tick) => {
       const { process, kind, clock } = execution.events[tick]!;
@@ -52,6 +56,7 @@ export const mergeTakesMaximum = invariant<Clocked>({
   title: 'A receive takes the larger of each entry',
   explanation: 'The receiver keeps what it knew and adds what the message carried. Neither vector replaces the other.',
   source: 'Mattern 1988, section 7',
+  reached: hasReceive,
   check: (execution) =>
     firstOf(execution, (tick) => {
       const { process, clock, sentAt } = execution.events[tick]!;
@@ -70,6 +75,7 @@ export const lamportAdvancesByOne = invariant<Clocked>({
   title: 'A local event or a send adds one to the Lamport counter',
   explanation: 'With no incoming message, the counter only needs to exceed its previous value.',
   source: 'Lamport 1978, IR1',
+  reached: ({ events }) => events.some(({ kind }) => kind !== 'receive'),
   check: (execution) =>
     firstOf(execution, (tick) => {
       const { process, kind, clock } = execution.events[tick]!;
@@ -84,6 +90,7 @@ export const lamportExceedsBoth = invariant<Clocked>({
   title: 'A receive is later than its send and the process’s earlier events',
   explanation: 'Take the larger of the two counters, then add one.',
   source: 'Lamport 1978, IR2',
+  reached: hasReceive,
   check: (execution) =>
     firstOf(execution, (tick) => {
       const { process, clock, sentAt } = execution.events[tick]!;
@@ -103,6 +110,7 @@ export const vectorOrderIsCausality = invariant<Clocked>({
   explanation:
     'This is what vector clocks are for. The judge computes happened-before from the schedule, never from your clocks.',
   source: 'Mattern 1988, theorem 10; Fidge 1988, equation EA1',
+  reached: hasReceive,
   check(execution) {
     const { events, truth } = execution;
     // Where every stamp is the true one there is nothing to compare: true stamps have the property (happens-before.test.ts).

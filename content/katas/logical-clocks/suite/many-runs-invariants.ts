@@ -24,11 +24,15 @@ export const ticks = 50;
 export const shown = 12;
 const beginning = new Citation(shown - 1, 'the start of one run is shown');
 
+/** A lone process has nothing to choose. */
+const hasChoices = ({ processes, traces }: Runs): boolean => processes > 1 && traces.length > 0;
+
 export const everyKindOccurs = invariant<Runs>({
   id: 'every-kind-occurs',
   title: 'Every process has every kind of event',
   explanation: 'With two or more processes, each has local events, sends and receives over many runs.',
   source: 'the contract: “Over many runs every process and every kind of event occurs”',
+  reached: hasChoices,
   check(all) {
     const { processes, traces } = all;
     const seen = new Set(traces.flatMap((lines) => lines.map(({ process, kind }) => `${kind} ${process}`)));
@@ -47,6 +51,7 @@ export const everyPairExchangesMessages = invariant<Runs>({
   title: 'Every process gets messages from every other',
   explanation: 'Each send picks its receiver at random from all the other processes.',
   source: 'the contract: “sends to a random other process”',
+  reached: hasChoices,
   check(all) {
     const { processes, traces } = all;
     const seen = new Set(
@@ -74,6 +79,7 @@ export const anyProcessMayComeNext = invariant<Runs>({
   title: 'Each tick picks a random process',
   explanation: 'Round robin is not random: any process can come next, including the one that just ran.',
   source: 'the contract: “each tick one random process”',
+  reached: hasChoices,
   check(all) {
     const { processes, traces } = all;
     const after = Array.from({ length: processes }, () => new Array<number>(processes).fill(0));
@@ -98,6 +104,7 @@ export const randomnessDecides = invariant<Runs>({
   explanation:
     'A simulation that never calls `random()`, or calls it only once to seed its own generator, explores few executions however often it runs.',
   source: 'the contract: “All randomness comes from `random()`”',
+  reached: hasChoices,
   check({ processes, traces, branches }) {
     if (traces.length === 0 || processes === 1) return null;
     const runs = `runs of ${ticks} ticks with processes = ${processes}`;
@@ -118,6 +125,7 @@ export const queuedMessagesArrive = invariant<Runs>({
   title: 'Any queued message can be received',
   explanation: 'This includes the only message in a queue, and a message that was skipped earlier.',
   source: 'the contract: “receives one (any one) of the messages queued for it”',
+  reached: ({ processes, traces }) => processes === 2 && traces.length > 0,
   check({ processes, traces }) {
     // Of two processes alone a trace tells whom a message is for that is never received.
     if (processes !== 2 || traces.length === 0) return null;

@@ -1,6 +1,7 @@
 /** Rules of `Process` that only whoever drives it can see. */
 import { at, Citation, finding } from '../../../../grader/check/finding.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
+import { hasReceive } from './clock-invariants.ts';
 import { previousOf } from './clocked.ts';
 import { type Driven, type Stop, wrongStart } from './driven.ts';
 import { sameStamp, type Stamp, stampText } from './stamp.ts';
@@ -13,6 +14,7 @@ export const clocksStartAtZero = invariant<Driven>({
   title: 'Both clocks start at zero',
   explanation: 'Before its first event, a process knows of no events.',
   source: 'the contract: “Both clocks start at zero”',
+  reached: ({ starts }) => starts.length > 0,
   check(execution) {
     const { starts, processes } = execution;
     const process = wrongStart(execution);
@@ -26,6 +28,7 @@ export const stampsWellFormed = invariant<Driven>({
   title: 'Stamps match the contract',
   explanation: 'A stamp has a Lamport counter and a vector with one entry per process. All are non-negative integers.',
   source: 'the contract: Stamp, Message, Process',
+  reached: ({ events }) => events.length > 0,
   check({ stopped, starts, events }) {
     if (!stopped) return null;
     const { during, because } = stopped;
@@ -41,6 +44,7 @@ export const messageNamesBothEnds = invariant<Driven>({
   title: 'A message names its sender and receiver',
   explanation: 'Delivery depends on these two fields.',
   source: 'the contract: Message',
+  reached: ({ events }) => events.some(({ addressed }) => addressed),
   check({ events }) {
     const tick = events.findIndex(
       ({ process, peer, addressed }) => addressed && (addressed.from !== process || addressed.to !== peer),
@@ -58,6 +62,8 @@ export const stampsNeverChange = invariant<Driven>({
   explanation:
     'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
   source: 'the contract: “Stamps and messages handed out never change afterwards”',
+  // Stamps are read again only at the end of an execution that was not stopped.
+  reached: ({ events, stopped }) => !stopped && events.length > 1,
   check(execution) {
     const { events } = execution;
     const tick = events.findIndex(({ stamp, stampAtEnd }) => !stampAtEnd || !sameStamp(stamp, stampAtEnd));
@@ -77,6 +83,7 @@ export const messageLeftAsReceived = invariant<Driven>({
   title: 'A received message is not modified',
   explanation: 'The receiver does not own the message, and other code may still read it.',
   source: 'the contract: “a received message is left as it was”',
+  reached: (execution) => !execution.stopped && hasReceive(execution),
   check({ events }) {
     const tick = events.findIndex(
       ({ sentAt, messageAtEnd }) =>
@@ -94,6 +101,7 @@ export const stampIsClockAfterEvent = invariant<Driven>({
   title: 'An event is stamped with the updated clocks',
   explanation: 'Advance the clocks first, then stamp the event. `lamport` and `vector` must match the latest stamp.',
   source: 'Lamport 1978, C1 and C2; the contract: Process',
+  reached: ({ events }) => events.length > 0,
   check(execution) {
     const tick = execution.events.findIndex(({ stamp, clock }) => !sameStamp(stamp, clock));
     if (tick < 0) return null;

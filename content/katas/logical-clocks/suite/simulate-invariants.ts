@@ -22,8 +22,11 @@ export interface Simulated {
 /** A rule of the clocks, for a trace whose messages make sense. */
 export const ofTrace = (rule: Invariant<Clocked>): Invariant<Simulated> => ({
   ...rule,
+  reached: ({ books }) => books !== null && (rule.reached?.(books) ?? true),
   check: ({ books }) => (books ? rule.check(books) : null),
 });
+
+const hasReceive = ({ trace }: Simulated): boolean => trace.lines.some(({ kind }) => kind === 'receive');
 
 /** The end of the trace, where it is too short to cite anything in it. */
 const lastOf = ({ trace }: Simulated) => new Citation(Math.max(0, trace.lines.length - 1), 'when it ends');
@@ -33,6 +36,7 @@ export const traceWellFormed = invariant<Simulated>({
   title: 'The trace matches the contract',
   explanation: 'Every event has a process, a kind and a stamp. Only sends and receives have a message number.',
   source: 'the contract: TraceEvent',
+  reached: ({ trace }) => trace.lines.length > 0,
   check: ({ trace, processes }) =>
     trace.malformed === null
       ? null
@@ -44,6 +48,7 @@ export const oneEventPerTick = invariant<Simulated>({
   title: 'Every tick yields exactly one event',
   explanation: 'If the chosen action is impossible, the process does something else. No tick is skipped.',
   source: 'the contract: “the trace has `ticks` events”',
+  reached: ({ trace, ticks }) => trace.length !== null && ticks > 0,
   check(run) {
     const { trace, ticks } = run;
     if (trace.length === null || trace.length === ticks) return null;
@@ -56,6 +61,7 @@ export const messageNumbersAreUnique = invariant<Simulated>({
   title: 'A message number belongs to one message',
   explanation: 'Only a send and its receive share a number.',
   source: 'the contract: TraceEvent.message',
+  reached: ({ trace }) => trace.lines.filter(({ kind }) => kind === 'send').length > 1,
   check: ({ trace: { lines } }) => {
     const first = firstByNumber(lines, 'send');
     const second = lines.findIndex(({ kind, message }, index) => kind === 'send' && first.get(message!) !== index);
@@ -70,6 +76,7 @@ export const receiveFollowsSend = invariant<Simulated>({
   title: 'Nothing is received before it was sent',
   explanation: 'A receive needs a send of the same message earlier in the trace.',
   source: 'Lamport 1978: sending is before receiving',
+  reached: hasReceive,
   check: ({ trace: { lines } }) => {
     const sends = sendsOf(lines);
     const tick = lines.findIndex(({ kind }, index) => kind === 'receive' && sends[index] === undefined);
@@ -84,6 +91,7 @@ export const deliveredOnce = invariant<Simulated>({
   title: 'A message is received at most once',
   explanation: 'Receiving a message removes it from the queue.',
   source: 'the contract: a message number is shared by a send and its receive and by no other event',
+  reached: hasReceive,
   check: ({ trace: { lines } }) => {
     const first = firstByNumber(lines, 'receive');
     const second = lines.findIndex(({ kind, message }, index) => kind === 'receive' && first.get(message!) !== index);
@@ -98,6 +106,7 @@ export const neverToItsSender = invariant<Simulated>({
   title: 'No process sends to itself',
   explanation: 'A message is always sent and delivered to another process.',
   source: 'the contract: “sends to a random other process”',
+  reached: hasReceive,
   check: ({ trace: { lines }, processes }) => {
     const alone = processes === 1 ? lines.findIndex(({ kind }) => kind === 'send') : -1;
     if (alone >= 0)
@@ -115,6 +124,7 @@ export const sameSequenceSameTrace = invariant<Simulated>({
   title: 'The same random sequence gives the same trace',
   explanation: 'All randomness comes from `random()`, and nothing is left over from an earlier call.',
   source: 'the contract: “the same sequence gives the same trace”',
+  reached: ({ trace }) => trace.malformed === null && trace.lines.length > 0,
   check({ trace, between, again }) {
     if (trace.malformed !== null) return null;
     const calls = `simulate() was called twice on the same module with the same sequence of random numbers${between === null ? '' : `, and in between with processes = ${between}`}`;

@@ -1,7 +1,7 @@
 /** The calm after the faults: who can reach whom, and whether a leader emerges and stays. */
 import type { Finding } from '../../../../grader/check/finding.ts';
 import type { Books, NodeBook, Turn } from './books.ts';
-import { leaderStays, partitionMajorityElects, Watch } from './rules/live.ts';
+import { leaderStays, partitionMajorityElects, Watch, watchedMs } from './rules/live.ts';
 import type { RaftSchedule } from './schedule.ts';
 
 /** A rule that was broken, and how. */
@@ -55,6 +55,14 @@ export class Calm {
     const connected = this.#connected();
     const found = connected && this.#watch.missed(last, connected);
     return found && { id: this.#liveness.rule, found };
+  }
+
+  /** Ids of the rules that the calm had put to the test when the execution ended. */
+  reached(endedAt: number): string[] {
+    const { rule } = this.#liveness;
+    const settledMs = this.#watch.settledMs(endedAt);
+    if (settledMs === null) return [];
+    return settledMs >= watchedMs && rule !== partitionMajorityElects.id ? [rule, leaderStays.id] : [rule];
   }
 
   /** The nodes that can reach one another in the calm; null where they are no majority, or where some fault was never ended. */

@@ -120,6 +120,17 @@ export const directedClusters: readonly RaftSchedule[] = [
   ...restarted,
 ];
 
+/** For a pass to show: the leader of three nodes crashes, and is back soon after the next election. Several, because some split the vote. */
+export const typicalClusters: readonly RaftSchedule[] = [193, 180, 189, 167, 147, 154, 171, 190].map((seed) =>
+  cluster({
+    size: 3,
+    seed,
+    network: { delayMinMs: 6, delayMaxMs: 12 },
+    triggers: [strike('win', 'crash', 330)],
+    calmAt: 900,
+  }),
+);
+
 const silent: Manners = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
 const generous: Manners = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };
 

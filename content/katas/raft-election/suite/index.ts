@@ -6,21 +6,21 @@ import { invariant } from '../../../../grader/kit/invariant.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
-import { directedClusters, directedNodes, splits } from './directed.ts';
+import { directedClusters, directedNodes, splits, typicalClusters } from './directed.ts';
 import { type Observed, Player } from './player.ts';
 import * as answers from './rules/answers.ts';
 import * as elections from './rules/elections.ts';
 import * as leaders from './rules/leaders.ts';
 import * as live from './rules/live.ts';
 import * as roles from './rules/roles.ts';
-import type { Rule } from './rules/rule.ts';
+import { isReached, type Rule } from './rules/rule.ts';
 import * as state from './rules/state.ts';
 import * as terms from './rules/terms.ts';
 import * as votes from './rules/votes.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { seededCluster, seededNode } from './seeded.ts';
 import { asData, type Broken, shorterSchedules, smallerSchedules } from './smaller.ts';
-import { toldOf, traceOf } from './trace.ts';
+import { reElectionOf, toldOf, traceOf } from './trace.ts';
 import { visible } from './visible.ts';
 
 /** A verdict tells causes before consequences: first what one event of one node shows to be wrong, last what becomes of the cluster. */
@@ -56,9 +56,16 @@ const rules: readonly Rule[] = [
 const liveness = [live.leaderElected, live.leaderStays, live.partitionMajorityElects];
 
 /** What each rule found is in the observation already: rules look at every event as it happens. */
-const invariants = [...rules, ...liveness].map(({ id, title, explanation, source }) =>
-  invariant<Observed>({ id, title, explanation, source, check: (observed) => observed.findings.get(id) ?? null }),
-);
+const asInvariant = (
+  { id, title, explanation, source }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source'>,
+  reached: (observed: Observed) => boolean,
+) =>
+  invariant<Observed>({ id, title, explanation, source, reached, check: ({ findings }) => findings.get(id) ?? null });
+
+const invariants = [
+  ...rules.map((rule) => asInvariant(rule, ({ happened }) => isReached(rule, happened))),
+  ...liveness.map((rule) => asInvariant(rule, ({ reachedInCalm }) => reachedInCalm.includes(rule.id))),
+];
 
 let usual = new Player(rules);
 /** What playing a schedule showed where it broke a rule, null where it ended in a crash; and its decisions written out. */
@@ -99,6 +106,7 @@ const plan = {
   asData,
   trace: ({ schedule, happened, details }: Observed) => traceOf(decided(schedule), happened, details),
   told: ({ happened }: Observed, { causes }: Finding) => toldOf(happened, causes),
+  sample: ({ schedule, happened }: Observed) => reElectionOf(decided(schedule), happened),
 };
 
 function* playing(player: Player, schedule: RaftSchedule, subject: Subject, log: Log): Steps<Observed> {
@@ -157,6 +165,7 @@ export default defineSuite({
       title: 'A cluster of nodes under faults, then calm',
       directed: [...directedClusters, ...splits],
       seeded: seededCluster,
+      typical: typicalClusters,
     }),
   ],
 

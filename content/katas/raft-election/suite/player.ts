@@ -24,6 +24,8 @@ export interface Observed {
   schedule: RaftSchedule;
   findings: ReadonlyMap<string, Finding>;
   happened: readonly Turn[];
+  /** Ids of the liveness rules that its calm put to the test. */
+  reachedInCalm: readonly string[];
   /** By turn; of an execution under observation. */
   details: ReadonlyMap<Turn, Details>;
 }
@@ -198,7 +200,14 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     if (this.#crash !== null) throw this.#crash;
     if (ending.kind === 'threw') throw this.#subject.crash(ending.thrown);
     if (ending.kind === 'ended') this.#atEnd(schedule.endAt);
-    return { schedule: this.#schedule, findings: this.#findings, happened: this.#happened, details: this.#details };
+    const reachedInCalm = this.#calm?.reached(this.#world.now) ?? [];
+    return {
+      schedule: this.#schedule,
+      findings: this.#findings,
+      happened: this.#happened,
+      reachedInCalm,
+      details: this.#details,
+    };
   }
 
   /** A crash carries what had happened until then; its last event is the one that did not come to its end. */
@@ -207,6 +216,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     // A call refused to a getter that the judge was reading comes back as the guest's error: say what it was.
     const { misuse } = this.#world.guard;
     const crash = misuse === null ? thrown : this.#subject.misuse(misuse.message, misuse.by);
+    crash.broken = [...this.#findings.keys()];
     if (crash.trace !== undefined) return crash;
     const last = this.#unchanged(this.#world.step);
     if (this.#watched !== null) this.#see(last, this.#world.step, this.#watched);
@@ -308,12 +318,13 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
 }
 
 /** Rules differ in their optional parts, and the hot loop reads objects of one shape fastest. */
-const inOneShape = ({ id, title, explanation, source, on, check }: Rule): Rule => ({
+const inOneShape = ({ id, title, explanation, source, on, reached, check }: Rule): Rule => ({
   id,
   title,
   explanation,
   source,
   on,
+  reached,
   check,
 });
 

@@ -1,6 +1,6 @@
 /** An execution as the viewer steps through it. */
 import type { Trace, TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
-import { withEvents } from '../../../../grader/kit/with-events.ts';
+import { partOf, withEvents } from '../../../../grader/kit/with-events.ts';
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import type { Details, Turn } from './books.ts';
 import { type RaftDisk, type RaftMessage, toGuest } from './protocol.ts';
@@ -40,6 +40,21 @@ export function toldOf(happened: readonly Turn[], causes: readonly number[]): nu
     if (!idle || causes.includes(turn.event)) told.push(turn.event);
   }
   return told;
+}
+
+/**
+ * An election, the leader's crash, the next election, and the old leader's return as a follower; without idle timers. Null if a third
+ * candidate or a split vote got in the way.
+ */
+export function reElectionOf(schedule: RaftSchedule, happened: readonly Turn[]): Trace | null {
+  const [first, second] = happened.filter(({ wins }) => wins);
+  if (!first || !second || first.node === second.node) return null;
+  const follows = happened.find(
+    ({ node, received }) =>
+      node === first.node && received?.message.term === second.term && received.message.type === 'AppendEntries',
+  );
+  if (!follows || happened.slice(0, follows.event).filter(({ election }) => election).length > 2) return null;
+  return partOf(traceOf(schedule, happened), toldOf(happened, [follows.event]));
 }
 
 const sameState = (one: Turn, other: Turn): boolean =>

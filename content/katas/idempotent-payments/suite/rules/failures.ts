@@ -8,6 +8,7 @@ import {
 import { callsMax, epochMs } from '../environment.ts';
 import type { Call, History } from '../history.ts';
 import { answerMsMax, staleMs } from '../schedule.ts';
+import { answered, claimFound, repeated, retried } from '../situations.ts';
 import { sameResponse } from '../store.ts';
 import { answerText, arrived, clip, done, ended, made, Name, name, when } from '../words.ts';
 
@@ -19,6 +20,7 @@ export const unavailableIs503 = invariant<History>({
   explanation:
     'A handler that cannot claim the key must not charge. If the store fails after the charge, the handler still responds: with the charge, or with 503.',
   source: 'the contract: “503 store unavailable”',
+  reached: answered(({ storeFailedInTime }) => storeFailedInTime),
   check: ofAnyRun((run): Finding | null => {
     const failed = storeCalls(run).find(({ faulted }) => faulted);
     const answer = answerOf(run);
@@ -51,6 +53,7 @@ export const processorFailureIsTold = invariant<History>({
   title: 'Processor unavailable or outcome unknown: 502, 503 or 504',
   explanation: 'The client needs to know that it can retry. A 402 would be final, and a 200 would be untrue.',
   source: 'the contract: “502, 503 or 504 processor unavailable or its outcome unknown”',
+  reached: answered((run) => chargeState(run) === 'failed'),
   check: ofAnyRun((run) => {
     const answer = answerOf(run);
     if (!answer || chargeState(run) !== 'failed') return null;
@@ -67,6 +70,7 @@ export const transientFailureStoredOrReleased = invariant<History>({
   explanation:
     'The key must not stay claimed with no handler working on it. Store the failure and repeat it, or release the key for a retry.',
   source: 'the contract: “A transient failure may be stored and repeated, or the key released for a retry”',
+  reached: retried((first) => chargeState(first) === 'failed' && !leftBehind(first)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     const mates = matesOf(run, history);
@@ -120,6 +124,7 @@ export const answersWellFormed = invariant<History>({
   title: 'A response has a valid status and a body',
   explanation: 'The valid statuses are 200, 201, 400, 402, 409, 422, 502, 503 and 504.',
   source: 'the contract: Response, and its list of statuses',
+  reached: answered(() => true),
   check: ofAnyRun((run) => {
     if (run.end.kind === 'misanswered')
       return finding`The response to ${name(run)} ${ended(run)} cannot be read: the ${run.end.words}.`;
@@ -135,6 +140,7 @@ export const answersFitWhatHappened = invariant<History>({
   explanation:
     '402 means declined, 409 means in flight, 422 means a different body, and 5xx means that something failed.',
   source: 'the contract: its list of statuses',
+  reached: answered((run) => answerOf(run)!.status > 400 && statuses.includes(answerOf(run)!.status)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     if (!answer || !run.plan.key || isCharged(answer) || !statuses.includes(answer.status)) return null;
@@ -179,6 +185,7 @@ export const callsAsAgreed = invariant<History>({
   explanation:
     'A real service would refuse the call. `createdAt` must come from now(), because other handlers use it to decide whether a claim is abandoned.',
   source: 'the contract: IdempotencyRecord, IdempotencyStore, ChargeApi',
+  reached: ({ calls }) => calls.length > 0,
   check: ofAnyRun((run, { calls }): Finding | null => {
     for (const call of run.calls) {
       if (call.outcome?.kind === 'misused')
@@ -210,6 +217,7 @@ export const staleClaimRecovered = invariant<History>({
   explanation:
     'A crash must not block the key for a day. After two minutes, a retry takes over the claim by calling update with the expected createdAt.',
   source: 'the contract: “a claim whose `createdAt` is more than two minutes old was left behind”',
+  reached: repeated((run, first) => claimFound(run) === 'abandoned' && sameBody(first, run) && untroubled(run)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     const { found } = run;

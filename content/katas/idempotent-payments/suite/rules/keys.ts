@@ -8,6 +8,15 @@ import {
 import { epochMs } from '../environment.ts';
 import type { Call, History, Run } from '../history.ts';
 import { bodies, dayMs, staleMs } from '../schedule.ts';
+import {
+  answered,
+  claimFound,
+  duplicateInFlight,
+  repeated,
+  retried,
+  sameBodyAgain,
+  wasCharged,
+} from '../situations.ts';
 import { sameResponse } from '../store.ts';
 import { answerText, arrived, clock, done, ended, keyText, made, moneyText, Name, name, when } from '../words.ts';
 
@@ -17,6 +26,7 @@ function livesMs({ name: called, outcome, args }: Call): number | null {
   return (JSON.parse(args) as [unknown, unknown, { ttlMs: number }])[2].ttlMs;
 }
 const yes = '{"value":true}';
+const hourMs = 3_600_000;
 
 const hasClaimed = ({ name: called, outcome }: Call): boolean =>
   (called === 'insert' || called === 'update') && outcome?.kind === 'answered' && outcome.value === yes;
@@ -35,6 +45,7 @@ export const missingKeyRefused = invariant<History>({
   title: 'Missing key: 400, and nothing happens',
   explanation: 'An empty key counts as missing.',
   source: 'IETF draft Idempotency-Key, section 2.7; the contract: “400 without a key”',
+  reached: answered(({ plan }) => !plan.key),
   check: ofAnyRun((run): Finding | null => {
     if (run.plan.key) return answerOf(run)?.status === 400 ? refusedWithAKey(run) : null;
     const what = run.plan.key === null ? 'without an Idempotency-Key' : 'with an empty Idempotency-Key';
@@ -60,6 +71,7 @@ export const otherBodyRefused = invariant<History>({
   explanation:
     '409 is also accepted while the first request is in flight. The new body is never charged, and the first payment’s response is kept.',
   source: 'IETF draft Idempotency-Key, section 2.7; the contract: “422 key reused with another body”',
+  reached: repeated((run, first) => !sameBody(first, run) && isBefore(first, run) && isSettled(first)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     for (const first of matesOf(run, history)) {
@@ -103,6 +115,7 @@ export const leftClaimKeepsItsBody = invariant<History>({
   title: 'An abandoned claim is taken over only for the same body',
   explanation: 'The money may already have moved. A different body with that key is refused, however old the claim is.',
   source: 'the contract: “A claim that was left behind is taken over for the same body only”',
+  reached: repeated((run, first) => claimFound(run) === 'abandoned' && !sameBody(first, run)),
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
     const run = taken && runs[taken.request]!;
@@ -118,6 +131,7 @@ export const youngClaimLeftAlone = invariant<History>({
   title: 'Only a claim that is more than two minutes old is taken over',
   explanation: 'A newer claim may belong to a slow request that is still running.',
   source: 'the contract: “a claim whose `createdAt` is more than two minutes old was left behind”',
+  reached: answered((run) => claimFound(run) === 'young'),
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
     if (taken?.name !== 'update' || taken.request === owner.index) return null;
@@ -151,6 +165,7 @@ export const sameBodyIsTheSameRequest = invariant<History>({
   title: 'The same body is the same request',
   explanation: 'A fingerprint that includes the time, a random value or the attempt number rejects every retry.',
   source: 'the contract: “422 key reused with another body”',
+  reached: sameBodyAgain({ reordered: false, proxied: false }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, history, ({ plan }) => plan.reordered === reordered && plan.proxied === proxied);
@@ -167,6 +182,7 @@ export const headersDoNotMatter = invariant<History>({
   title: 'Other headers do not matter',
   explanation: 'Proxies and tracing add headers that differ from one attempt to the next. Only the body is compared.',
   source: 'the contract: `requestHash`, of the body; IETF draft Idempotency-Key, section 2.4',
+  reached: sameBodyAgain({ reordered: false, proxied: true }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, history, ({ plan }) => plan.reordered === reordered && plan.proxied !== proxied);
@@ -180,6 +196,7 @@ export const memberOrderDoesNotMatter = invariant<History>({
   title: 'The order of a body’s fields does not matter',
   explanation: 'The same fields with the same values are the same request, in any order.',
   source: 'the contract: `hash` is of canonical JSON; RFC 8785',
+  reached: sameBodyAgain({ reordered: true, proxied: false }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, history, ({ plan }) => plan.reordered !== reordered && plan.proxied === proxied);
@@ -193,6 +210,7 @@ export const inFlightDuplicate = invariant<History>({
   title: 'A duplicate in flight: 409, or the first response',
   explanation: 'The handler refuses the duplicate, or waits and repeats the first request’s response.',
   source: 'the contract: “409 while the first is in flight (or wait for it, then repeat its answer)”',
+  reached: duplicateInFlight,
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     const mates = matesOf(run, history);
@@ -218,11 +236,6 @@ function toRepeat(run: Run, history: History): Run | undefined {
   return mates.find((mate) => isBefore(mate, run) && isSettled(mate) && sameBody(mate, run));
 }
 
-const wasCharged = (run: Run): boolean => {
-  const answer = answerOf(run);
-  return answer !== null && isCharged(answer);
-};
-
 const wasRepeated = (run: Run, first: Run): boolean => {
   const [answer, told] = [answerOf(run), answerOf(first)];
   return !answer || !told || sameResponse(answer, told);
@@ -233,6 +246,7 @@ export const replayRepeatsTheAnswer = invariant<History>({
   title: 'A retry gets the same response',
   explanation: 'Same status, same body, same charge id: the client must not be able to tell the difference.',
   source: 'Stripe API, Idempotent requests; IETF draft, section 2.6',
+  reached: retried((first) => isSettled(first) && wasCharged(first)),
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run, history);
     if (first && answerOf(first)!.status !== 402 && !expiredEarly(first, run) && !wasRepeated(run, first))
@@ -258,6 +272,7 @@ export const declinedIsFinal = invariant<History>({
   title: 'A decline is final: 402, repeated on retry',
   explanation: 'A retry gets the same response, and the processor is not called again.',
   source: 'the contract: “402 declined”, “CARD_DECLINED (final, …)”',
+  reached: retried(wasDeclined),
   check: ofAnyRun((run, history): Finding | null => {
     const answer = answerOf(run);
     const declined = creates(run).find(({ outcome }) => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED');
@@ -269,10 +284,10 @@ export const declinedIsFinal = invariant<History>({
     const [again] = creates(run);
     if (first && again && !expiredEarly(first, run))
       return finding`${Name(first)} got 402 ${ended(first)}, but its retry, ${name(run)}, called create again ${made(again)}.`;
-    const repeated = toRepeat(run, history);
-    if (!repeated || answerOf(repeated)!.status !== 402 || wasRepeated(run, repeated)) return null;
-    if (expiredEarly(repeated, run)) return null;
-    return finding`${Name(repeated)} got ${answerText(repeated)} ${ended(repeated)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. A decline is final.`;
+    const earlier = toRepeat(run, history);
+    if (!earlier || answerOf(earlier)!.status !== 402 || wasRepeated(run, earlier)) return null;
+    if (expiredEarly(earlier, run)) return null;
+    return finding`${Name(earlier)} got ${answerText(earlier)} ${ended(earlier)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. A decline is final.`;
   }),
 });
 
@@ -281,6 +296,7 @@ export const keysLiveForADay = invariant<History>({
   title: 'A key lives for 24 hours',
   explanation: 'A retry within that time gets the first response, and nothing is processed again.',
   source: 'the contract: “Keys live for 24 hours: 86,400,000 ms”',
+  reached: repeated((run, first) => run.found !== null && run.arrivedAt - first.arrivedAt > dayMs - hourMs),
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run, history);
     const insert = first && expiredEarly(first, run);
@@ -294,6 +310,9 @@ export const keysExpire = invariant<History>({
   title: 'After 24 hours the key is free',
   explanation: 'Once the store and the processor have forgotten the key, a new payment can use it, with any body.',
   source: 'the contract: “`ttlMs` after this the key is gone”',
+  reached: answered((run, { runs }) =>
+    runs.some((old) => old.epoch < run.epoch && old.plan.key === run.plan.key && old.calls.some(hasClaimed)),
+  ),
   check: ofAnyRun((run, history) => {
     if (
       run.epoch === 0 ||
@@ -318,6 +337,7 @@ export const firstRequestIsCharged = invariant<History>({
   title: 'A request with a free key is charged: 200 or 201',
   explanation: 'If nothing fails, the payment goes through and the response says so.',
   source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
+  reached: answered((run) => run.found === null && wasCharged(run)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     const mates = matesOf(run, history);

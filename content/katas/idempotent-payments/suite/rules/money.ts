@@ -5,6 +5,7 @@ import { described } from '../../../../../grader/kit/reading.ts';
 import { answerOf, creates, isBefore, isCharged, movesOf, ofAnyRun, payments, sameBody } from '../facts.ts';
 import type { Call, History, Run } from '../history.ts';
 import { bodies } from '../schedule.ts';
+import { answered, charging, movedMoney, retried, wasCharged } from '../situations.ts';
 import { answerText, arrived, done, ended, keyText, made, moneyText, Name, name } from '../words.ts';
 
 /** Two moves for one payment, and the request of the first. */
@@ -49,6 +50,7 @@ export const moneyMovesOncePerKey = invariant<History>({
   title: 'Money moves once per key',
   explanation: 'This holds however often the request arrives within the key’s 24 hours.',
   source: 'the contract: “as long as no money moves twice for one key”',
+  reached: retried(movedMoney),
   check(history) {
     const double = firstDouble(history, (one) => !isUnknown(one) && !isCrash(one));
     if (!double) return null;
@@ -62,6 +64,7 @@ export const unknownOutcomeChargedOnce = invariant<History>({
   title: 'After a timeout, money does not move again',
   explanation: 'The first call may have moved it. A retry is safe only with the same downstream key.',
   source: 'the contract: “CHARGE_TIMEOUT (unknown: the money has moved already or never will)”',
+  reached: retried(({ calls }) => calls.some(({ moved, outcome }) => moved && outcome?.kind === 'failed')),
   check(history) {
     const double = firstDouble(history, isUnknown);
     if (!double) return null;
@@ -76,6 +79,7 @@ export const crashChargedOnce = invariant<History>({
   explanation:
     'A handler may die after charging but before saving its response. The next handler must not create a second charge.',
   source: 'the contract: “kills handlers at any await: a killed one never resumes”',
+  reached: retried((first) => first.end.kind === 'killed' && movedMoney(first)),
   check(history) {
     const double = firstDouble(history, isCrash);
     if (!double) return null;
@@ -97,6 +101,9 @@ export const differentKeysAreDifferentPayments = invariant<History>({
   explanation:
     'This holds even if the bodies are the same: two orders may cost the same and be paid with the same card.',
   source: 'IETF draft Idempotency-Key, section 2: the key identifies the request',
+  reached: answered(
+    (run, { runs }) => wasCharged(run) && runs.some((other) => other.plan.key !== run.plan.key && movedMoney(other)),
+  ),
   check: ofAnyRun((run, { runs, calls }) => {
     const answer = answerOf(run);
     if (!answer || !isCharged(answer) || !run.plan.key) return null;
@@ -112,6 +119,7 @@ export const chargeIsWhatWasAsked = invariant<History>({
   title: 'The charge matches the request',
   explanation: 'Amount, currency and card come from the body, unchanged.',
   source: 'the contract: ChargeApi.create',
+  reached: charging,
   check: ofAnyRun((run): Finding | null => {
     const { amount, currency, card_token } = bodies[run.plan.body]!;
     for (const call of creates(run)) {
@@ -131,6 +139,7 @@ export const answerNamesACharge = invariant<History>({
   title: 'A 200 or 201 names a charge in the ledger',
   explanation: 'The client takes that response as proof of payment.',
   source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
+  reached: answered(wasCharged),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     if (!answer || !isCharged(answer) || !run.plan.key) return null;

@@ -3,6 +3,8 @@ import { finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import { answerOf, creates, ofAnyRun, sameBody, wasSlowed } from '../facts.ts';
 import type { Call, History, Run } from '../history.ts';
+import { answered, charging, duplicateInFlight } from '../situations.ts';
+import { isFinal } from '../store.ts';
 import { done, ended, made, Name, name, when } from '../words.ts';
 
 /** Who charges because the store failed has broken another rule first. */
@@ -14,6 +16,7 @@ export const chargedWithAClaim = invariant<History>({
   explanation:
     'A handler has claimed the key once its own insert or update has resolved to true. Nothing else keeps other handlers out.',
   source: 'the contract: insert and update are atomic, and resolve to false if another handler holds the key',
+  reached: charging,
   check: ofAnyRun((run) => {
     const call = run.plan.key && !run.storeFailed ? creates(run).find(({ claimed }) => !claimed) : undefined;
     if (!call) return null;
@@ -38,6 +41,7 @@ export const savedBeforeAnswered = invariant<History>({
   explanation:
     'Otherwise a retry can find a claim that no handler is working on, and a write that fails after the response goes unnoticed.',
   source: 'the contract: “Its answer comes last”',
+  reached: answered(({ calls }) => calls.some(({ settlesClaim }) => settlesClaim)),
   check: ofAnyRun((run, { schedule }) => {
     const answer = answerOf(run);
     if (!answer || run.storeFailedInTime) return null;
@@ -52,6 +56,7 @@ export const oneCreateAtATime = invariant<History>({
   title: 'One charge call in flight per key',
   explanation: 'Two concurrent calls mean that two handlers each believed they held the key: a check-then-act race.',
   source: 'the contract: “Two calls in flight at once for one Idempotency-Key … are violations”',
+  reached: duplicateInFlight,
   check: ofAnyRun((run, { runs }) => {
     const call = creates(run).find(({ rival }) => rival && sameBody(runs[rival.request]!, run));
     if (!call || withoutClaim(call, run)) return null;
@@ -68,6 +73,7 @@ export const noReprocessing = invariant<History>({
   title: 'No charge call after a final response',
   explanation: 'Repeat the stored response, even if the processor’s own deduplication would hide the second call.',
   source: 'the contract: “… or a call after a final answer was stored, are violations: that is reprocessing”',
+  reached: answered(({ found }) => !!found?.response && isFinal(found.response)),
   check: ofAnyRun((run, { happenings }) => {
     const call = creates(run).find(({ known }) => known);
     if (!call || withoutClaim(call, run)) return null;
@@ -88,6 +94,7 @@ export const completedIsTerminal = invariant<History>({
   explanation:
     'It is never overwritten, reopened or deleted before its key expires, unless it holds a transient failure. So a record must not be marked completed before the charge.',
   source: 'rocket-rides-atomic: a finished key only replays; the contract: keys live for 24 hours',
+  reached: answered(({ found }) => found?.status === 'completed'),
   check({ overwrites, runs, calls, happenings }) {
     const early = calls.find((call) => call.completes && hasNoOutcomeYet(runs[call.request]!, call));
     if (early) {

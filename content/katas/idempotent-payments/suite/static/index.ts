@@ -2,10 +2,11 @@
 import { countLines, type LineCount } from '../../../../line-count.ts';
 import { handlerLimit } from '../../../../line-limit.ts';
 import type { StaticChecks, StaticFinding } from '../../../../../grader/contract/static-checks.ts';
+import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 
 const checks: StaticChecks = {
-  invariants: ['schema-is-a-valid-table', 'handler-under-30-lines'],
+  invariants: [schemaIsAValidTable, handlerUnder30Lines],
 
   async warm() {
     await countLines('export function handlePayment() {}', 'typescript', handlerLimit.function);
@@ -19,7 +20,7 @@ const checks: StaticChecks = {
     const table: StaticFinding[] =
       problem === null
         ? []
-        : [{ invariant: 'schema-is-a-valid-table', message: problem, state: { schema: schema.slice(0, 2_000) } }];
+        : [{ invariant: schemaIsAValidTable.id, message: problem, state: { schema: schema.slice(0, 2_000) } }];
     return [...table, ...tooLong(await countLines(source, language, handlerLimit.function))];
   },
 
@@ -27,7 +28,7 @@ const checks: StaticChecks = {
 };
 
 function tooLong(count: LineCount): StaticFinding[] {
-  const invariant = 'handler-under-30-lines';
+  const invariant = handlerUnder30Lines.id;
   switch (count.kind) {
     case 'counted':
       if (count.lines < handlerLimit.under) return [];

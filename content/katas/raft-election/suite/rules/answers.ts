@@ -1,6 +1,6 @@
 import { finding } from '../../../../../grader/check/finding.ts';
 import type { NodeBook } from '../books.ts';
-import { article, Name, name, replyTo, type Rule, when } from './rule.ts';
+import { article, Name, name, receives, replyTo, type Rule, sends, when } from './rule.ts';
 
 export const everyRequestAnswered: Rule = {
   id: 'every-request-answered',
@@ -8,6 +8,7 @@ export const everyRequestAnswered: Rule = {
   explanation: 'This includes stale requests: the reply is how an old leader or candidate learns of the new term.',
   source: 'Contract; Ongaro & Ousterhout 2014, §5.1',
   on: ['request-vote-received', 'append-entries-received', 'vote-reply-sent', 'append-reply-sent'],
+  reached: (turn) => receives(turn, 'RequestVote', 'AppendEntries'),
   check(turn, books) {
     const { node, received } = turn;
     const request =
@@ -40,6 +41,7 @@ export const replyCarriesCurrentTerm: Rule = {
   explanation: 'That is how a stale sender learns that it is stale. An AppendEntries for the current term succeeds.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (results: currentTerm, for the sender to update itself)',
   on: ['vote-reply-sent', 'append-reply-sent'],
+  reached: (turn) => sends(turn, 'RequestVoteReply', 'AppendEntriesReply'),
   check(turn, books) {
     const { node, received } = turn;
     if (received === null) return null;
@@ -62,6 +64,7 @@ export const messagesWellFormed: Rule = {
   explanation: 'candidateId and leaderId are the sender’s own id; in this kata entries is always empty.',
   source: 'Contract',
   on: ['request-vote-sent', 'append-entries-sent'],
+  reached: (turn) => sends(turn, 'RequestVote', 'AppendEntries'),
   check(turn) {
     for (const flight of turn.sent) {
       const { message } = flight;

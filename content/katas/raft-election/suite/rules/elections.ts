@@ -14,6 +14,7 @@ export const candidacyStartsNewTerm: Rule = {
     'In a single event, the candidate increments its term by exactly one, votes for itself and asks every peer for a vote, giving the index and term of its own last entry. It may ask again within its term.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and Figure 2 (candidates)',
   on: ['start', 'election', 'request-vote-sent', 'role-changed'],
+  reached: ({ election }) => election,
   check(turn, books) {
     const { node } = turn;
     const asks = turn.sent.filter((flight) => flight.message.type === 'RequestVote');
@@ -63,6 +64,7 @@ export const electionNotEarly: Rule = {
   explanation: 'A follower that hears from its leader, or has just granted its vote, waits at least that long.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['election'],
+  reached: ({ election }) => election,
   check(turn) {
     const { node } = turn;
     if (!turn.election) return null;
@@ -80,6 +82,7 @@ export const electionNotLate: Rule = {
     'A refused vote, a stale message or a higher term alone does not reset the timer. Otherwise, one candidate that cannot win could block everyone else’s elections.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and §9.3; contract',
   on: ['overdue'],
+  reached: ({ election }) => election,
   check(turn, books) {
     const { node } = turn;
     if (!node.up || node.paused || turn.kind === 'resume' || turn.at <= node.electableBy + epsilon) return null;
@@ -130,6 +133,8 @@ export const timeoutDrawnAnew: Rule = {
   explanation: 'Two candidates that split a vote once would split it forever if their delays never changed.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['election'],
+  // The node ended with so many rounds that its last election was checked against enough of them.
+  reached: ({ node }) => node.rounds.length > roundsMin,
   check(turn) {
     const { node } = turn;
     if (!turn.election || node.rounds.length < roundsMin) return null;

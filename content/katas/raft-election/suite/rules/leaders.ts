@@ -14,6 +14,7 @@ export const singleLeaderPerTerm: Rule = {
     'This is election safety, which everything else depends on. A node claims leadership by reporting it or by sending AppendEntries.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and §5.2',
   on: ['append-entries-sent', 'win'],
+  reached: (turn) => turn.wins && beatOf(turn) !== undefined,
   check(turn, books) {
     const claimed = turn.role === 'Leader' ? turn.term : beatOf(turn)?.message.term;
     if (claimed === undefined) return null;
@@ -47,6 +48,7 @@ export const heartbeatOnWinning: Rule = {
     'The winner sends AppendEntries to every peer in the same event in which it wins. Until then, other nodes keep starting their own elections.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['win'],
+  reached: (turn) => turn.wins && beatOf(turn) !== undefined,
   check(turn, books) {
     if (!turn.wins || (turn.node.role === 'Leader' && !turn.election)) return null;
     for (const peer of books.nodes) {
@@ -73,6 +75,7 @@ export const heartbeatInterval: Rule = {
     'Heartbeats must arrive before a follower’s 150 ms run out, without flooding the network. More than one per peer in 20 ms is a flood.',
   source: 'Contract',
   on: ['leading'],
+  reached: (turn) => turn.role === 'Leader' && !turn.wins && beatOf(turn) !== undefined,
   check(turn, books) {
     const { node, at } = turn;
     if (node.role !== 'Leader' || !node.up || node.paused) return null;
@@ -133,6 +136,7 @@ export const deposedLeaderSilent: Rule = {
     'Every AppendEntries claims leadership of its term, so a node that has stepped down, or never won, must not send one.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['append-entries-sent'],
+  reached: ({ kind, role }, before) => kind === 'receive' && before.role === 'Leader' && role !== 'Leader',
   check(turn, books) {
     if (
       turn.role === 'Leader' &&

@@ -79,6 +79,11 @@ export class Watch {
     return turn.at >= settled.at + watchedMs ? 'seen' : null;
   }
 
+  /** For how long everyone had followed one leader by then, in virtual milliseconds; null if they never did. */
+  settledMs(at: number): number | null {
+    return this.#settled && at - this.#settled.at;
+  }
+
   /** At the end of the schedule: nobody led. */
   missed(last: Turn, connected: readonly NodeBook[]): Finding | null {
     if (this.#settled !== null || connected.length === 0) return null;

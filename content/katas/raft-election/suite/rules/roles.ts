@@ -3,7 +3,7 @@ import { finding } from '../../../../../grader/check/finding.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';
 import { hearsMajority } from './looking-back.ts';
-import { article, Name, name, type Rule, when } from './rule.ts';
+import { article, Name, name, receives, type Rule, when } from './rule.ts';
 
 export const leaderStoodForElection: Rule = {
   id: 'leader-stood-for-election',
@@ -12,6 +12,7 @@ export const leaderStoodForElection: Rule = {
     'Only a candidate becomes leader: it has raised its term by one and voted for itself. A candidate that has stepped down must stand again, in the next term.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['win'],
+  reached: ({ wins }) => wins,
   check(turn, { majority }) {
     const { node } = turn;
     if (!turn.wins || turn.election || node.role !== 'Follower') return null;
@@ -28,6 +29,7 @@ export const leaderLeadsOn: Rule = {
     'Only a higher term deposes a leader. It may also step down if it has not heard from a majority for an election timeout. Anything else costs the cluster its leader for no reason.',
   source: 'Ongaro & Ousterhout 2014, §5.1; Ongaro 2014, §6.2; contract',
   on: ['role-changed', 'election'],
+  reached: (turn, before) => before.role === 'Leader' && receives(turn, 'AppendEntriesReply'),
   check(turn, books) {
     const { node } = turn;
     if (node.role !== 'Leader' || (turn.role === 'Leader' && !turn.election)) return null;
@@ -45,6 +47,7 @@ export const candidateStands: Rule = {
     'A candidate wins, learns that another node leads its term or a higher one, or times out and immediately starts the next election. Stepping down after a refusal, or to wait again, wastes votes and time.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['role-changed'],
+  reached: (turn, before) => before.role === 'Candidate' && (turn.election || receives(turn, 'RequestVoteReply')),
   check(turn, books) {
     const { node } = turn;
     if (node.role !== 'Candidate' || turn.role !== 'Follower' || turn.term !== node.term || !ownDoing(turn))

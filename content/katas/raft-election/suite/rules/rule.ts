@@ -3,7 +3,7 @@ import { Citation } from '../../../../../grader/check/finding.ts';
 import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Flight } from '../../../../../grader/sim/world/schedule.ts';
 import type { Books, Entry, NodeBook, Turn } from '../books.ts';
-import type { RaftDisk, RaftMessage } from '../protocol.ts';
+import type { MessageType, RaftDisk, RaftMessage } from '../protocol.ts';
 
 /**
  * What a turn may have about it that makes a rule worth a look. Most turns have hardly anything, and break most rules in no way: asking
@@ -47,6 +47,11 @@ export interface Rule {
   source: string;
   /** The rule can only be broken by a turn that has one of these. */
   on: readonly Occasion[];
+  /**
+   * Whether this turn put the rule to the test. Asked after the execution, when `turn.node` shows how the node ended: `before`, the node's
+   * previous turn, shows how it stood. A node's first turn is its own `before`.
+   */
+  reached(turn: Turn, before: Turn): boolean;
   /** How this turn breaks it, or null. The books are as they were before the turn. */
   check(turn: Turn, books: Books): Finding | null;
   /** For rules by which something is due: what a node that is up has not done when a schedule ends, however silent it has fallen; or null. */
@@ -94,3 +99,19 @@ export const replyTo = { RequestVote: 'RequestVoteReply', AppendEntries: 'Append
 
 /** Whatever is sent. */
 export const anySent = ['request-vote-sent', 'vote-reply-sent', 'append-entries-sent', 'append-reply-sent'] as const;
+
+/** Whether any turn of an execution put the rule to the test. No rule but that of the state's form sees a turn whose state is unreadable. */
+export function isReached(rule: Rule, happened: readonly Turn[]): boolean {
+  const last = new Map<NodeBook, Turn>();
+  return happened.some((turn) => {
+    const before = last.get(turn.node) ?? turn;
+    last.set(turn.node, turn);
+    return turn.malformed === null && rule.reached(turn, before);
+  });
+}
+
+export const receives = ({ received }: Turn, ...types: MessageType[]): boolean =>
+  received !== null && types.includes(received.message.type);
+
+export const sends = ({ sent }: Turn, ...types: MessageType[]): boolean =>
+  sent.some(({ message }) => types.includes(message.type));

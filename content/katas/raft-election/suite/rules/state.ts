@@ -8,6 +8,7 @@ export const stateWellFormed: Rule = {
     'The judge reads them after every event. The log holds what was on disk: nothing in this kata appends to it.',
   source: 'Contract',
   on: ['malformed'],
+  reached: () => true,
   check(turn) {
     if (turn.malformed === null) return null;
     return finding`${Name(turn.node)}’s ${turn.malformed}, ${when(turn, turn)}.`;

@@ -1,7 +1,7 @@
 import { finding } from '../../../../../grader/check/finding.ts';
 import type { NodeBook } from '../books.ts';
 import { hearsMajority } from './looking-back.ts';
-import { anySent, article, Name, name, type Rule, when } from './rule.ts';
+import { anySent, article, Name, name, receives, type Rule, when } from './rule.ts';
 
 export const termNeverFalls: Rule = {
   id: 'term-never-falls',
@@ -10,6 +10,8 @@ export const termNeverFalls: Rule = {
     'Terms are Raft’s clock. A node saves every term it adopts, and restores the saved term after a restart.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['term-changed'],
+  reached: ({ kind, received }, before) =>
+    kind === 'restart' ? before.term > 0 : received !== null && received.message.term < before.term,
   check(turn) {
     const { node } = turn;
     if (turn.term >= node.term) return null;
@@ -26,6 +28,7 @@ export const durableBeforeSend: Rule = {
     'A node that crashes right after sending must still remember what it said. So it saves its term before any message, its vote before a grant, and its vote for itself before a RequestVote.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state: updated on stable storage before responding to RPCs)',
   on: anySent,
+  reached: ({ sent }) => sent.length > 0,
   check(turn, books) {
     for (const flight of turn.sent) {
       const { message, disk } = flight;
@@ -53,6 +56,7 @@ export const higherTermAdopted: Rule = {
     'On any request or reply with a higher term, even one it refuses, a node adopts the term, becomes a follower and clears its vote.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['higher-term'],
+  reached: ({ received }, before) => received !== null && received.message.term > before.term,
   check(turn, books) {
     const { node, received } = turn;
     if (received === null || received.message.term <= node.term) return null;
@@ -76,6 +80,7 @@ export const olderTermRefused: Rule = {
   explanation: 'A request from an older term is refused, and no stale request or reply changes the term, vote or role.',
   source: 'Ongaro & Ousterhout 2014, §5.1 and Figure 2',
   on: ['older-term'],
+  reached: ({ received }, before) => received !== null && received.message.term < before.term,
   check(turn, books) {
     const { node, received } = turn;
     if (received === null || received.message.term >= node.term) return null;
@@ -108,6 +113,8 @@ export const candidateYields: Rule = {
   explanation: 'Another node has won this term, so staying a candidate only disrupts the cluster.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['append-entries-received'],
+  reached: (turn, before) =>
+    before.role === 'Candidate' && receives(turn, 'AppendEntries') && turn.received?.message.term === before.term,
   check(turn, books) {
     const { node, received } = turn;
     if (received === null || received.message.type !== 'AppendEntries' || node.role !== 'Candidate') return null;

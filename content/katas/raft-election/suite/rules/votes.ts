@@ -12,6 +12,10 @@ export const oneVotePerTerm: Rule = {
     'Any two majorities share a voter. If no voter votes twice in a term, two candidates cannot both win it. A candidate’s vote for itself counts, and so does a vote cast before a crash.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['request-vote-sent', 'vote-reply-sent'],
+  reached: (turn, before) => {
+    const asked = askedForVote(turn)?.message;
+    return asked?.term === before.term && before.vote !== -1 && before.vote !== asked.sender;
+  },
   check(turn, books) {
     const { node } = turn;
     for (const flight of turn.sent) {
@@ -42,6 +46,8 @@ export const voteKeptWithinTerm: Rule = {
     'votedFor belongs to a term. Stepping down within the term, or restarting, must leave it unchanged, or the node is free to vote twice.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state)',
   on: ['start', 'vote-changed'],
+  reached: (turn, before) =>
+    before.vote !== -1 && turn.term === before.term && (turn.kind === 'restart' || turn.kind === 'receive'),
   check(turn) {
     const { node } = turn;
     if (turn.kind === 'start' || turn.kind === 'restart') {
@@ -63,6 +69,7 @@ export const savedVoteIsOfSavedTerm: Rule = {
     'Clear the vote when saving a new term. If the previous term’s vote stays on disk, a restarted node believes it has already voted and refuses everyone else.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (votedFor: candidate that received vote in current term)',
   on: [...anySent, 'term-changed', 'start'],
+  reached: ({ disk }, { disk: old }) => disk !== null && old !== null && old.vote !== -1 && disk.term > old.term,
   check(turn, books) {
     const { node, disk, term } = turn;
     if (disk === null || disk.term !== term || disk.vote === -1 || disk.vote === turn.vote) return null;
@@ -79,6 +86,7 @@ export const voteNeedsUpToDateLog: Rule = {
     'The last term decides, then the last index. A leader whose log is behind would overwrite entries that a majority holds.',
   source: 'Ongaro & Ousterhout 2014, §5.4.1',
   on: ['request-vote-received'],
+  reached: (turn, before) => freeVoteAsked(turn, before) === 'behind',
   check(turn, books) {
     const asked = askedForVote(turn);
     if (asked === null || !voteFor(turn, asked.from)) return null;
@@ -95,6 +103,7 @@ export const voteGrantedWhenFree: Rule = {
     'A node that has not voted in the term grants the first request from a candidate whose log is at least as up to date, equal logs included, and repeats the grant when the candidate asks again: its first reply may have been lost.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (RequestVote receiver, 2)',
   on: ['request-vote-received'],
+  reached: (turn, before) => freeVoteAsked(turn, before) === 'up-to-date',
   check(turn, books) {
     const asked = askedForVote(turn);
     if (asked === null || asked.message.term < turn.node.term || voteFor(turn, asked.from)) return null;
@@ -119,6 +128,7 @@ export const leaderHasMajority: Rule = {
     'A vote counts once per node, and only if it is for the current term and arrives while the node is a candidate in that term. A majority is three of four nodes, or two of two.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['win'],
+  reached: ({ wins }) => wins,
   check(turn, books) {
     const { node, term } = turn;
     // A leader that only took over a term has won nothing: `higherTermAdopted` tells of it.
@@ -158,6 +168,7 @@ export const wonElectionTaken: Rule = {
     'The event that brings the deciding vote makes the candidate leader. A cluster of one has its majority when its election starts.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['vote-reply-received', 'election'],
+  reached: ({ wins }) => wins,
   check(turn, books) {
     const candidacy =
       turn.election ||
@@ -192,6 +203,13 @@ function beyondIndexes(nodes: readonly NodeBook[]): string {
 function askedForVote(turn: Turn) {
   const { received } = turn;
   return received !== null && received.message.type === 'RequestVote' ? received : null;
+}
+
+/** The log of a candidate that asks for a vote which the node is free to give; null in any other turn. */
+function freeVoteAsked(turn: Turn, before: Turn): 'up-to-date' | 'behind' | null {
+  const asked = askedForVote(turn)?.message;
+  if (!asked || asked.term < before.term || (asked.term === before.term && before.vote !== -1)) return null;
+  return upToDate(turn.node, asked) ? 'up-to-date' : 'behind';
 }
 
 /** The reply that grants a candidate the vote. */

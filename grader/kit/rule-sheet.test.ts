@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { at, finding } from '../check/finding.ts';
+import { violationsShown } from '../contract/violations-shown.ts';
+import { invariant, type Invariant } from './invariant.ts';
+import { type Plan, scenario } from './scenario.ts';
+import { Crash } from './subject.ts';
+import { defineSuite } from './suite.ts';
+import { inProcessGuest } from './testing/in-process-guest.ts';
+
+const rule = (id: string, breaks: (number: number) => boolean, reached?: (number: number) => boolean) =>
+  invariant<number>({
+    id,
+    title: `The rule ${id}`,
+    explanation: id,
+    source: 'this test',
+    reached,
+    check: (number) => (breaks(number) ? finding`Wrong ${at(0)}.` : null),
+  });
+const never = () => false;
+
+/** A schedule is a number, and shows itself: 1, 2 and 3 come first, then only 4. */
+function judge(invariants: Invariant<number>[], differs: Partial<Plan<number, number>> = {}) {
+  const numbers = scenario<number, number>({
+    id: 'numbers',
+    title: 'Numbers',
+    directed: [1, 2, 3],
+    share: 1,
+    seeded: () => 4,
+    play: (number, _, log) => (log.event(number), number),
+    invariants,
+    smaller: () => [],
+    asData: () => [],
+    trace: (number) => ({ nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: { number } }] }),
+    ...differs,
+  });
+  const visible = () => ({ kind: 'crashed', error: 'unused' }) as const;
+  const suite = defineSuite({ exports: {}, scenarios: [numbers], invariants, visible });
+  const session = suite.open(inProcessGuest(''), { seed: 1, schedules: 10 });
+  session.explore(10);
+  return session.conclude();
+}
+const outcomesOf = ({ rules }: ReturnType<typeof judge>) => rules?.map(({ outcome }) => outcome);
+
+test('a rule is held only if a schedule put it to the test', () => {
+  const rules = [rule('always', never), rule('later', never, (number) => number === 4), rule('idle', never, never)];
+  expect(judge(rules).rules).toEqual([
+    { id: 'always', title: 'The rule always', bonus: false, outcome: 'held' },
+    { id: 'later', title: 'The rule later', bonus: false, outcome: 'held' },
+    { id: 'idle', title: 'The rule idle', bonus: false, outcome: 'not-reached' },
+  ]);
+});
+
+test('a rule that held at first and broke later is broken, even if it never said that it was reached', () => {
+  const breaks = (number: number) => number === 3;
+  expect(outcomesOf(judge([rule('a', breaks), rule('b', breaks, never)]))).toEqual(['broken', 'broken']);
+});
+
+test('rules that the verdict has no room to show are listed as broken, and those that it stopped before as not reached', () => {
+  const broken = Array.from({ length: violationsShown + 2 }, (_, index) => rule(`r${index}`, () => true));
+  const result = judge([...broken, rule('later', never, (number) => number === 4)]);
+  expect(result).toMatchObject({ schedules: 3, violations: { length: violationsShown } });
+  expect(outcomesOf(result)).toEqual([...broken.map(() => 'broken'), 'not-reached']);
+});
+
+test('the schedule that crashed shows no rule to hold, but a rule that it broke first is broken', () => {
+  const play = (number: number) => {
+    if (number === 2) throw Object.assign(new Crash('no'), { broken: ['c'] });
+    return number;
+  };
+  const result = judge([rule('a', never), rule('b', never, (number) => number > 1), rule('c', never)], { play });
+  expect(result.kind).toBe('crashed');
+  expect(outcomesOf(result)).toEqual(['held', 'not-reached', 'broken']);
+});
+
+test('a pass shows the first typical schedule that is fit to show, which counts for nothing else', () => {
+  const rules = [rule('a', (number) => number === 7), rule('b', never, (number) => number === 8)];
+  const [plain, typical] = [judge(rules), judge(rules, { typical: [7, 8, 9] })];
+  expect(plain).toMatchObject({ sample: { events: [{ state: { number: 1 } }] } });
+  expect(typical).toMatchObject({ sample: { events: [{ state: { number: 8 } }] } });
+  expect({ ...typical, sample: null }).toEqual({ ...plain, sample: null });
+});
