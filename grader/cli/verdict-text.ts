@@ -3,6 +3,7 @@ import { styleText } from 'node:util';
 import type { Trace, TraceEvent } from '../contract/trace.ts';
 import type { Counterexample, Verdict, Violation } from '../contract/verdict.ts';
 import { printable } from '../sandbox/printable.ts';
+import { bonusLines, countOf, ruleLines } from './rules-text.ts';
 
 interface TextOptions {
   colours: boolean;
@@ -16,20 +17,24 @@ const rowsMax = 30;
 /** The whole verdict, without a newline at its end. */
 export function verdictText(verdict: Verdict, { colours }: TextOptions): string {
   const paint: Paint = (style, text) => (colours ? styleText(style, text, { validateStream: false }) : text);
-  return [...body(verdict, paint), '', paint('dim', provenance(verdict))].join('\n');
+  return [...body(verdict, paint), ...ruleLines(verdict), '', paint('dim', provenance(verdict))].join('\n');
 }
 
 function body(verdict: Verdict, paint: Paint): string[] {
   switch (verdict.kind) {
-    case 'passed':
+    case 'passed': {
+      const held = countOf(verdict, 'held') ?? verdict.invariants;
+      const bonuses = bonusLines(verdict);
+      const all = held > 1 && held === verdict.invariants ? 'all ' : '';
       return [
-        `${paint('green', '● Passed')}: ${verdict.invariants > 1 ? 'all ' : ''}${counted(verdict.invariants, 'rule')} held.`,
-        ...verdict.bonus.map((id) => `  Bonus held: ${id}`),
+        `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.`,
+        ...bonuses,
         ...verdict.bonusViolations.flatMap((violation) => ['', ...violationLines(violation, paint)]),
       ];
+    }
     case 'failed':
       return [
-        `${paint('red', '○ Failed')}: ${counted(verdict.violations.filter(({ bonus }) => !bonus).length, 'rule')} broken.`,
+        `${paint('red', '○ Failed')}: ${counted(countOf(verdict, 'broken') ?? verdict.violations.filter(({ bonus }) => !bonus).length, 'rule')} broken.`,
         ...(verdict.remarks ?? []).flatMap(({ message, line }) => [
           '',
           `${shown(message)}${line ? ` See line ${line}.` : ''}`,

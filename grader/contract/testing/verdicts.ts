@@ -1,0 +1,54 @@
+/** Small verdicts with a list of rules, for tests. */
+import type { RuleResult, Verdict, Violation } from '../verdict.ts';
+
+export const ruleThat = (outcome: RuleResult['outcome'], id: string, bonus = false): RuleResult => ({
+  id,
+  title: `Title of ${id}`,
+  bonus,
+  outcome,
+});
+
+const provenance = (rules: RuleResult[]) => ({
+  kata: 'logical-clocks',
+  suite: '0123456789ab',
+  seed: 7,
+  schedules: 1_000,
+  events: 9_000,
+  elapsedMs: 400,
+  traceHash: '',
+  coverage: {},
+  invariants: rules.filter(({ bonus }) => !bonus).length,
+  rules,
+});
+
+const violationOf = (invariant: string, bonus: boolean): Violation => ({
+  invariant,
+  bonus,
+  message: 'It went wrong.',
+  counterexample: {
+    seed: 7,
+    schedule: [],
+    violatedAt: 0,
+    causes: [0],
+    shrunkFrom: 1,
+    trace: { nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: {} }] },
+  },
+});
+
+export function passedWith(rules: RuleResult[]): Extract<Verdict, { kind: 'passed' }> {
+  const bonuses = rules.filter(({ bonus }) => bonus);
+  return {
+    ...provenance(rules),
+    kind: 'passed',
+    bonus: bonuses.filter(({ outcome }) => outcome !== 'broken').map(({ id }) => id),
+    bonusViolations: bonuses.filter(({ outcome }) => outcome === 'broken').map(({ id }) => violationOf(id, true)),
+    sample: { nodes: 1, events: [] },
+  };
+}
+
+/** `shown`: ids of the rules that have a counterexample. */
+export const failedWith = (rules: RuleResult[], shown: string[]): Extract<Verdict, { kind: 'failed' }> => ({
+  ...provenance(rules),
+  kind: 'failed',
+  violations: shown.map((id) => violationOf(id, false)),
+});
