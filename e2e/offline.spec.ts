@@ -12,6 +12,7 @@ test('without a connection, submitting says so and loses nothing, and goes throu
   await expect(alert).toContainText('Couldn’t reach the server. Your code is kept in this browser');
   await expect(workbench.text).not.toBeEmpty();
   await context.setOffline(false);
+  await expect(alert).toContainText('You’re back online.');
   await alert.getByRole('button', { name: 'Try again' }).click();
   await workbench.expectVerdict('passed');
   await expect(alert).toHaveCount(0);

@@ -18,6 +18,11 @@ describe('handing in', () => {
     expect(isUnderWay(follow(judging, { kind: 'told', id: 'a', state: { kind: 'done' } }))).toBe(false);
   });
 
+  it('stops saying that the server is out of reach once the browser is back online, but keeps a refusal', () => {
+    expect(after({ kind: 'sent' }, { kind: 'unreachable' }, { kind: 'online' }).sending.kind).toBe('reconnected');
+    expect(after({ kind: 'sent' }, { kind: 'unsent', message: 'No.' }, { kind: 'online' }).sending.kind).toBe('unsent');
+  });
+
   it('that fails keeps the verdict before it in view and may be tried again', () => {
     const failed = after(
       accepted('a'),

@@ -28,13 +28,22 @@ export interface Followed<State extends JudgingState> {
 
 export interface Errand<State extends JudgingState> {
   followed: Followed<State> | null;
-  sending: { kind: 'idle' } | { kind: 'sending' } | { kind: 'unsent'; message: string };
+  sending:
+    | { kind: 'idle' }
+    | { kind: 'sending' }
+    /** The server refused it. */
+    | { kind: 'unsent'; message: string }
+    /** It never got there. `reconnected`: the browser has come back online since. */
+    | { kind: 'unreachable' }
+    | { kind: 'reconnected' };
 }
 
 export type ErrandEvent<State extends JudgingState> =
   | { kind: 'sent' }
   | { kind: 'accepted'; subject: Subject; state: State }
   | { kind: 'unsent'; message: string }
+  | { kind: 'unreachable' }
+  | { kind: 'online' }
   | { kind: 'told'; id: string; state: State }
   | { kind: 'connection'; id: string; connection: 'live' | 'lost' }
   /** What the page's address leads to: the one that it names, else the newest that the server knew of as it answered. */
@@ -59,6 +68,11 @@ export function follow<State extends JudgingState>(errand: Errand<State>, event:
       };
     case 'unsent':
       return { ...errand, sending: { kind: 'unsent', message: event.message } };
+    case 'unreachable':
+      return { ...errand, sending: { kind: 'unreachable' } };
+    case 'online':
+      // It isn't sent again by itself: the learner may have edited the code since.
+      return errand.sending.kind === 'unreachable' ? { ...errand, sending: { kind: 'reconnected' } } : errand;
     case 'told':
       if (followed?.subject.id !== event.id || followed.state.kind === 'done') return errand;
       return { ...errand, followed: { ...followed, state: event.state, connection: 'live' } };

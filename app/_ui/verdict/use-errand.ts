@@ -26,8 +26,6 @@ export interface ErrandWiring<State extends JudgingState> {
   initial: Followed<State> | null;
 }
 
-const unreachable = 'Couldn’t reach the server. Your code is kept in this browser, so nothing is lost.';
-
 export function useErrand<State extends JudgingState>(wiring: ErrandWiring<State>) {
   const [errand, dispatch] = useReducer(follow<State>, { followed: wiring.initial, sending: { kind: 'idle' } });
   const busy = useRef(false);
@@ -44,6 +42,12 @@ export function useErrand<State extends JudgingState>(wiring: ErrandWiring<State
     return listen(wires.current.eventsPath(id), wires.current.schema, id, dispatch);
   }, [id]);
 
+  useEffect(() => {
+    const online = () => dispatch({ kind: 'online' });
+    window.addEventListener('online', online);
+    return () => window.removeEventListener('online', online);
+  }, []);
+
   const send = useCallback(async (work: Work): Promise<void> => {
     if (busy.current || isUnderWay(state.current)) return;
     busy.current = true;
@@ -54,7 +58,7 @@ export function useErrand<State extends JudgingState>(wiring: ErrandWiring<State
       const subject = { id: answer.id, language: work.language, source: work.source, createdAt: Date.now() };
       dispatch({ kind: 'accepted', subject, state: wires.current.queued });
     } catch {
-      dispatch({ kind: 'unsent', message: unreachable });
+      dispatch({ kind: 'unreachable' });
     } finally {
       busy.current = false;
     }

@@ -21,12 +21,13 @@ interface ErrandViewProps<State extends SubmissionState | RunState> {
 export function ErrandView<State extends SubmissionState | RunState>(props: ErrandViewProps<State>) {
   const { errand, linksOf, empty, onAgain, render } = props;
   const { followed, sending } = errand;
+  const trouble = troubleOf(sending);
   return (
     <>
-      {sending.kind === 'unsent' && (
-        <div className="note note-ochre mb-4" role="alert">
+      {trouble !== null && (
+        <div className={`note mb-4 ${sending.kind === 'reconnected' ? '' : 'note-ochre'}`} role="alert">
           <span>
-            {sending.message}
+            {trouble}
             <br />
             <Button className="mt-2" onClick={onAgain}>
               Try again
@@ -45,4 +46,18 @@ export function ErrandView<State extends SubmissionState | RunState>(props: Erra
       )}
     </>
   );
+}
+
+function troubleOf(sending: Errand<SubmissionState | RunState>['sending']): string | null {
+  switch (sending.kind) {
+    case 'idle':
+    case 'sending':
+      return null;
+    case 'unsent':
+      return sending.message;
+    case 'unreachable':
+      return 'Couldn’t reach the server. Your code is kept in this browser, so nothing is lost.';
+    case 'reconnected':
+      return 'You’re back online. Your code hasn’t been sent to the judge yet.';
+  }
 }
