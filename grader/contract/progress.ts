@@ -1,7 +1,7 @@
 /** What a page can be told about a submission or a run while it waits: one message of its event stream. */
 import { z } from 'zod';
 import { runReportSchema } from './run-report.ts';
-import { verdictSchema } from './verdict.ts';
+import { ruleOutcomes, verdictSchema } from './verdict.ts';
 
 const queued = z.object({
   kind: z.literal('queued'),
@@ -18,10 +18,19 @@ const running = z.object({
   of: z.number().int().nonnegative(),
 });
 
+/** What the site adds to a verdict's list of rules for this reader. The judge knows none of it. */
+const ruleNotesSchema = z.discriminatedUnion('kind', [
+  /** Ids of the rules that a pass keeps, and that the learner had broken since their previous pass. */
+  z.object({ kind: z.literal('mended'), ids: z.array(z.string()) }),
+  /** A from-memory attempt is open: so many required rules were taken off the list. */
+  z.object({ kind: z.literal('withheld'), counts: z.record(z.enum(ruleOutcomes), z.number().int().nonnegative()) }),
+]);
+export type RuleNotes = z.infer<typeof ruleNotesSchema>;
+
 export const submissionStateSchema = z.discriminatedUnion('kind', [
   queued,
   running,
-  z.object({ kind: z.literal('done'), verdict: verdictSchema }),
+  z.object({ kind: z.literal('done'), verdict: verdictSchema, ruleNotes: ruleNotesSchema.optional() }),
 ]);
 export type SubmissionState = z.infer<typeof submissionStateSchema>;
 

@@ -5,11 +5,12 @@ import type { JudgingJob } from '../../../grader/contract/queue.ts';
 import type { RunState, SubmissionState } from '../../../grader/contract/progress.ts';
 import { currentActor, watchSession } from '../account/session.ts';
 import { listHidings } from '../attempt/hiding.ts';
-import { maySeeOldWork } from '../attempt/policy.ts';
+import { type Hiding, maySeeOldWork } from '../attempt/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { maySee } from '../submission/policy.ts';
-import { runState, submissionState } from '../submission/state.ts';
+import { shownState } from '../submission/shown-state.ts';
+import { runState } from '../submission/state.ts';
 import { eventStream } from './event-stream.ts';
 import { lastEventId, plain } from './stream-request.ts';
 import { siteNews } from './site-news.ts';
@@ -18,11 +19,11 @@ type Work = Parameters<typeof maySeeOldWork>[1];
 type Found<State> = { accountId: string; work: Work; state: State };
 
 const readers = {
-  async submission(id: string): Promise<Found<SubmissionState> | null> {
+  async submission(id: string, hidings: readonly Hiding[]): Promise<Found<SubmissionState> | null> {
     const row = await database().submission.findUnique({ where: { id } });
     if (row === null) return null;
     const { accountId, kata, attemptId: attempt } = row;
-    return { accountId, work: { kata, attempt }, state: await submissionState(database(), row) };
+    return { accountId, work: { kata, attempt }, state: await shownState(row, hidings) };
   },
   async run(id: string): Promise<Found<RunState> | null> {
     const row = await database().run.findUnique({ where: { id } });
@@ -39,12 +40,13 @@ export async function judgingEvents(kind: JudgingJob['kind'], id: string, reques
   const sessionHolds = await watchSession();
   /** Null, too, for what an attempt from memory hides, also where it begins while the stream is open. */
   const read = async (id: string): Promise<Found<SubmissionState | RunState> | null> => {
-    const found = await readers[kind](id);
+    const hidings = await listHidings(actor);
+    const found = await readers[kind](id, hidings);
     if (found === null) return null;
     // A run is no record, and is shared with nobody.
     const shared = kind === 'submission' && (await seesWorkOf(actor, found.accountId));
     if (maySee(actor, found, { shared }).kind === 'denied') return null;
-    return maySeeOldWork(await listHidings(actor), found.work).kind === 'allowed' ? found : null;
+    return maySeeOldWork(hidings, found.work).kind === 'allowed' ? found : null;
   };
   const known = z.uuid().safeParse(id).success ? id.toLowerCase() : null;
   if (known === null || (await read(known)) === null) return plain(404, 'Not found.');

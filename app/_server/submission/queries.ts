@@ -14,7 +14,7 @@ import { inTime, usedMs } from '../attempt/state.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { maySee } from './policy.ts';
-import { submissionState } from './state.ts';
+import { shownState } from './shown-state.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -58,7 +58,8 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
   if (!idSchema.safeParse(id).success) return null;
   const row = await database().submission.findUnique({ where: { id }, include: { attempt: true } });
   if (row === null || !(await isSeen(actor, row.accountId))) return null;
-  const old = maySeeOldWork(await listHidings(actor), { kata: row.kata, attempt: row.attemptId });
+  const hidings = await listHidings(actor);
+  const old = maySeeOldWork(hidings, { kata: row.kata, attempt: row.attemptId });
   if (old.kind === 'denied') return null;
   const { attempt } = row;
   return {
@@ -77,7 +78,7 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
       usedMs: usedMs(attempt, row.createdAt),
       inTime: inTime(attempt, row.createdAt),
     },
-    state: await submissionState(database(), row),
+    state: await shownState(row, hidings),
   };
 }
 

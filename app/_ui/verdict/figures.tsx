@@ -1,15 +1,23 @@
 /** The row of numbers under a verdict's heading, and the table of what its schedules reached. */
 import type { ReactNode } from 'react';
+import type { RuleNotes } from '../../../grader/contract/progress.ts';
 import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { violationsShown } from '../../../grader/contract/violations-shown.ts';
+import { countRules } from './rule-groups.ts';
 import { count, coverageLabel } from './words.ts';
 
-export function Figures({ verdict }: { verdict: Verdict }) {
+interface FiguresProps {
+  verdict: Verdict;
+  notes?: RuleNotes;
+}
+
+export function Figures({ verdict, notes }: FiguresProps) {
   if (verdict.schedules === 0) return null;
   return (
     <dl className="verdict-figures">
       <Figure name="Schedules">{count(verdict.schedules)}</Figure>
       <Figure name="Events">{count(verdict.events)}</Figure>
-      <Rules verdict={verdict} />
+      <Rules verdict={verdict} notes={notes} />
       <Figure name="Seed">
         <span className="font-mono" translate="no">
           {verdict.seed}
@@ -19,14 +27,23 @@ export function Figures({ verdict }: { verdict: Verdict }) {
   );
 }
 
-function Rules({ verdict }: { verdict: Verdict }) {
+function Rules({ verdict, notes }: FiguresProps) {
   if (verdict.kind !== 'failed' && verdict.kind !== 'passed') return null;
-  const broken = verdict.kind === 'failed' ? verdict.violations.filter(({ bonus }) => !bonus).length : 0;
+  const rules =
+    verdict.kind === 'failed'
+      ? (countRules(verdict, notes, 'broken') ?? brokenAtLeast(verdict))
+      : (countRules(verdict, notes, 'held') ?? verdict.invariants);
   return (
     <Figure name={verdict.kind === 'failed' ? 'Rules broken' : 'Rules held'}>
-      {verdict.kind === 'failed' ? broken : verdict.invariants} <span className="unit">of {verdict.invariants}</span>
+      {rules} <span className="unit">of {verdict.invariants}</span>
     </Figure>
   );
+}
+
+/** An older verdict knows only the violations that it had room for. */
+function brokenAtLeast({ violations }: Extract<Verdict, { kind: 'failed' }>): string {
+  const shown = violations.filter(({ bonus }) => !bonus).length;
+  return shown >= violationsShown ? `${shown}+` : String(shown);
 }
 
 function Figure({ name, children }: { name: string; children: ReactNode }) {

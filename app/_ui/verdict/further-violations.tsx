@@ -17,7 +17,7 @@ interface Links extends LineLinks {
 export function FurtherViolations({ violations, ...links }: { violations: readonly Violation[] } & Links) {
   if (violations.length === 0) return null;
   return (
-    <ul className="mt-4 border-t border-line">
+    <ul className="further-violations">
       {violations.map((violation) => (
         <Folded key={violation.invariant} violation={violation} {...links} />
       ))}
@@ -39,7 +39,7 @@ function Folded({ violation, ...links }: { violation: Violation } & Links) {
         <span className="invariant grow" translate="no">
           {violation.invariant}
         </span>
-        {violation.bonus && <span className="tag">bonus</span>}
+        {violation.bonus && <span className="tag">missed bonus</span>}
         <span className="num text-ink-3">
           {counted(upToTheBreak(violation.counterexample).trace.events.length, 'event')}
         </span>

@@ -1,6 +1,7 @@
 'use client';
 /** A verdict: every kind with its own heading, what it says, and what it rests on. */
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
+import type { RuleNotes } from '../../../grader/contract/progress.ts';
 import type { Counterexample, Verdict } from '../../../grader/contract/verdict.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { outcomes, Status } from '../status.tsx';
@@ -10,7 +11,10 @@ import { EndingView, type LineLinks } from './ending-view.tsx';
 import { Coverage, Figures } from './figures.tsx';
 import { FurtherViolations } from './further-violations.tsx';
 import { LocalTime } from './local-time.tsx';
+import { outlineOf } from './outline.ts';
 import { Remarks } from './remarks.tsx';
+import { countRules } from './rule-groups.ts';
+import { Bonuses, RuleList } from './rule-list.tsx';
 import { Execution, useTelling, ViolationView } from './violation-view.tsx';
 import { counted, headingOf, seconds, summarisePassed } from './words.ts';
 
@@ -18,13 +22,14 @@ export interface VerdictViewProps extends LineLinks {
   /** The submission's id, for the way to its executions. */
   submission: string;
   verdict: Verdict;
+  ruleNotes?: RuleNotes;
   /** When it was handed in: milliseconds since the epoch. */
   createdAt: number;
   /** Lines of the source edited since. */
   edited: number;
 }
 
-export function VerdictView({ verdict, createdAt, edited, ...links }: VerdictViewProps) {
+export function VerdictView({ verdict, ruleNotes, createdAt, edited, ...links }: VerdictViewProps) {
   const { tone, glyph } = outcomes[verdict.kind];
   return (
     <div data-verdict={verdict.kind}>
@@ -39,24 +44,25 @@ export function VerdictView({ verdict, createdAt, edited, ...links }: VerdictVie
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
       </div>
-      <Body verdict={verdict} {...links} />
+      <Body verdict={verdict} ruleNotes={ruleNotes} {...links} />
+      <RuleList key={links.submission} verdict={verdict} notes={ruleNotes} />
       <Coverage coverage={verdict.coverage} />
     </div>
   );
 }
 
-type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission'> &
+type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes'> &
   LineLinks & { verdict: Extract<Verdict, { kind: Kind }> };
 
-function Body({ verdict, ...links }: BodyProps<Verdict['kind']>) {
+function Body({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
   switch (verdict.kind) {
     case 'passed':
-      return <Passed verdict={verdict} {...links} />;
+      return <Passed verdict={verdict} ruleNotes={ruleNotes} {...links} />;
     case 'failed': {
       const [worst, ...further] = verdict.violations;
       return (
         <>
-          <Figures verdict={verdict} />
+          <Figures verdict={verdict} notes={ruleNotes} />
           <Remarks remarks={verdict.remarks} lineNow={links.lineNow} onReveal={links.onReveal} />
           {worst && <ViolationView violation={worst} first {...links} />}
           <FurtherViolations violations={further} {...links} />
@@ -85,31 +91,31 @@ function Body({ verdict, ...links }: BodyProps<Verdict['kind']>) {
   }
 }
 
-function Passed({ verdict, ...links }: BodyProps<'passed'>) {
+function Passed({ verdict, ruleNotes, ...links }: BodyProps<'passed'>) {
   return (
     <>
-      <p className="explain mt-2">{summarisePassed(verdict)}</p>
-      {verdict.bonus.length > 0 && (
-        <p className="mt-1 text-13 text-ink-2">
-          Bonus:{' '}
-          <span className="invariant" translate="no">
-            {verdict.bonus.join(', ')}
-          </span>{' '}
-          also held.
-        </p>
-      )}
-      <Figures verdict={verdict} />
+      <p className="explain mt-2">{summarisePassed(verdict, countRules(verdict, ruleNotes, 'held'))}</p>
+      <Bonuses verdict={verdict} />
+      <Figures verdict={verdict} notes={ruleNotes} />
       <FurtherViolations violations={verdict.bonusViolations} {...links} />
-      {verdict.sample.events.length > 0 && (
-        <figure>
-          <figcaption className="quiet-h">
-            A typical schedule, {counted(verdict.sample.events.length, 'event')}
-          </figcaption>
-          <SpaceTime trace={verdict.sample} title="A typical schedule" />
-          <StepThrough submission={links.submission} name={sampleName} first={false} />
-        </figure>
-      )}
+      {verdict.sample.events.length > 0 && <Sample verdict={verdict} submission={links.submission} />}
     </>
+  );
+}
+
+function Sample({ verdict: { sample, rules }, submission }: Pick<BodyProps<'passed'>, 'verdict' | 'submission'>) {
+  // Older verdicts kept whichever schedule came first.
+  const name = rules ? 'A typical schedule' : 'The first schedule';
+  const trace = useMemo(() => (rules ? outlineOf(sample) : sample), [sample, rules]);
+  return (
+    <figure>
+      <figcaption className="quiet-h">
+        {name}, {trace.events.length < sample.events.length && `${trace.events.length} of `}
+        {counted(sample.events.length, 'event')}
+      </figcaption>
+      <SpaceTime trace={trace} title={name} />
+      <StepThrough submission={submission} name={sampleName} first={false} />
+    </figure>
   );
 }
 

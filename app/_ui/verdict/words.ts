@@ -91,9 +91,11 @@ export function lineOf(outcome: Verdict | RunReport): { line: number; column?: n
   return outcome.kind === 'rejected' ? { line: outcome.line, column: outcome.column } : { line: outcome.line };
 }
 
-/** The sentence under “Passed”: what held, and in how much. */
-export function summarisePassed({ invariants, schedules, events }: Extract<Verdict, { kind: 'passed' }>): string {
-  return `${counted(invariants, 'rule')} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
+/** The sentence under “Passed”: what held, and in how much. `held` leaves out rules that were not reached. */
+export function summarisePassed(verdict: Extract<Verdict, { kind: 'passed' }>, held = verdict.invariants): string {
+  const { schedules, events, bonus, bonusViolations } = verdict;
+  const rule = bonus.length + bonusViolations.length > 0 ? 'required rule' : 'rule';
+  return `${counted(held, rule)} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
 }
 
 const coverageLabels = new Map([

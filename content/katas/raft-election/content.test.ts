@@ -1,7 +1,9 @@
 import { expect } from 'vitest';
 import { testContentOf } from '../../testing/content-contract.ts';
+import { labelsOfSample } from '../../testing/legible.ts';
 
-await testContentOf('raft-election', ({ nodes, events }) => {
+await testContentOf('raft-election', (sample) => {
+  const { nodes, events } = sample;
   // Only a real node starts: the judge's own peers have no events.
   expect([nodes, events.filter(({ kind }) => kind === 'start').length]).toEqual([3, 3]);
   const first = events.find(({ state }) => state.state === 'Leader')!;
@@ -12,4 +14,10 @@ await testContentOf('raft-election', ({ nodes, events }) => {
   expect(second.at).toBeGreaterThan(crash.at);
   expect(events.at(-1)).toMatchObject({ node: first.node, state: { state: 'Follower', currentTerm: 2 } });
   expect(events.length).toBeLessThanOrEqual(32);
+  // On a phone and in the pane.
+  for (const width of [343, 358, 376]) {
+    const told = labelsOfSample(sample, width).join(' / ');
+    expect(told).toMatch(/leader.*crashes.*leader.*restarts/);
+    expect(told).not.toContain('no answer');
+  }
 });

@@ -47,7 +47,13 @@ export function VerdictPane(props: VerdictPaneProps) {
       empty={`Submit your code to test it against ${schedules.toLocaleString('en')} schedules. If it breaks a rule, the shortest counterexample found appears here.`}
       render={({ state, subject }, links) =>
         state.kind === 'done' && (
-          <VerdictView submission={subject.id} verdict={state.verdict} createdAt={subject.createdAt} {...links} />
+          <VerdictView
+            submission={subject.id}
+            verdict={state.verdict}
+            ruleNotes={state.ruleNotes}
+            createdAt={subject.createdAt}
+            {...links}
+          />
         )
       }
     />

@@ -120,8 +120,11 @@ export const directedClusters: readonly RaftSchedule[] = [
   ...restarted,
 ];
 
-/** For a pass to show: the leader of three nodes crashes, and is back soon after the next election. Several, because some split the vote. */
-export const typicalClusters: readonly RaftSchedule[] = [193, 180, 189, 167, 147, 154, 171, 190].map((seed) =>
+/**
+ * For a pass to show: the leader of three nodes crashes, and is back soon after the next election. With these seeds the outer nodes usually
+ * win, which draws best. There are several because a node that draws its timeouts differently may split the vote.
+ */
+export const typicalClusters: readonly RaftSchedule[] = [189, 159, 247, 156, 148, 278, 294, 242].map((seed) =>
   cluster({
     size: 3,
     seed,

@@ -1,0 +1,54 @@
+/** A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never leaves the server. */
+import type { SubmissionState } from '../../../grader/contract/progress.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../grader/contract/verdict.ts';
+import type { Submission } from '../../../prisma/generated/client.ts';
+import type { Hiding } from '../attempt/policy.ts';
+import { database } from '../database.ts';
+import { submissionState } from './state.ts';
+
+/** A learner remembers no further back, and each verdict has to be unpacked. */
+const earlierMax = 50;
+
+/** `hidings`: the reader's open from-memory attempts. */
+export async function shownState(row: Submission, hidings: readonly Hiding[]): Promise<SubmissionState> {
+  const state = await submissionState(database(), row);
+  if (state.kind !== 'done') return state;
+  const { verdict } = state;
+  const rules = rulesOf(verdict);
+  if (!rules) return state;
+  if (hidings.some(({ kata }) => kata === row.kata)) return withheld(verdict, rules);
+  if (verdict.kind !== 'passed') return state;
+  const broken = await selectBrokenSinceLastPass(row);
+  const ids = rules.filter(({ id, outcome }) => outcome === 'held' && broken.has(id)).map(({ id }) => id);
+  return { ...state, ruleNotes: { kind: 'mended', ids } };
+}
+
+/**
+ * The titles of all rules would spell out the hidden prompt, and so would their ids. Only the rules that the verdict names anyway stay on
+ * the list: those with a counterexample, and the bonuses of a pass. The others are counted.
+ */
+function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionState {
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const isNamed = ({ id, bonus }: RuleResult): boolean => shown.has(id) || (bonus && verdict.kind === 'passed');
+  const counts = { broken: 0, 'not-reached': 0, held: 0 };
+  for (const rule of rules) if (!rule.bonus && !isNamed(rule)) counts[rule.outcome] += 1;
+  const named = 'rules' in verdict ? { ...verdict, rules: rules.filter(isNamed) } : verdict;
+  return { kind: 'done', verdict: named, ruleNotes: { kind: 'withheld', counts } };
+}
+
+/** Older verdicts have no list of rules, so their violations count too. */
+async function selectBrokenSinceLastPass({ id, accountId, kata, createdAt }: Submission): Promise<Set<string>> {
+  const earlier = await database().$queryRaw<{ passed: boolean; broken: string[] }[]>`
+    select verdict->>'kind' = 'passed' as passed,
+      jsonb_path_query_array(verdict, '$.violations[*].invariant')
+        || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id') as broken
+    from (
+      select id, "createdAt", verdict from "Submission"
+      where "accountId" = ${accountId}::uuid and kata = ${kata} and verdict is not null
+        and ("createdAt", id) < (${createdAt}, ${id}::uuid)
+      order by "createdAt" desc, id desc
+      limit ${earlierMax}) as recent
+    order by "createdAt" desc, id desc`;
+  const lastPass = earlier.findIndex(({ passed }) => passed);
+  return new Set((lastPass < 0 ? earlier : earlier.slice(0, lastPass)).flatMap(({ broken }) => broken));
+}

@@ -1,0 +1,57 @@
+/** A verdict's rules, sorted for reading: what needs attention, or is news, comes first. */
+import type { RuleNotes } from '../../../grader/contract/progress.ts';
+import { type RuleResult, rulesOf, type Verdict } from '../../../grader/contract/verdict.ts';
+
+type Outcome = RuleResult['outcome'];
+
+export interface RuleGroup {
+  heading: string;
+  outcome: Outcome;
+  /** Those that may be named. */
+  rules: readonly RuleResult[];
+  /** With those that may not. */
+  count: number;
+  /** It starts unfolded. */
+  open: boolean;
+}
+
+const withheldOf = (notes: RuleNotes | undefined, outcome: Outcome): number =>
+  notes?.kind === 'withheld' ? notes.counts[outcome] : 0;
+
+/** How many required rules ended like this; undefined if the verdict does not list its rules. */
+export function countRules(verdict: Verdict, notes: RuleNotes | undefined, outcome: Outcome): number | undefined {
+  const named = rulesOf(verdict)?.filter((rule) => !rule.bonus && rule.outcome === outcome);
+  return named && named.length + withheldOf(notes, outcome);
+}
+
+/** The required rules, without empty groups. Bonuses stand apart, so that the counts add up to the verdict's number of rules. */
+export function ruleGroups(verdict: Verdict, notes: RuleNotes | undefined): RuleGroup[] {
+  const required = rulesOf(verdict)?.filter(({ bonus }) => !bonus) ?? [];
+  const isMended = ({ id }: RuleResult): boolean => notes?.kind === 'mended' && notes.ids.includes(id);
+  const mended = required.filter(isMended);
+  const group = (outcome: Outcome, heading: string, open: boolean): RuleGroup => {
+    const rules = required.filter((rule) => rule.outcome === outcome && !isMended(rule));
+    return { heading, outcome, rules, count: rules.length + withheldOf(notes, outcome), open };
+  };
+  const passed = verdict.kind === 'passed';
+  const groups: RuleGroup[] = [
+    { heading: 'Broken before, held now', outcome: 'held', rules: mended, count: mended.length, open: true },
+    group('broken', 'Broken', true),
+    group('not-reached', 'Not reached', passed),
+    group('held', !passed ? 'Held so far' : mended.length > 0 ? 'Also held' : 'Held', false),
+  ];
+  return groups.filter(({ count }) => count > 0);
+}
+
+/** A bonus that an older verdict knows only by its id has no title. */
+export type Bonus = Pick<RuleResult, 'id' | 'outcome'> & { title?: string };
+
+export function bonusesOf(verdict: Verdict): readonly Bonus[] {
+  const rules = rulesOf(verdict);
+  if (rules) return rules.filter(({ bonus }) => bonus);
+  if (verdict.kind !== 'passed') return [];
+  return [
+    ...verdict.bonus.map((id): Bonus => ({ id, outcome: 'held' })),
+    ...verdict.bonusViolations.map(({ invariant }): Bonus => ({ id: invariant, outcome: 'broken' })),
+  ];
+}

@@ -1,0 +1,117 @@
+/** Every rule of the suite by its title: broken, not reached or held. */
+import { Check, ChevronRight, CircleDashed, type LucideIcon } from 'lucide-react';
+import type { RuleNotes } from '../../../grader/contract/progress.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../grader/contract/verdict.ts';
+import { DiamondX } from '../diamond-x.ts';
+import { smallIcon } from '../icon.ts';
+import { WithCode } from '../prose/with-code.tsx';
+import { type Tone, toneClass } from '../status.tsx';
+import { bonusesOf, type RuleGroup, ruleGroups } from './rule-groups.ts';
+import { counted } from './words.ts';
+
+type Outcome = RuleResult['outcome'];
+
+const signs: Record<Outcome, { tone: Tone; glyph: LucideIcon }> = {
+  broken: { tone: 'broken', glyph: DiamondX },
+  'not-reached': { tone: 'none', glyph: CircleDashed },
+  held: { tone: 'held', glyph: Check },
+};
+
+/** The word for it stands beside it, or heads its group. */
+function Sign({ outcome, tone = signs[outcome].tone }: { outcome: Outcome; tone?: Tone }) {
+  const Glyph = signs[outcome].glyph;
+  return <Glyph {...smallIcon} className={toneClass[tone]} />;
+}
+
+export function RuleList({ verdict, notes }: { verdict: Verdict; notes: RuleNotes | undefined }) {
+  if (!rulesOf(verdict))
+    return verdict.kind === 'passed' || verdict.kind === 'failed' ? (
+      <p className="mt-5 text-12 text-ink-3">This older verdict didn’t record the result of each rule.</p>
+    ) : null;
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const groups = ruleGroups(verdict, notes);
+  return (
+    <div data-rules>
+      <h3 className="quiet-h">Rules</h3>
+      {groups.map((group) => (
+        <Group key={group.heading} group={group} shown={shown} />
+      ))}
+      {verdict.kind !== 'passed' && <Bonuses verdict={verdict} />}
+      <p className="mt-2 text-12 text-ink-3 empty:hidden">{remarksOn(verdict, groups, notes).join(' ')}</p>
+    </div>
+  );
+}
+
+/** `shown`: ids of the rules that have a counterexample. */
+function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> }) {
+  const { heading, outcome, rules, count, open } = group;
+  const head = (
+    <>
+      <span className="grow">{heading}</span>
+      <span className="num font-normal text-ink-3">{counted(count, 'rule')}</span>
+    </>
+  );
+  if (rules.length === 0)
+    return (
+      <p className="verdict-fold verdict-fold-head">
+        <Sign outcome={outcome} />
+        {head}
+      </p>
+    );
+  return (
+    <details className="verdict-fold" open={open}>
+      <summary className="verdict-fold-head">
+        <ChevronRight {...smallIcon} />
+        {head}
+      </summary>
+      <ul aria-label={heading}>
+        {rules.map(({ id, title }) => (
+          <li key={id} className="rule-line">
+            <Sign outcome={outcome} />
+            <span>
+              <WithCode>{title}</WithCode>
+              {outcome === 'broken' && (
+                <span className="block text-12 text-ink-3">
+                  <span className="font-mono" translate="no">
+                    {id}
+                  </span>
+                  {!shown.has(id) && ', no counterexample shown'}
+                </span>
+              )}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function remarksOn(verdict: Verdict, groups: readonly RuleGroup[], notes: RuleNotes | undefined): string[] {
+  const has = (outcome: Outcome): boolean => groups.some((group) => group.outcome === outcome);
+  const stopped =
+    verdict.kind === 'crashed' ? 'The judge stopped at the error' : 'The judge stops early after a failure';
+  return [
+    has('not-reached') && 'A rule is not reached if no schedule put it to the test.',
+    has('held') && verdict.kind !== 'passed' && `${stopped}, so a rule that held so far may still break.`,
+    notes?.kind === 'withheld' &&
+      'The full list would give the prompt away, so it’s hidden until your from-memory attempt ends.',
+  ].filter((remark) => remark !== false);
+}
+
+const bonusWords: Record<Outcome, string> = { held: 'held', broken: 'missed', 'not-reached': 'not reached' };
+
+/** A missed bonus fails nothing, so it isn't vermilion. */
+export function Bonuses({ verdict }: { verdict: Verdict }) {
+  return bonusesOf(verdict).map(({ id, title, outcome }) => (
+    <p key={id} className="rule-line mt-1">
+      <Sign outcome={outcome} tone={outcome === 'broken' ? 'caution' : undefined} />
+      <span>
+        <b className="font-medium">
+          Bonus {bonusWords[outcome]}
+          {outcome === 'held' && verdict.kind !== 'passed' && ' so far'}:
+        </b>{' '}
+        {title === undefined ? <code translate="no">{id}</code> : <WithCode>{title}</WithCode>}
+      </span>
+    </p>
+  ));
+}

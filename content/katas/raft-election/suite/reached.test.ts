@@ -1,0 +1,39 @@
+/** A verdict's list of rules gives a node no credit for what it never did. */
+import { expect, test } from 'vitest';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import suite from './index.ts';
+
+/** A node that sends nothing. `start` is the body of that method. */
+const silentNode = (start = ''): string => `
+  export class Node {
+    constructor(environment) {
+      const { currentTerm = 0, votedFor = null, log = [] } = environment.disk.load() ?? {};
+      Object.assign(this, { environment, id: environment.id, currentTerm, votedFor, log, state: 'Follower' });
+    }
+    start() { ${start} }
+    receive() {}
+  }`;
+
+function judged(source: string) {
+  const session = suite.open(inProcessGuest(source), { seed: 1, schedules: 100 });
+  session.explore(100);
+  const { kind, rules = [] } = session.conclude();
+  return { kind, ...Object.fromEntries(rules.map(({ id, outcome }) => [id, outcome])) };
+}
+
+test('a node that never stands for election reaches no rule about candidates or leaders', () => {
+  expect(judged(silentNode())).toMatchObject({
+    'state-well-formed': 'held',
+    'election-not-late': 'broken',
+    'election-not-early': 'not-reached',
+    'leader-has-majority': 'not-reached',
+    'single-leader-per-term': 'not-reached',
+    'heartbeat-interval': 'not-reached',
+    'leader-stays': 'not-reached',
+  });
+});
+
+test('a rule that a node broke shortly before it threw is listed as broken', () => {
+  const source = silentNode(`this.currentTerm += 1; this.environment.setTimer(10, () => { throw new Error('no'); });`);
+  expect(judged(source)).toMatchObject({ kind: 'crashed', 'candidacy-starts-new-term': 'broken' });
+});
