@@ -14,8 +14,12 @@ test('Run prints fifty events and their concurrent pairs, as often as one likes,
   await expect(report.getByRole('heading', { level: 2 })).toHaveText('Ran');
   await expect(report).toContainText('50 events on 3 processes');
   await expect(report.getByRole('table', { name: 'Events of your run' }).locator('tbody tr')).toHaveCount(50);
-  await expect(report.getByRole('heading', { name: /^\d+ concurrent pairs returned by your code$/ })).toBeVisible();
+  await report.getByText(/^\d+ concurrent pairs returned by your code$/).click();
   expect(await report.getByRole('option').count()).toBeGreaterThan(50);
+  const catchesTheWheel = (element: Element) =>
+    getComputedStyle(element).overflowY === 'auto' && element.scrollHeight > element.clientHeight + 1;
+  expect(await report.getByRole('region', { name: 'Events, as a table' }).evaluate(catchesTheWheel)).toBe(false);
+  expect(await report.getByRole('listbox').evaluate(catchesTheWheel)).toBe(false);
   await takeScreenshots(page, 'workbench-run', expectAccessible);
 
   await page.getByRole('banner').getByRole('button', { name: 'Run' }).click();

@@ -29,7 +29,9 @@ export function PointedAt({ trace, pointed, relations }: PointedAtProps) {
         </>
       ) : (
         <p className="text-ink-3 print:hidden">
-          Point at an event to see what happened before it, after it and concurrently.
+          <span className="pointer-coarse:hidden">Point at</span>
+          <span className="hidden pointer-coarse:inline">Tap</span> an event to see what happened before it, after it
+          and concurrently.
         </p>
       )}
     </div>

@@ -1,6 +1,8 @@
 'use client';
-/** The pairs of concurrent events that the submission answered; pointing at one marks both of its rows. */
+/** The pairs of concurrent events that the submission answered, folded because they are hundreds; pointing at one marks both of its rows. */
+import { ChevronRight } from 'lucide-react';
 import { useId, useState, type KeyboardEvent } from 'react';
+import { smallIcon } from '../icon.ts';
 import { counted } from './words.ts';
 
 type Pair = readonly [number, number];
@@ -29,10 +31,11 @@ export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
     point(goal);
   };
   return (
-    <>
-      <h3 className="quiet-h" id={`${id}-head`}>
+    <details className="verdict-fold mt-4 border-t border-t-line">
+      <summary className="verdict-fold-head" id={`${id}-head`}>
+        <ChevronRight {...smallIcon} />
         {counted(pairs.length, 'concurrent pair')} returned by your code
-      </h3>
+      </summary>
       {pairs.length > 0 && (
         <div
           className="pairs font-mono"
@@ -63,6 +66,6 @@ export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
       {pairs.length > shownMax && (
         <p className="text-12 text-ink-3">and {counted(pairs.length - shownMax, 'more pair')}</p>
       )}
-    </>
+    </details>
   );
 }

@@ -22,8 +22,13 @@ export function RelationsTold({ trace, direct, relations, event, held, other }: 
   if (event === null || !trace.events[event])
     return (
       <p className="text-ink-3 print:hidden">
-        Point at an event to see what happened before it, after it and concurrently. Click or press ↵ to pin it, then
-        point at another to compare them.
+        <span className="pointer-coarse:hidden">
+          Point at an event to see what happened before it, after it and concurrently. Click or press ↵ to pin it, then
+          point at another to compare them.
+        </span>
+        <span className="hidden pointer-coarse:inline">
+          Tap an event to see what happened before it, after it and concurrently. Then tap another to compare them.
+        </span>
       </p>
     );
   const number = (relation: Relation) => relations.filter((one) => one === relation).length;

@@ -65,7 +65,7 @@ export function RunTrace({ trace, pairs, heading }: RunTraceProps) {
       />
       {pairs && <ConcurrentPairs pairs={pairs} onPoint={setPair} />}
       <h3 className="quiet-h">{heading}</h3>
-      <div className="scroll-area" tabIndex={0} role="region" aria-label="Events, as a table">
+      <div className="scroll-sideways" tabIndex={0} role="region" aria-label="Events, as a table">
         <EventTable
           caption="Events of your run"
           trace={trace}

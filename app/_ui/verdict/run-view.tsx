@@ -5,6 +5,8 @@ import { useMemo } from 'react';
 import type { RunReport } from '../../../grader/contract/run-report.ts';
 import { laneNoun } from '../space-time/vocabulary.ts';
 import { outcomes, Status } from '../status.tsx';
+import { leadersInWords } from '../story/election/leaders.ts';
+import { isElection } from '../story/kata.ts';
 import { ConsoleOutput } from './console-output.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { LocalTime } from './local-time.tsx';
@@ -47,8 +49,8 @@ function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }>
   return (
     <>
       <p className="explain mt-2">
-        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun(trace).toLowerCase())}. A run
-        isn’t judged or recorded.
+        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun(trace).toLowerCase())}.{' '}
+        {isElection(trace) && `${leadersInWords(trace)} `}A run isn’t judged or recorded.
       </p>
       {complaints.length > 0 && (
         <ul className="note note-shu mt-3 flex-col gap-1" aria-label="Contract mismatches">

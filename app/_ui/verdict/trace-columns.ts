@@ -51,7 +51,8 @@ export function deedInShort(event: TraceEvent, numbered = false): string {
   const { kind, message } = event;
   const id = numbered ? messageOf(event) : '';
   const deed = id === '' ? kind : `${kind} #${id}`;
-  if (!message) return deed;
+  // A trace names a message's receiver only once the message arrives.
+  if (!message) return kind === 'send' && messageField in event.state ? `${deed}, in flight` : deed;
   if (kind === 'send') return `${deed} to ${message.to}`;
   return kind === 'receive' ? `${deed} from ${message.from}` : deed;
 }

@@ -77,6 +77,9 @@ export function useTelling(counterexample: Counterexample): Telling {
   return { told, whole, setWhole, after: short.after, idle: short.idle };
 }
 
+/** A table of more events scrolls by itself, or it would bury the rules below it. */
+const unscrolledMax = 60;
+
 /** A counterexample drawn, and as a table; pointing at an event in one marks it in the other. */
 export function Execution({ name, rule, counterexample, telling, active, setActive }: ExecutionProps) {
   const { told, whole, setWhole, after, idle } = telling;
@@ -109,7 +112,12 @@ export function Execution({ name, rule, counterexample, telling, active, setActi
         {'. '}
         {remarkOn(trace)}
       </p>
-      <div className="scroll-area mt-1" tabIndex={0} role="region" aria-label={`${name}, as a table`}>
+      <div
+        className={`mt-1 ${trace.events.length > unscrolledMax ? 'scroll-area' : 'scroll-sideways'}`}
+        tabIndex={0}
+        role="region"
+        aria-label={`${name}, as a table`}
+      >
         <EventTable
           caption={name}
           marked={new Set(active === null ? [] : [active])}
