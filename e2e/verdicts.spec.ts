@@ -88,9 +88,27 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
   };
   const seed = await seedOfVerdict();
   expect(seed).toMatch(/^Seed\d+$/);
+  const broken = workbench.verdict.getByRole('list', { name: 'Broken', exact: true });
+  const title = 'A process’s own entry counts its events';
+  await expect(broken).toContainText(title);
   await expectNextPasses(workbench);
+  await expect(workbench.verdict.getByRole('list', { name: 'Broken before, held now' })).toContainText(title);
   expect(await seedOfVerdict()).toBe(seed);
   await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible);
+
+  await test.step('its page has a title of its own, and prints all rules and the whole source without the site around them', async () => {
+    const { page } = workbench;
+    await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
+    await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
+    await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
+    await expect(page).toHaveTitle(/^Failed: submission 3 of attempt 1 · Lamport and vector clocks/);
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.getByText('Both clocks start at zero')).toBeVisible();
+    await expect(page.locator('pre:visible')).toContainText(source.trimEnd().split('\n').slice(-3)[0]!.trim());
+    await expect(page.getByRole('navigation')).toHaveCount(0);
+    await expect(page.getByRole('link', { name: /Download|Compare|Step through/ })).toHaveCount(0);
+    await page.emulateMedia({ media: null });
+  });
 });
 
 test('what a solution throws is shown as text, with the line in its own source, and leads there', async ({

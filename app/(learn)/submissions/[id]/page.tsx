@@ -6,16 +6,21 @@ import { requireActor } from '../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../_server/cohort/sharing.ts';
 import { selectSurroundings } from '../../../_server/submission/history.ts';
+import { selectOptionalSubmissionName } from '../../../_server/submission/name.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { shownSource } from '../../../_ui/history/shown-source.ts';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
+import { submissionTitle } from '../titles.ts';
 import { CompareWith } from './compare-with.tsx';
 import { SubmissionFacts } from './submission-facts.tsx';
 import { SubmissionView } from './submission-view.tsx';
 
-export const metadata: Metadata = { title: 'Submission' };
+export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
+  const [{ id }, actor] = await Promise.all([params, requireActor()]);
+  return { title: submissionTitle(await selectOptionalSubmissionName(actor, id)) };
+}
 
 export default async function SubmissionPage({ params }: { params: Promise<{ id: string }> }) {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
@@ -41,7 +46,7 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
     >
       <h1 className="mt-3">{title}</h1>
       <SubmissionFacts submission={submission} surroundings={surroundings} />
-      <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2">
+      <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
         {surroundings.previous && (
           <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
             Compare with previous

@@ -9,6 +9,7 @@ import { JudgingView } from '../../../_ui/verdict/judging-view.tsx';
 import { useJudging } from '../../../_ui/verdict/use-judging.ts';
 import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
+import { PrintedSource } from './printed-source.tsx';
 
 interface SubmissionViewProps {
   /** Its source as far as it is shown. */
@@ -31,6 +32,7 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
           <VerdictView
             submission={id}
             verdict={followed.state.verdict}
+            ruleNotes={followed.state.ruleNotes}
             createdAt={createdAt}
             edited={0}
             lineNow={(line) => line}
@@ -40,7 +42,7 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
           <JudgingView progress={followed.state} connection={followed.connection} />
         )}
       </section>
-      <section aria-label="Source" className="min-w-0">
+      <section aria-label="Source" className="min-w-0 print:hidden">
         <h2 className="mb-2">Source</h2>
         {leftOut > 0 && (
           <p className="note note-ochre mb-3">
@@ -54,6 +56,7 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
         )}
         <SourceView options={{ source, language, label: 'Source' }} onReady={setHandle} />
       </section>
+      <PrintedSource source={source} leftOut={leftOut} />
     </div>
   );
 }

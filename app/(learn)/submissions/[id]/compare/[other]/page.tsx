@@ -4,6 +4,7 @@ import { findKata } from '../../../../../../content/catalogue.ts';
 import { requireActor } from '../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../_server/cohort/sharing.ts';
+import { selectOptionalSubmissionName } from '../../../../../_server/submission/name.ts';
 import { selectOptionalSubmission } from '../../../../../_server/submission/queries.ts';
 import type { SubmissionDetail } from '../../../../../_server/submission/queries.ts';
 import { compareLines } from '../../../../../_ui/editor/line-difference.ts';
@@ -11,10 +12,20 @@ import { CompareView } from '../../../../../_ui/history/compare-view.tsx';
 import { comparedSide } from '../../../../attempts/_history/compared-side.tsx';
 import { HiddenPage } from '../../../../attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '../../../../attempts/_history/page-frame.tsx';
+import { comparisonTitle } from '../../../titles.ts';
 
-export const metadata: Metadata = { title: 'Compare' };
+type Params = Promise<{ id: string; other: string }>;
 
-export default async function ComparePage({ params }: { params: Promise<{ id: string; other: string }> }) {
+export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
+  const [{ id, other }, actor] = await Promise.all([params, requireActor()]);
+  const [left, right] = await Promise.all([
+    selectOptionalSubmissionName(actor, id),
+    selectOptionalSubmissionName(actor, other),
+  ]);
+  return { title: comparisonTitle(left, right) };
+}
+
+export default async function ComparePage({ params }: { params: Params }) {
   const [{ id, other }, actor] = await Promise.all([params, requireActor()]);
   const sights = await Promise.all([sightOfSubmission(actor, id), sightOfSubmission(actor, other)]);
   if (sights.some(({ kind }) => kind === 'unknown')) notFound();

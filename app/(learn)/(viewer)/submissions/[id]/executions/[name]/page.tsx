@@ -5,17 +5,26 @@ import { findRule } from '../../../../../../../content/read-rules.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';
+import { selectOptionalSubmissionName } from '../../../../../../_server/submission/name.ts';
 import { selectOptionalSubmission } from '../../../../../../_server/submission/queries.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
-import { executionOf } from '../../../../../../_ui/viewer/execution.ts';
+import { crashName, executionOf, sampleName } from '../../../../../../_ui/viewer/execution.ts';
 import { HiddenPage } from '../../../../../attempts/_history/hidden-page.tsx';
+import { executionTitle } from '../../../../../submissions/titles.ts';
 import { crumbsOf } from './crumbs.ts';
 import { OpenedViewer } from './opened-viewer.tsx';
 
 type Params = Promise<{ id: string; name: string }>;
 
+const executionWords = new Map([
+  [sampleName, 'Typical schedule'],
+  [crashName, 'Error'],
+]);
+
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
-  return { title: `${decodeURIComponent((await params).name)}, step by step` };
+  const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
+  const execution = executionWords.get(name) ?? decodeURIComponent(name);
+  return { title: executionTitle(execution, await selectOptionalSubmissionName(actor, id)) };
 }
 
 export default async function ExecutionPage({ params }: { params: Params }) {

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { SubmissionName } from '../../_server/submission/name.ts';
+import { comparisonTitle, executionTitle, submissionTitle } from './titles.ts';
+
+const third: SubmissionName = { kata: 'raft-election', attempt: 2, number: 3, outcome: 'failed', learner: null };
+
+it('tells submissions apart by verdict, number, learner and kata', () => {
+  expect(submissionTitle(third)).toBe('Failed: submission 3 of attempt 2 · Raft leader election');
+  expect(submissionTitle({ ...third, outcome: null, learner: 'Ada' })).toBe(
+    'Submission 3 of attempt 2 · Ada · Raft leader election',
+  );
+});
+
+it('names both sides of a comparison, and the submission of an execution', () => {
+  expect(comparisonTitle({ ...third, number: 1 }, third)).toMatch(/^Compare submissions 1 and 3 of attempt 2 · Raft/);
+  expect(comparisonTitle({ ...third, attempt: 1 }, third)).toMatch(
+    /submission 3 of attempt 1 and submission 3 of attempt 2/,
+  );
+  expect(executionTitle('one-vote-per-term', third)).toMatch(
+    /^one-vote-per-term, step by step: submission 3 of attempt 2 · Raft/,
+  );
+});
+
+it('says nothing about a submission that the reader may not see', () => {
+  expect([submissionTitle(null), comparisonTitle(third, null), executionTitle('a', null)]).toEqual([
+    'Submission',
+    'Compare',
+    'Execution',
+  ]);
+});

@@ -1,0 +1,30 @@
+/** Titles of the pages about a submission. What differs most between tabs comes first, because a tab shows only the start. */
+import { findKata } from '../../../content/catalogue.ts';
+import type { SubmissionName } from '../../_server/submission/name.ts';
+import { outcomes } from '../../_ui/status.tsx';
+import { visibleText } from '../../_ui/verdict/visible-text.ts';
+
+const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;
+
+const titled = (head: string, { kata, learner }: SubmissionName): string =>
+  [head, ...(learner === null ? [] : [visibleText(learner)]), findKata(kata)?.title ?? kata].join(' · ');
+
+/** "Failed: submission 3 of attempt 2 · Raft leader election". `name` is null if the reader may not see it. */
+export function submissionTitle(name: SubmissionName | null): string {
+  if (name === null) return 'Submission';
+  if (name.outcome === null) return titled(`Submission ${name.number} of attempt ${name.attempt}`, name);
+  return titled(`${outcomes[name.outcome].word}: ${place(name)}`, name);
+}
+
+export function comparisonTitle(left: SubmissionName | null, right: SubmissionName | null): string {
+  if (left === null || right === null) return 'Compare';
+  const sides =
+    left.attempt === right.attempt
+      ? `submissions ${left.number} and ${right.number} of attempt ${right.attempt}`
+      : `${place(left)} and ${place(right)}`;
+  return titled(`Compare ${sides}`, right);
+}
+
+/** `execution`: what the viewer shows, such as a rule's id. */
+export const executionTitle = (execution: string, name: SubmissionName | null): string =>
+  name === null ? 'Execution' : titled(`${visibleText(execution)}, step by step: ${place(name)}`, name);

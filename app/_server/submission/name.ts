@@ -1,0 +1,32 @@
+/** What tells one submission from another in a page's title. */
+import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { Actor } from '../account/actor.ts';
+import { sightOfSubmission } from '../attempt/history-sight.ts';
+import { selectWorkOwner } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+
+export interface SubmissionName {
+  kata: string;
+  /** The attempt's number, and the submission's within it, from 1. */
+  attempt: number;
+  number: number;
+  outcome: Verdict['kind'] | null;
+  /** Whose work it is; null for the reader's own. */
+  learner: string | null;
+}
+
+/** Null if this actor may not see the submission now. */
+export async function selectOptionalSubmissionName(actor: Actor, id: string): Promise<SubmissionName | null> {
+  const sight = await sightOfSubmission(actor, id);
+  if (sight.kind !== 'shown') return null;
+  const [[row], learner] = await Promise.all([
+    database().$queryRaw<Omit<SubmissionName, 'learner'>[]>`
+      select s.kata, a.number as attempt, s.verdict->>'kind' as outcome,
+        (select count(*)::int from "Submission" as other
+         where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
+      from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
+      where s.id = ${id}::uuid`,
+    selectWorkOwner(actor, sight.owner),
+  ]);
+  return row ? { ...row, learner: learner?.name ?? null } : null;
+}

@@ -1,0 +1,81 @@
+import { expect, it, vi } from 'vitest';
+import { failedWith, passedWith, ruleThat } from '../../../grader/contract/testing/verdicts.ts';
+import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { Attempt } from '../../../prisma/generated/client.ts';
+import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import type { Actor } from '../account/actor.ts';
+import { database } from '../database.ts';
+import { judgingEvents } from '../event-stream/judging-events.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { selectOptionalSubmissionName } from './name.ts';
+import { selectOptionalSubmission } from './queries.ts';
+
+const session = vi.hoisted((): { actor: unknown } => ({ actor: null }));
+vi.mock('../account/session.ts', () => ({
+  currentActor: async () => session.actor,
+  watchSession: async () => async () => true,
+}));
+
+withServerDatabase();
+
+let clock = Date.now();
+/** Each comes after the one before it. */
+async function judged({ id: attemptId, accountId, kata }: Attempt, verdict: Verdict): Promise<string> {
+  const row = {
+    attemptId,
+    accountId,
+    kata,
+    language: 'typescript',
+    source: Buffer.from(''),
+    createdAt: new Date(++clock),
+  };
+  return (await database().submission.create({ data: { ...row, state: 'done', verdict } })).id;
+}
+const stateOf = async (actor: Actor, id: string) => (await selectOptionalSubmission(actor, id))?.state;
+const allHeld = passedWith(['a', 'b', 'c', 'd'].map((id) => ruleThat('held', id)));
+
+it('tells a pass which rules its learner had broken since their previous pass, also in older verdicts', async () => {
+  const [actor, other] = [await someActor(), await someActor()];
+  const attempt = await someAttempt(database(), actor.id);
+  await judged(await someAttempt(database(), other.id), failedWith([], ['d']));
+  await judged(attempt, { ...failedWith([], ['a', 'since-removed']), rules: undefined });
+  await judged(attempt, failedWith([ruleThat('broken', 'a'), ruleThat('broken', 'b'), ruleThat('held', 'd')], ['a']));
+  const first = await judged(attempt, allHeld);
+  await judged(attempt, failedWith([ruleThat('broken', 'c')], ['c']));
+  const second = await judged(attempt, allHeld);
+  expect(await stateOf(actor, first)).toMatchObject({ ruleNotes: { kind: 'mended', ids: ['a', 'b'] } });
+  expect(await stateOf(actor, second)).toMatchObject({ ruleNotes: { kind: 'mended', ids: ['c'] } });
+});
+
+it('sends neither unshown rules nor earlier work to a page or a stream until a from-memory attempt has ended', async () => {
+  const actor = await someActor();
+  session.actor = actor;
+  const hourAgo = new Date(Date.now() - 3_600_000);
+  const old = await someAttempt(database(), actor.id, { startedAt: hourAgo, endedAt: hourAgo, end: 'handed_in' });
+  const earlier = await judged(old, failedWith([], ['a']));
+  const deadlineAt = new Date(Date.now() + 1_200_000);
+  const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', limitSeconds: 1200, deadlineAt });
+  const passed = await judged(memory, allHeld);
+  const secrets = [ruleThat('broken', 'secret-1'), ruleThat('held', 'secret-2'), ruleThat('held', 'secret-3', true)];
+  const failed = await judged(memory, failedWith([ruleThat('broken', 'shown'), ...secrets], ['shown']));
+
+  const counts = { broken: 1, 'not-reached': 0, held: 1 };
+  expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: [{ id: 'shown' }] }, ruleNotes: { counts } });
+  expect(await stateOf(actor, passed)).toMatchObject({ verdict: { rules: [] }, ruleNotes: { kind: 'withheld' } });
+  const stream = await (await judgingEvents('submission', failed, new Request('http://127.0.0.1/'))).text();
+  expect(stream).toContain('Title of shown');
+  expect(stream).not.toContain('secret');
+  expect(await selectOptionalSubmissionName(actor, earlier)).toBeNull();
+
+  await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
+  expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: { length: 4 } } });
+});
+
+it('numbers a submission within its attempt, for its owner alone', async () => {
+  const actor = await someActor();
+  const attempt = await someAttempt(database(), actor.id);
+  const [, id] = [await judged(attempt, allHeld), await judged(attempt, allHeld), await judged(attempt, allHeld)];
+  const name = { kata: attempt.kata, attempt: 1, number: 2, outcome: 'passed', learner: null };
+  expect(await selectOptionalSubmissionName(actor, id)).toEqual(name);
+  expect(await selectOptionalSubmissionName(await someActor(), id)).toBeNull();
+});
