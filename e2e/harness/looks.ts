@@ -16,7 +16,7 @@ const wanted = process.env.SCREENSHOTS === '1';
 /**
  * Saves the page in both sizes and both colour schemes as test-results/screenshots/NAME-WIDTH-SCHEME.png, to be laid beside the
  * mock-ups. `check`, which is slow, runs on two of the four, so that it sees each size and each scheme once.
- * The page is left in the size that it had.
+ * Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours. The page is left as it was.
  */
 export async function takeScreenshots(page: Page, name: string, check?: (page: Page) => Promise<void>): Promise<void> {
   if (wanted) mkdirSync(folder, { recursive: true });
@@ -33,8 +33,21 @@ export async function takeScreenshots(page: Page, name: string, check?: (page: P
       if (checked) await check(page);
     }
   }
+  if (wanted) await takeForcedColours(page, name);
   await page.emulateMedia({ colorScheme: null });
   await page.setViewportSize(before);
+}
+
+/** Windows' contrast themes replace every colour and drop backgrounds and shadows. Each size and each scheme gets one picture. */
+async function takeForcedColours(page: Page, name: string): Promise<void> {
+  for (const size of sizes) {
+    const colorScheme = size === sizes[0] ? 'dark' : 'light';
+    await page.setViewportSize(size);
+    await page.emulateMedia({ colorScheme, forcedColors: 'active' });
+    const path = join(folder, `${name}-${size.width}-forced-${colorScheme}.png`);
+    await page.screenshot({ path, animations: 'disabled' });
+  }
+  await page.emulateMedia({ forcedColors: null });
 }
 
 /** WCAG 2.2 A and AA as far as a program can tell, with the offending elements in the message. */
