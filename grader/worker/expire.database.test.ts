@@ -144,6 +144,23 @@ describe('at its deadline an attempt', () => {
     expect(await listAttempts(same.actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftHandedIn: false }]);
   });
 
+  it('does not hand in a starter that an earlier version shipped', async () => {
+    const { actor, id } = await timed({ kata: payments, mode: 'from-memory' });
+    const released = `import type { Environment, FailureMode, Request, Response } from './idempotent-payments';
+
+export async function handlePayment(request: Request, environment: Environment): Promise<Response> {
+  return { status: 503, body: null };
+}
+
+export const schema = \`\`;
+
+export const failureModes: FailureMode[] = [];
+`;
+    await save(actor, id, after(startedAt, 1000), released);
+    const expiry = await expireAt(after(startedAt, 30 * 60_000 + graceMs + 1), id);
+    expect(expiry).toEqual({ kind: 'expired', submission: null, writing: null });
+  });
+
   it('takes kata 3’s argument along, finished or not', async () => {
     const { actor, id } = await timed({ kata: payments });
     await save(actor, id, after(startedAt, 1000), 'code', { argument: 'Too short.' });

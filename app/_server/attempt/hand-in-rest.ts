@@ -11,6 +11,7 @@ import type { JudgingJob } from '../../../grader/contract/queue.ts';
 import { languageSchema } from '../../../grader/contract/request.ts';
 import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
 import { handInWriting } from '../review/hand-in.ts';
+import { isFormerStarter } from './former-starters.ts';
 import { measureArrival } from './measure-arrival.ts';
 import { modeOf } from './mode.ts';
 import { decodeProse, decodeText } from './text.ts';
@@ -63,7 +64,7 @@ async function whatIsLeft(transaction: Transaction, attempt: Attempt, kata: Kata
   const newestFirst = { createdAt: 'desc' as const };
   const submission = await transaction.submission.findFirst({ where: inTime, orderBy: newestFirst });
   const writing = await transaction.writing.findFirst({ where: inTime, orderBy: newestFirst });
-  return leftToHandIn(kata, {
+  const left = leftToHandIn(kata, {
     draft: {
       language: languageSchema.nullable().parse(draft.language),
       source: decodeText(draft.source),
@@ -78,6 +79,7 @@ async function whatIsLeft(transaction: Transaction, attempt: Attempt, kata: Kata
     writing: writing && { prose: decodeProse(writing.text), createdAt: writing.createdAt },
     untouched: untouched(modeOf(attempt.mode), await readKataTexts(kata.slug)),
   });
+  return left.code !== null && isFormerStarter(left.code.source) ? { ...left, code: null } : left;
 }
 
 function handInProse(

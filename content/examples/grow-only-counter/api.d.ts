@@ -1,4 +1,6 @@
-/** One entry per node, indexed by id: how much that node is known to have added. */
+/**
+ * One entry per node, indexed by id: how much that node is known to have added.
+ */
 export type Counts = number[];
 
 /** One node’s replica of the counter. Every entry starts at 0. */
@@ -7,9 +9,15 @@ export declare class Counter {
   constructor(id: number, nodes: number);
   /** Adds `amount`, an integer from 1 to 9, to this node’s own entry. */
   increment(amount: number): void;
-  /** Receives another node’s counts and keeps the larger value of each entry. You may keep or change the array. */
+  /**
+   * Receives another node’s counts and keeps the larger value of each entry.
+   * You may keep or change the array.
+   */
   merge(counts: Counts): void;
-  /** Returns this node’s counts without changing them. The judge copies the array. */
+  /**
+   * Returns this node’s counts without changing them. The judge copies the
+   * array.
+   */
   counts(): Counts;
   /** Returns the sum of this node’s counts without changing them. */
   value(): number;

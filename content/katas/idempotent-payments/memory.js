@@ -1,4 +1,5 @@
-/** @import { Environment, FailureMode, Request, Response } from './idempotent-payments' */
+/** @import { Environment, FailureMode } from './idempotent-payments' */
+/** @import { Request, Response } from './idempotent-payments' */
 
 /**
  * @param {Request} request

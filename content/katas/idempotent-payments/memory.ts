@@ -1,6 +1,14 @@
-import type { Environment, FailureMode, Request, Response } from './idempotent-payments';
+import type {
+  Environment,
+  FailureMode,
+  Request,
+  Response,
+} from './idempotent-payments';
 
-export async function handlePayment(request: Request, environment: Environment): Promise<Response> {
+export async function handlePayment(
+  request: Request,
+  environment: Environment,
+): Promise<Response> {
   return { status: 503, body: null };
 }
 

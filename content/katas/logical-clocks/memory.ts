@@ -19,11 +19,17 @@ export class Process {
   }
 }
 
-export function simulate(options: { processes: number; ticks: number; random: () => number }): TraceEvent[] {
+export function simulate(options: {
+  processes: number;
+  ticks: number;
+  random: () => number;
+}): TraceEvent[] {
   throw new Error();
 }
 
-export function concurrentPairs(trace: readonly TraceEvent[]): [number, number][] {
+export function concurrentPairs(
+  trace: readonly TraceEvent[],
+): [number, number][] {
   throw new Error();
 }
 

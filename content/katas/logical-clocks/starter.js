@@ -22,7 +22,8 @@ export class Process {
   }
 
   /**
-   * Stamps a message for `receiver`. The caller delivers it later, in any order.
+   * Stamps a message for `receiver`. The caller delivers it later, in any
+   * order.
    * @param {number} receiver
    * @returns {Message}
    */

@@ -13,7 +13,10 @@ export class Process {
     throw new Error('localEvent is not written yet');
   }
 
-  /** Stamps a message for `receiver`. The caller delivers it later, in any order. */
+  /**
+   * Stamps a message for `receiver`. The caller delivers it later, in any
+   * order.
+   */
   send(receiver: number): Message {
     throw new Error('send is not written yet');
   }
@@ -25,16 +28,24 @@ export class Process {
 }
 
 /** One event per tick, chosen by `random` alone. */
-export function simulate(options: { processes: number; ticks: number; random: () => number }): TraceEvent[] {
+export function simulate(options: {
+  processes: number;
+  ticks: number;
+  random: () => number;
+}): TraceEvent[] {
   throw new Error('simulate is not written yet');
 }
 
 /** Every pair [i, j], i < j, of concurrent events, sorted. */
-export function concurrentPairs(trace: readonly TraceEvent[]): [number, number][] {
+export function concurrentPairs(
+  trace: readonly TraceEvent[],
+): [number, number][] {
   throw new Error('concurrentPairs is not written yet');
 }
 
-/** Every pair [a, b] where a happened before b but the stamps disagree, sorted. */
+/**
+ * Every pair [a, b] where a happened before b but the stamps disagree, sorted.
+ */
 export function verify(trace: readonly TraceEvent[]): [number, number][] {
   throw new Error('verify is not written yet');
 }

@@ -10,7 +10,8 @@ export class Node {
   log = [];
 
   /**
-   * A node is constructed at its first start and after every crash. `environment.disk` holds what was saved, or null.
+   * A node is constructed at its first start and after every crash.
+   * `environment.disk` holds what was saved, or null.
    * @param {Environment} environment
    */
   constructor(environment) {
@@ -18,11 +19,15 @@ export class Node {
     this.id = environment.id;
   }
 
-  /** Called once after construction. From here on a node that hears from no leader starts an election. */
+  /**
+   * Called once after construction. From here on a node that hears from no
+   * leader starts an election.
+   */
   start() {}
 
   /**
-   * Answer every RequestVote and AppendEntries with this.environment.send(from, …).
+   * Answer every RequestVote and AppendEntries with this.environment.send(from,
+   * …).
    * @param {number} from the sender's id
    * @param {Message} message
    */
