@@ -3,7 +3,7 @@
  * closing brace. So neither one long line nor one line per token changes the count. The judge counts by it, and the editor while one
  * types: Prettier's standalone form runs in both.
  */
-import type { Plugin } from 'prettier';
+import type { Options, Plugin } from 'prettier';
 import * as babel from 'prettier/plugins/babel';
 import * as estree from 'prettier/plugins/estree';
 import * as typescript from 'prettier/plugins/typescript';
@@ -20,21 +20,35 @@ export type LineCount =
 const parsers = { typescript: typescript.parsers.typescript, javascript: babel.parsers.babel };
 const parserNames = { typescript: 'typescript', javascript: 'babel' } as const;
 
+/** Columns at which the judge counts. */
+export const countedWidth = 120;
+
+const optionsFor = (language: Language): Options => ({
+  parser: parserNames[language],
+  plugins: [babel, estree as Plugin, typescript],
+  embeddedLanguageFormatting: 'off',
+});
+
+/** Rejects if the source does not parse. */
+export const prettyPrint = (source: string, language: Language, style: Options): Promise<string> =>
+  format(source, { ...optionsFor(language), ...style });
+
+const parse = async (text: string, language: Language): Promise<Module> =>
+  moduleOf(await parsers[language].parse(text, optionsFor(language) as never));
+
+/** The offsets between which `countLines` counts; null if there is no such function. Rejects if the text does not parse. */
+export const findFunction = async (text: string, language: Language, exported: string): Promise<Span | null> =>
+  spanOf((await parse(text, language)).body, exported);
+
 /** Counts the lines of the function that the module exports under a name, whatever form it is declared in. */
 export async function countLines(source: string, language: Language, exported: string): Promise<LineCount> {
-  const options = {
-    parser: parserNames[language],
-    plugins: [babel, estree as Plugin, typescript],
-    printWidth: 120,
-    embeddedLanguageFormatting: 'off' as const,
-  };
   // Nothing is exempt from being formatted.
   const withoutExemptions = source.replaceAll('prettier-ignore', 'prettier_ignore');
   let text: string;
   let module: Module;
   try {
-    text = await format(withoutExemptions, options);
-    module = moduleOf(await parsers[language].parse(text, options as never));
+    text = await prettyPrint(withoutExemptions, language, { printWidth: countedWidth });
+    module = await parse(text, language);
   } catch (error) {
     return { kind: 'unformattable', message: firstLine(error) };
   }

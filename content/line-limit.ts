@@ -8,3 +8,6 @@ export interface LineLimit {
 }
 
 export const handlerLimit: LineLimit = { kata: 'idempotent-payments', function: 'handlePayment', under: 30 };
+
+/** Null if the kata limits no function's length. */
+export const lineLimitOf = (kata: string): LineLimit | null => (kata === handlerLimit.kata ? handlerLimit : null);

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
+import { formatSource } from '../../../content/format-source.ts';
 import { mayHaveArrivedAtOnce, pastedPercentOf } from './pasted-percent.ts';
 import type { ArrivedText } from './pasted-percent.ts';
 
@@ -52,6 +53,15 @@ describe('a text is typed', () => {
     const formatted = solution.replaceAll('  ', '\t').replaceAll('{\n', '{ \n\n');
     for (const again of [solution, tail + head, formatted])
       expect(percentOf(...typed(solution), at(starter), at(''), at(again))).toBe(0);
+  });
+  it('where the editor’s formatter changes its quotes, semicolons and parentheses', async () => {
+    const ownStyle = solution
+      .replaceAll(';\n', '\n')
+      .replaceAll("'", '"')
+      .replaceAll(/\((\w+)\) =>/g, '$1 =>');
+    const formatted = await formatSource(ownStyle, 'typescript', null);
+    if (formatted.kind !== 'formatted') throw new Error(formatted.kind);
+    expect(percentOf(...typed(ownStyle), at(formatted.source, 0))).toBe(0);
   });
   it('where a variable is renamed throughout', () => {
     expect(percentOf(...typed(solution), at(solution.replaceAll(/\bclock\b/g, 'lamportClock')))).toBe(0);

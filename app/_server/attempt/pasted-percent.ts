@@ -10,7 +10,7 @@ export interface ArrivedText {
   unsavedMs: number | null;
 }
 
-/** Faster than anybody types, white space apart, with names completed by the editor. */
+/** Faster than anybody types, white space and punctuation apart, with names completed by the editor. */
 const typedPerSecond = 15;
 /** What comes at once from an editor itself: an import, a renamed variable, a few lines of a helper. */
 const alwaysTyped = 200;
@@ -60,8 +60,8 @@ function latestChanges(texts: readonly ArrivedText[]): { changed: string; unsave
   return changes.slice(from + 1);
 }
 
-/** Formatting changes white space alone, and is no arrival. */
-const bare = (text: string): string => text.replaceAll(/\s+/g, '');
+/** Without what formatting adds, removes or swaps: white space, quotes, semicolons, commas, parentheses and the bars of unions. */
+const bare = (text: string): string => text.replaceAll(/[\s'";,()|]+/g, '');
 
 /** Bare, the part of `after` in which all that differs from `before` lies, with so many characters `around` it. */
 function changedPart(before: string, after: string, around = 0): string {
