@@ -1,6 +1,6 @@
 'use client';
 /**
- * A button that opens a small panel below itself. Escape, a press elsewhere, following a link and pressing a button in it
+ * A button that opens a small panel below itself. Escape, a press or the focus elsewhere, following a link and pressing a button in it
  * close it, but for buttons under `data-stays`, which one presses again and again.
  */
 import { usePathname } from 'next/navigation';
@@ -27,9 +27,11 @@ export function Disclosure({ label, button, look = iconLook, className = '', chi
 
   useEffect(() => {
     if (!open) return;
-    const onPress = (event: PointerEvent) => {
+    const onPress = (event: Event) => {
       if (!box.current?.contains(event.target as Node)) setOpenAt(null);
     };
+    // Safari focuses an ancestor, such as <main>, instead of the button that was pressed.
+    const onFocus = (event: FocusEvent) => (event.target as Node).contains(box.current) || onPress(event);
     const close = () => {
       setOpenAt(null);
       box.current?.querySelector('button')?.focus();
@@ -44,11 +46,13 @@ export function Disclosure({ label, button, look = iconLook, className = '', chi
       if (button && !button.closest('[data-stays]')) close();
     };
     document.addEventListener('pointerdown', onPress);
+    document.addEventListener('focusin', onFocus);
     document.addEventListener('keydown', onKey);
     panel?.addEventListener('click', onChoice);
     return () => {
       panel?.removeEventListener('click', onChoice);
       document.removeEventListener('pointerdown', onPress);
+      document.removeEventListener('focusin', onFocus);
       document.removeEventListener('keydown', onKey);
     };
   }, [open, id]);

@@ -108,3 +108,13 @@ test('keys that an input method handles are not shortcuts', () => {
   expect(shortcutOf({ ...press('Escape', 'Escape'), keyCode: 229 }, viewer)).toBeUndefined();
   expect(shortcutOf({ ...press('Process', 'Digit1'), keyCode: 229 }, viewer)).toBeUndefined();
 });
+
+test('Alt Z and Shift Alt F work on US, Russian and Mac keyboards, and never take a letter that AltGr or Option types', () => {
+  const inEditor = (...stroke: Parameters<typeof press>) => shortcutOf(press(...stroke), ['Alt+z', 'Shift+Alt+f']);
+  for (const key of ['z', 'я', 'Ω']) expect(inEditor(key, 'KeyZ', 'Alt')).toBe('Alt+z');
+  expect(inEditor('F', 'KeyF', 'Alt', 'Shift')).toBe('Shift+Alt+f');
+  expect(inEditor('f', 'KeyF', 'Alt')).toBeUndefined();
+  expect(inEditor('ż', 'KeyZ', 'Alt')).toBeUndefined();
+  expect(inEditor('ż', 'KeyZ', 'Ctrl', 'Alt')).toBeUndefined();
+  expect(inEditor('z', 'KeyZ', 'AltGraph')).toBeUndefined();
+});

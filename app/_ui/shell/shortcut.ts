@@ -8,7 +8,7 @@ export type KeyPress = Pick<
 
 /**
  * The shortcut among `offered` that `press` means, or undefined. Shortcuts are named by `KeyboardEvent.key`, with letters in lower case and
- * `Ctrl+` for Ctrl or Cmd: `j`, `?`, `Escape`, `Ctrl+Enter`. The character that a key types wins over its position, so the French key for
+ * `Ctrl+` for Ctrl or Cmd: `j`, `?`, `Escape`, `Ctrl+Enter`, `Shift+Alt+f`. The character that a key types wins over its position, so the French key for
  * `-` and 6 zooms out on a page that offers `-`, and picks node 6 on a page that does not.
  */
 export function shortcutOf<Name extends string>(press: KeyPress, offered: readonly Name[]): Name | undefined {
@@ -30,6 +30,7 @@ function meanings(press: KeyPress): string[] {
   if (!press.key || press.isComposing || press.keyCode === inputMethodKeyCode) return [];
   const typed = press.key.length === 1 ? press.key.toLowerCase() : press.key;
   const isSymbol = /^[\p{P}\p{S}]$/u.test(typed);
+  if (press.altKey && !press.ctrlKey && !press.metaKey && !isSymbol) return withAlt(press, typed);
   // AltGr, which Windows reports as Ctrl and Alt, and Option only type: many layouts have no other way to a bracket.
   if (press.altKey || press.getModifierState('AltGraph')) return isSymbol && !press.metaKey ? [typed] : [];
 
@@ -39,6 +40,12 @@ function meanings(press: KeyPress): string[] {
   // Shift may be how a layout types a digit or a symbol. With any other key it makes another shortcut, such as the editor's Ctrl Shift K.
   if (press.shiftKey) return isSymbol || /^\d$/.test(typed) ? [`Ctrl+${typed}`] : [];
   return keys.map((key) => `Ctrl+${key}`);
+}
+
+/** Only with a letter of the English alphabet or its place, because Option types ż on a Polish Mac. */
+function withAlt(press: KeyPress, typed: string): string[] {
+  const letters = [typed, ...byPosition(press)].filter((key) => /^[a-z]$/.test(key));
+  return letters.map((letter) => `${press.shiftKey ? 'Shift+' : ''}Alt+${letter}`);
 }
 
 const usSymbols: Partial<Record<string, string>> = { BracketLeft: '[', BracketRight: ']', Period: '.', Slash: '/' };
