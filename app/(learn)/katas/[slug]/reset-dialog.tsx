@@ -24,12 +24,10 @@ export function ResetDialog({ file, beginning, onReset, onClose }: ResetDialogPr
           This replaces your code in this language. You can undo the reset, and your submissions aren’t affected.
         </p>
         <p className="mt-4 flex gap-2">
-          <Button look="primary" onClick={onReset}>
-            Reset
-          </Button>
-          <Button autoFocus onClick={onClose}>
+          <Button look="primary" onClick={onClose}>
             Keep my code
           </Button>
+          <Button onClick={onReset}>Reset</Button>
         </p>
       </div>
     </Modal>
