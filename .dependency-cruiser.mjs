@@ -207,6 +207,7 @@ export default {
       'rehype-highlight',
       'react-resizable-panels',
       'monaco-editor',
+      'monaco-vim',
       '@fontsource-variable',
     ),
     packages('/passed/_passed/', 'lowlight', 'highlight[.]js'),

@@ -20,8 +20,15 @@ export default {
   // A checkout may lie below another one: Next would take the wrong lockfile for the root.
   turbopack: {
     root: import.meta.dirname,
-    // As Monaco's language modes ask for it. The reason stands in the file.
-    resolveAlias: { '../../../internal/common/workers.js': './app/_ui/editor/create-worker.ts' },
+    resolveAlias: {
+      // As Monaco's language modes ask for it. The reason stands in the file.
+      '../../../internal/common/workers.js': './app/_ui/editor/create-worker.ts',
+      // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer exports.
+      'monaco-vim': './node_modules/monaco-vim/dist/index.mjs',
+      'monaco-editor/esm/vs/editor/editor.api': 'monaco-editor/editor/editor.api.js',
+      'monaco-editor/esm/vs/editor/common/commands/shiftCommand':
+        'monaco-editor/editor/common/commands/shiftCommand.js',
+    },
   },
   // Each of them is a program of its own, with native code or workers: required at run time, never bundled.
   serverExternalPackages: ['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],

@@ -119,7 +119,8 @@ test('the starter comes back when asked for, and the draft by undoing that', asy
   const { page } = workbench;
   await workbench.paste('// mine');
   await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Keep my code' }).click();
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Keep my code' })).toBeFocused();
+  await page.keyboard.press('Enter');
   await expect(workbench.text).toContainText('// mine');
   await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
@@ -175,13 +176,22 @@ test('on a phone, whoever submits or runs by the keyboard is where the answer co
   }
 });
 
-test('a learner who has not begun sees prompt, starter and an empty verdict, on a phone one at a time', async ({
+test('a learner who has not begun sees prompt, starter and an empty verdict, on a tablet two at a time and on a phone one', async ({
   workbench,
 }) => {
   const { page } = workbench;
   await expect(workbench.prompt).toContainText('Order events by cause');
   await workbench.untilTyped(/TypeScript ready/);
   await takeScreenshots(page, 'workbench', expectAccessible);
+  await page.setViewportSize({ width: 768, height: 1024 });
+  await expect(workbench.prompt).toBeVisible();
+  await page.getByRole('navigation', { name: 'Side pane' }).getByRole('button', { name: 'Verdict' }).click();
+  await page.keyboard.press('Control+2');
+  for (const pane of [workbench.verdict, workbench.editor]) await expect(pane).toBeInViewport({ ratio: 0.99 });
+  await expect(workbench.prompt).toBeHidden();
+  // A laptop at 200% zoom.
+  await page.setViewportSize({ width: 720, height: 450 });
+  await expect.poll(async () => (await page.locator('[data-editor]').boundingBox())?.height).toBeGreaterThan(14 * 20);
   await page.setViewportSize({ width: 390, height: 844 });
   const panes = page.getByRole('navigation', { name: 'Panes' });
   await panes.getByRole('button', { name: 'Prompt' }).click();

@@ -1,5 +1,7 @@
 /** Monaco in the page's own type and colours. Client only. */
+import { forcedTheme, readSystemColours } from './forced-theme.ts';
 import { monaco } from './monaco.ts';
+import { defaultFontSize, lineHeightOf, type EditorSettings } from './settings.ts';
 import { colourReader, editorTheme, themeName } from './theme.ts';
 
 /** How every editor of the site looks. */
@@ -7,11 +9,13 @@ export function appearance(): monaco.editor.IStandaloneEditorConstructionOptions
   const root = getComputedStyle(document.documentElement);
   return {
     theme: themeName,
+    // `followTheme` does that.
+    autoDetectHighContrast: false,
     accessibilitySupport: 'auto',
     automaticLayout: true,
     fontFamily: root.getPropertyValue('--font-mono'),
-    fontSize: 13,
-    lineHeight: 20,
+    fontSize: defaultFontSize,
+    lineHeight: lineHeightOf(defaultFontSize),
     fontLigatures: false,
     minimap: { enabled: false },
     stickyScroll: { enabled: true, maxLineCount: 2 },
@@ -35,20 +39,33 @@ export function appearance(): monaco.editor.IStandaloneEditorConstructionOptions
   };
 }
 
-/** Gives Monaco the page's colours, now and whenever the scheme changes; the returned function ends that. */
+/** The options that the editor menu changes. */
+export const chosenAppearance = ({ fontSize, wordWrap }: EditorSettings): monaco.editor.IEditorOptions => ({
+  fontSize,
+  lineHeight: lineHeightOf(fontSize),
+  wordWrap: wordWrap ? 'on' : 'off',
+  wrappingIndent: 'indent',
+});
+
+/** Gives Monaco the page's colours, now and whenever the scheme or forced colours change; the returned function ends that. */
 export function followTheme(): () => void {
-  const apply = () => {
+  const forced = matchMedia('(forced-colors: active)');
+  const theme = () => {
+    if (forced.matches) return forcedTheme(readSystemColours(document.body));
     const { colourOf, dark } = colourReader(document.body);
-    monaco.editor.defineTheme(themeName, editorTheme(colourOf, dark));
+    return editorTheme(colourOf, dark);
+  };
+  const apply = () => {
+    monaco.editor.defineTheme(themeName, theme());
     monaco.editor.setTheme(themeName);
   };
   apply();
   const scheme = matchMedia('(prefers-color-scheme: dark)');
-  scheme.addEventListener('change', apply);
+  for (const query of [scheme, forced]) query.addEventListener('change', apply);
   const observer = new MutationObserver(apply);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
   return () => {
-    scheme.removeEventListener('change', apply);
+    for (const query of [scheme, forced]) query.removeEventListener('change', apply);
     observer.disconnect();
   };
 }

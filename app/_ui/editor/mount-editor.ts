@@ -2,14 +2,19 @@
 import { TabFocus } from 'monaco-editor/editor/browser/config/tabFocus.js';
 import type { Language } from '../../../grader/contract/request.ts';
 import { solutionPath } from './contract.ts';
+import type { FormatReport } from './format-report.ts';
+import { provideFormatter } from './formatter.ts';
 import { examine, teachContract, type KataContract } from './language-service.ts';
 import { compareLines } from './line-difference.ts';
 import { monaco } from './monaco.ts';
-import { appearance, followTheme } from './appearance.ts';
+import { appearance, chosenAppearance, followTheme } from './appearance.ts';
 import { refusePaste } from './no-paste.ts';
+import type { EditorSettings } from './settings.ts';
 import { takeText } from './take-text.ts';
 import type { TypeState } from './type-state.ts';
 import { keepTypedLines } from './typed-lines.ts';
+import { vimSwitch } from './vim-switch.ts';
+import type { VimOptions } from './vim.ts';
 
 /** A remark on a line of the source: the verdict's, beside the language service's own. */
 export interface LineRemark {
@@ -24,6 +29,7 @@ export interface EditorListeners {
   onCursor(line: number, column: number): void;
   onTabMovesFocus(on: boolean): void;
   onTypes(state: TypeState): void;
+  onFormat(report: FormatReport): void;
   /** Somebody wanted to paste or drop where that is off. */
   onPasteRefused(): void;
 }
@@ -36,6 +42,12 @@ export interface EditorHandle {
   /** Shows a source that was saved elsewhere. Ctrl Z does not take it back. */
   take(language: Language, source: string): void;
   undo(): void;
+  /** Formats the source in one undo step, and tells `onFormat` how it went. */
+  format(): void;
+  configure(settings: EditorSettings): void;
+  /** Rejects if vim's script does not load. */
+  startVim(options: VimOptions): Promise<void>;
+  stopVim(): void;
   /** Nothing can be written until it is unlocked. */
   lock(locked: boolean): void;
   /** Selects a line and scrolls to it. */
@@ -54,6 +66,9 @@ export interface EditorOptions extends EditorListeners {
   sources: Record<Language, string>;
   /** From memory, everything is typed. */
   pasteOff: boolean;
+  /** The function whose length the judge limits, if any. */
+  counted: string | null;
+  settings: EditorSettings;
 }
 
 const remarksOwner = 'verdict';
@@ -89,12 +104,16 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   let shown = options.language;
   const editor = monaco.editor.create(container, {
     ...appearance(),
+    ...chosenAppearance(options.settings),
     ariaLabel: 'Your solution',
     model: modelOf(shown),
     ...(options.pasteOff && typedOnly),
   });
   keepTypedLines(editor);
   const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};
+  const formatter = provideFormatter(options.counted, options.onFormat);
+  let formatting = false;
+  const vim = vimSwitch(editor);
   const views = new Map<Language, monaco.editor.ICodeEditorViewState | null>();
 
   let disposed = false;
@@ -151,6 +170,19 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     },
     lock: (readOnly) => editor.updateOptions({ readOnly }),
     undo: () => editor.trigger('workbench', 'undo', null),
+    format() {
+      formatting = true;
+      const action = editor.getAction('editor.action.formatDocument');
+      void action?.run().finally(() => (formatting = false));
+    },
+    configure: (settings) => editor.updateOptions(chosenAppearance(settings)),
+    startVim: (vimOptions) =>
+      vim.start({
+        ...vimOptions,
+        onPasteRefused: options.pasteOff ? options.onPasteRefused : null,
+        isRewriting: () => taking || formatting,
+      }),
+    stopVim: vim.stop,
     reveal(line, column) {
       const model = modelOf(shown);
       const lineNumber = Math.min(Math.max(line, 1), model.getLineCount());
@@ -188,6 +220,8 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       disposed = true;
       clearTimeout(pause);
       stopTheme();
+      vim.stop();
+      formatter.dispose();
       allowPaste();
       tabFocus.dispose();
       editor.dispose();

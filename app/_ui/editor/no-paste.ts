@@ -13,6 +13,20 @@ export function refusePaste(
   editor: Pick<monaco.editor.ICodeEditor, 'trigger'>,
   onRefused: () => void,
 ): () => void {
+  const allowArrivals = refuseArrivals(container, onRefused);
+  const trigger = editor.trigger.bind(editor);
+  editor.trigger = (source, command, payload) => {
+    if (command === 'paste') onRefused();
+    else trigger(source, command, payload);
+  };
+  return () => {
+    allowArrivals();
+    editor.trigger = trigger;
+  };
+}
+
+/** Refuses pastes and drops into any field inside `container`. Undone by the returned function. */
+export function refuseArrivals(container: HTMLElement, onRefused: () => void): () => void {
   const refuse = (event: Event) => {
     event.preventDefault();
     event.stopImmediatePropagation();
@@ -31,14 +45,5 @@ export function refusePaste(
   for (const name of arrivals) container.addEventListener(name, refuse, listening);
   container.addEventListener('beforeinput', refuseInput, listening);
   container.addEventListener('dragover', refuseDrag, listening);
-
-  const trigger = editor.trigger.bind(editor);
-  editor.trigger = (source, command, payload) => {
-    if (command === 'paste') onRefused();
-    else trigger(source, command, payload);
-  };
-  return () => {
-    ended.abort();
-    editor.trigger = trigger;
-  };
+  return () => ended.abort();
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { forcedTheme } from './forced-theme.ts';
 import { editorTheme, toHex } from './theme.ts';
 
 it('reads a colour as browsers compute it', () => {
@@ -11,4 +12,12 @@ it('gives every colour of the editor a value Monaco can read, and the base its s
   expect(theme.base).toBe('vs-dark');
   for (const colour of Object.values(theme.colors)) expect(colour).toMatch(/^#[0-9a-f]{6}([0-9a-f]{2})?$/);
   for (const rule of theme.rules) expect(rule.foreground).toMatch(/^[0-9a-f]{6}$/);
+});
+
+it.each([
+  ['#202020', '#ffffff', 'hc-black'],
+  ['#fffaef', '#3d3d3d', 'hc-light'],
+])('follows forced colours with a background of %s', (canvas, text, base) => {
+  const colors = { 'editor.background': canvas, 'editor.foreground': text };
+  expect(forcedTheme({ canvas, text })).toMatchObject({ base, colors });
 });

@@ -23,7 +23,7 @@ export function colourReader(root: HTMLElement): { colourOf: ColourOf; dark: boo
     return toHex(getComputedStyle(probe).color);
   };
   const colours = new Map(tokens.map((token) => [token, read(`var(--color-${token})`)]));
-  const dark = luminance(colours.get('panel')!) < 0.5;
+  const dark = isDark(colours.get('panel')!);
   probe.remove();
   return { colourOf: (token) => colours.get(token)!, dark };
 }
@@ -38,6 +38,9 @@ const luminance = (hex: string): number =>
     0.587 * parseInt(hex.slice(3, 5), 16) +
     0.114 * parseInt(hex.slice(5, 7), 16)) /
   255;
+
+/** Of a colour given as #rrggbb. */
+export const isDark = (hex: string): boolean => luminance(hex) < 0.5;
 
 /** The theme for one scheme. */
 export function editorTheme(colourOf: ColourOf, dark: boolean): editor.IStandaloneThemeData {

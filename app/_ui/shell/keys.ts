@@ -15,6 +15,8 @@ export const everywhere: readonly KeyHelp[] = [
 export const workbench: readonly KeyHelp[] = [
   { keys: ['Ctrl', '↵'], does: 'Submit' },
   { keys: ['Ctrl', "'"], does: 'Run the visible scenario' },
+  { keys: ['Shift', 'Alt', 'F'], does: 'Format your code' },
+  { keys: ['Alt', 'Z'], does: 'Toggle word wrap' },
   { keys: ['Ctrl', 'M'], does: 'Toggle whether Tab indents or moves focus' },
   { keys: ['Ctrl', '1 2 3'], does: 'Focus the prompt, editor or verdict' },
 ];

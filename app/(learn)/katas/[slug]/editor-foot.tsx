@@ -1,29 +1,37 @@
 'use client';
-/** Under the editor: where the caret is, how long the counted function is, what the language service says, and where Tab goes. */
+/** Under the editor: where the caret is, how long the counted function is, vim's mode, what the language service says, and where Tab goes. */
+import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { LineCount } from '../../../../content/line-count.ts';
-import { handlerLimit, type LineLimit } from '../../../../content/line-limit.ts';
+import { lineLimitOf, type LineLimit } from '../../../../content/line-limit.ts';
 import { describeTypes } from '../../../_ui/editor/type-state.ts';
 import { useLineCount } from '../../../_ui/editor/use-line-count.ts';
 import type { Solution } from './use-solution.ts';
 
-export function EditorFoot({ solution, kata }: { solution: Solution; kata: Kata }) {
+interface EditorFootProps {
+  solution: Solution;
+  kata: Kata;
+  /** For the element that vim fills with its mode and command line. */
+  vimRef: Ref<HTMLSpanElement>;
+}
+
+export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
   const { cursor, types, tabMovesFocus, editor, ready } = solution;
-  const limit = kata.slug === handlerLimit.kata ? handlerLimit : null;
+  const limit = lineLimitOf(kata.slug);
   const count = useLineCount(limit?.function ?? null, solution.language, solution.source);
   return (
-    <div className="pane-foot">
+    <div className="pane-foot editor-foot">
       <span className="whitespace-nowrap">
         Ln {cursor.line}, Col {cursor.column}
       </span>
       {limit && <Lines limit={limit} count={count} />}
-      <span className="whitespace-nowrap max-wide:hidden">Spaces: 2</span>
-      <span className="grow truncate text-right max-wide:invisible" data-types={types.kind}>
+      <span ref={vimRef} className="vim-status" translate="no" />
+      <span className="flex-1 truncate text-right max-wide:invisible" data-types={types.kind}>
         {describeTypes(types)}
       </span>
       <button
         type="button"
-        className="whitespace-nowrap"
+        className="tab-switch truncate"
         aria-pressed={tabMovesFocus}
         disabled={!ready}
         onClick={() => editor.current?.toggleTab()}

@@ -1,17 +1,20 @@
 'use client';
-/** The editor with its language, its reset, what is written beside the code, and a foot that says what was counted and where Tab goes. */
+/** The editor with its language, its reset, its menu, what is written beside the code, and a foot that says what was counted and where Tab goes. */
 import { ChevronDown, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageSchema, type Language } from '../../../../grader/contract/request.ts';
 import { ArgumentEditor } from '../../../_ui/attempt/argument-editor.tsx';
-import { Button } from '../../../_ui/button.tsx';
+import { buttonClass } from '../../../_ui/button.tsx';
 import { CodeEditor } from '../../../_ui/editor/code-editor.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
+import { panelItem } from '../../../_ui/shell/disclosure.tsx';
 import { EditorFoot } from './editor-foot.tsx';
+import { EditorMenu } from './editor-menu.tsx';
 import { fileNames, languageNames } from './language-names.ts';
 import { ResetDialog } from './reset-dialog.tsx';
 import { TypesLine } from './types-line.tsx';
+import { useEditorMenu } from './use-editor-menu.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
 
 interface EditorPaneProps {
@@ -38,6 +41,12 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
   };
   const inCode = tab === 'code';
   const beginning = solution.pasteOff ? 'signatures' : 'starter';
+  const { settings, changeSettings, format, vim } = useEditorMenu(solution, inCode);
+  const canUndoReset = wasReset === language && solution.source === starter;
+  const resetWords = canUndoReset ? 'Undo reset' : kata.prose === 'argument' ? 'Reset' : `Reset to ${beginning}`;
+  const resetting = canUndoReset
+    ? { onClick: undo }
+    : { onClick: () => setAsking(true), disabled: !ready || solution.source === starter };
   return (
     <section className="pane h-full" aria-label="Editor" id="editor">
       <div className="pane-head pane-head-tight">
@@ -48,23 +57,25 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
             {inCode && fileNames[language]}
           </span>
         </span>
-        {!inCode ? null : wasReset === language && solution.source === starter ? (
-          <Button look="ghost" onClick={undo}>
-            <RotateCcw {...smallIcon} />
-            Undo reset
-          </Button>
-        ) : (
-          <Button look="ghost" disabled={!ready || solution.source === starter} onClick={() => setAsking(true)}>
-            <RotateCcw {...smallIcon} />
-            {kata.prose === 'argument' ? 'Reset' : `Reset to ${beginning}`}
-          </Button>
+        {inCode && (
+          <>
+            <button type="button" className={buttonClass({ look: 'ghost' }, '@max-[34rem]:hidden')} {...resetting}>
+              <RotateCcw {...smallIcon} />
+              {resetWords}
+            </button>
+            <EditorMenu settings={settings} onChange={changeSettings} onFormat={ready ? format : null}>
+              <button type="button" className={`${panelItem} @min-[34rem]:hidden`} {...resetting}>
+                {resetWords}
+              </button>
+            </EditorMenu>
+          </>
         )}
       </div>
       {/* Never unmounted: Monaco keeps its place, its undo and its language service. */}
       <div className={inCode ? 'flex min-h-0 flex-1 flex-col' : 'hidden'}>
-        <CodeEditor options={solution.editorOptions} onReady={solution.onReady} />
-        <TypesLine solution={solution} />
-        <EditorFoot solution={solution} kata={kata} />
+        <CodeEditor options={() => solution.editorOptions(settings)} onReady={solution.onReady} />
+        <TypesLine solution={solution} vimFailed={vim.failed} />
+        <EditorFoot solution={solution} kata={kata} vimRef={vim.statusRef} />
       </div>
       {!inCode && (
         <ArgumentEditor

@@ -15,10 +15,10 @@ const paneLayoutSchema = z.object({ dock: z.enum(['right', 'below']), right, bel
 export type PaneLayout = z.infer<typeof paneLayoutSchema>;
 export type Dock = PaneLayout['dock'];
 
-/** As drawn at 1,440 px: 348, the rest, 408. */
+/** At 1,440 px: 332, 700 and 408. The editor then has room for 80 columns and its scrollbar. */
 export const defaultLayout: PaneLayout = {
   dock: 'right',
-  right: { columns: { prompt: 24.2, code: 47.5, verdict: 28.3 } },
+  right: { columns: { prompt: 23.1, code: 48.6, verdict: 28.3 } },
   below: { columns: { prompt: 27, code: 73 }, rows: { code: 60, verdict: 40 } },
 };
 

@@ -1,9 +1,9 @@
 'use client';
-/** Where there is room for one pane: which one is in front. */
+/** Chooses the pane in front on a phone, and the pane beside the code on a tablet. CSS shows one switch or neither. */
 import type { SubmissionState } from '../../../../grader/contract/progress.ts';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
 import type { Errand } from '../../../_ui/verdict/errand.ts';
-import type { PaneName } from './panes.tsx';
+import { useSidePane, type PaneName } from './panes.tsx';
 
 interface PaneSwitchProps {
   front: PaneName;
@@ -14,26 +14,30 @@ interface PaneSwitchProps {
 }
 
 export function PaneSwitch({ front, onFront, codeName, submission: { followed } }: PaneSwitchProps) {
-  const panes: [PaneName, string][] = [
-    ['prompt', 'Prompt'],
-    ['code', codeName],
-    ['verdict', 'Verdict'],
-  ];
+  const side = useSidePane(front);
+  const labels = { prompt: 'Prompt', code: codeName, verdict: 'Verdict' };
   const outcome = followed && (followed.state.kind === 'done' ? followed.state.verdict.kind : followed.state.kind);
+  const tabs = (names: readonly PaneName[], current: PaneName) =>
+    names.map((name) => (
+      <button
+        key={name}
+        type="button"
+        className="tab"
+        aria-current={current === name ? 'true' : undefined}
+        onClick={() => onFront(name)}
+      >
+        {labels[name]}
+        {name === 'verdict' && outcome && <OutcomeStatus outcome={outcome} small wordHidden />}
+      </button>
+    ));
   return (
-    <nav className="pane-switch wide:hidden" aria-label="Panes">
-      {panes.map(([name, label]) => (
-        <button
-          key={name}
-          type="button"
-          className="tab"
-          aria-current={front === name ? 'true' : undefined}
-          onClick={() => onFront(name)}
-        >
-          {label}
-          {name === 'verdict' && outcome && <OutcomeStatus outcome={outcome} small wordHidden />}
-        </button>
-      ))}
-    </nav>
+    <>
+      <nav className="pane-switch pane-switch-front" aria-label="Panes">
+        {tabs(['prompt', 'code', 'verdict'], front)}
+      </nav>
+      <nav className="pane-switch pane-switch-side" aria-label="Side pane">
+        {tabs(['prompt', 'verdict'], side)}
+      </nav>
+    </>
   );
 }

@@ -1,5 +1,5 @@
 'use client';
-/** Three panes side by side, resizable by pointer and keyboard; below the fold one of them at a time. None is ever unmounted. */
+/** Three panes side by side, resizable by pointer and keyboard; on a tablet two of them, on a phone one. None is ever unmounted. */
 import { useState, type ReactNode } from 'react';
 import { Cell, Grid, Gridline } from 'react-resizable-panels';
 import { layoutCookieText, withSizes, type Dock, type PaneLayout } from './pane-layout.ts';
@@ -35,10 +35,19 @@ const rowsOf = {
   ],
 };
 
+/** On a tablet the code is always visible. Beside it stands the prompt or the verdict, whichever was in front last. */
+export function useSidePane(front: PaneName): PaneName {
+  const [side, setSide] = useState<PaneName>('prompt');
+  if (front !== 'code' && front !== side) setSide(front);
+  return side;
+}
+
 export function Panes({ layout, dock, front, ...panes }: PanesProps) {
   const [kept, setKept] = useState(layout);
   const beside = dock === 'right';
-  const name = (pane: PaneName) => `pane-cell ${front === pane ? '' : 'pane-behind'}`;
+  const side = useSidePane(front);
+  const name = (pane: PaneName) =>
+    `pane-cell ${front === pane ? '' : 'pane-behind'} ${side === pane ? 'pane-side' : ''}`;
   return (
     <Grid
       id="panes"

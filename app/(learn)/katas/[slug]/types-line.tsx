@@ -1,23 +1,33 @@
 'use client';
-/** Always one line high: what is in the way of the work, or what the exports lack, and that none of it blocks submitting. */
+/** A line of constant height under the editor: how formatting went, what is in the way of the work, or what the exports lack. */
 import { Info } from 'lucide-react';
 import { sourceLimitBytes } from '../../../../grader/contract/request.ts';
+import { describeFormat } from '../../../_ui/editor/format-report.ts';
 import { describeContract, describeTypes } from '../../../_ui/editor/type-state.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import type { Solution } from './use-solution.ts';
 
-export function TypesLine({ solution }: { solution: Solution }) {
+interface TypesLineProps {
+  solution: Solution;
+  /** Vim keys are on, but their script did not load. */
+  vimFailed: boolean;
+}
+
+export function TypesLine({ solution, vimFailed }: TypesLineProps) {
   const contract = describeContract(solution.types);
   const differing = solution.types.kind === 'ready' ? solution.types.contract : [];
   const details = differing.flatMap((problem) =>
     problem.kind === 'differs' ? [`${problem.name}: ${problem.message}`] : [],
   );
-  const obstacle = obstacleTo(solution);
+  const format = solution.format && !solution.pasteRefused ? describeFormat(solution.format) : null;
+  const obstacle = obstacleTo(solution, vimFailed);
   return (
     <p className="pane-foot types-line" role="status" title={details.join('\n') || undefined}>
       <Info {...smallIcon} />
-      <span className="truncate">
-        {obstacle ? (
+      <span className="line-clamp-2">
+        {format ? (
+          <span className={format.problem ? 'text-ochre' : undefined}>{format.words}</span>
+        ) : obstacle ? (
           <span className="text-ochre">{obstacle}</span>
         ) : (
           <>
@@ -31,8 +41,9 @@ export function TypesLine({ solution }: { solution: Solution }) {
   );
 }
 
-function obstacleTo({ pasteRefused, source, recovered, draft }: Solution): string | null {
+function obstacleTo({ pasteRefused, source, recovered, draft }: Solution, vimFailed: boolean): string | null {
   if (pasteRefused) return 'Pasting is disabled in this attempt.';
+  if (vimFailed) return 'Couldn’t load vim keys. Check your connection and reload.';
   const bytes = new TextEncoder().encode(source ?? '').byteLength;
   if (bytes > sourceLimitBytes)
     return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit.`;

@@ -10,15 +10,27 @@ export interface Shortcuts {
   focusPane(index: number): void;
 }
 
-export function useShortcuts(shortcuts: Shortcuts): void {
-  const current = useRef(shortcuts);
+export function useShortcuts({ submit, run, focusPane }: Shortcuts): void {
+  useCaughtKeys({
+    'Ctrl+Enter': submit,
+    "Ctrl+'": run,
+    'Ctrl+1': () => focusPane(0),
+    'Ctrl+2': () => focusPane(1),
+    'Ctrl+3': () => focusPane(2),
+  });
+}
+
+/** Runs an action for each shortcut, named as in shortcut.ts, wherever the focus is. An open dialog keeps its keys. */
+export function useCaughtKeys(actions: Readonly<Record<string, () => void>>): void {
+  const current = useRef(actions);
   // At once: what is pressed as soon as the page shows that it can be is not lost.
   useLayoutEffect(() => {
-    current.current = shortcuts;
+    current.current = actions;
   });
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      const does = actionOf(event, current.current);
+      const name = shortcutOf(event, Object.keys(current.current));
+      const does = name && current.current[name];
       if (!does || document.querySelector('dialog[open]')) return;
       event.preventDefault();
       event.stopPropagation();
@@ -27,16 +39,4 @@ export function useShortcuts(shortcuts: Shortcuts): void {
     window.addEventListener('keydown', onKeyDown, true);
     return () => window.removeEventListener('keydown', onKeyDown, true);
   }, []);
-}
-
-function actionOf(event: KeyboardEvent, { submit, run, focusPane }: Shortcuts): (() => void) | undefined {
-  const actions: Record<string, () => void> = {
-    'Ctrl+Enter': submit,
-    "Ctrl+'": run,
-    'Ctrl+1': () => focusPane(0),
-    'Ctrl+2': () => focusPane(1),
-    'Ctrl+3': () => focusPane(2),
-  };
-  const name = shortcutOf(event, Object.keys(actions));
-  return name === undefined ? undefined : actions[name];
 }

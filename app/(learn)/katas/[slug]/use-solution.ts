@@ -1,6 +1,7 @@
 'use client';
 /** The learner's work in the editor: one source per language, what is written beside them, and whether all of it is safe. */
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { lineLimitOf } from '../../../../content/line-limit.ts';
 import type { AttemptNews } from '../../../../grader/contract/attempt-events.ts';
 import type { Prose } from '../../../../grader/contract/draft.ts';
 import type { Language } from '../../../../grader/contract/request.ts';
@@ -9,7 +10,9 @@ import type { CopyOwner, ServerDraft } from '../../../_ui/attempt/local-copy.ts'
 import type { Work } from '../../../_ui/attempt/open-draft.ts';
 import { useDraft } from '../../../_ui/attempt/use-draft.ts';
 import { standInContract } from '../../../_ui/editor/contract.ts';
+import type { FormatReport } from '../../../_ui/editor/format-report.ts';
 import type { EditorHandle, EditorOptions } from '../../../_ui/editor/mount-editor.ts';
+import type { EditorSettings } from '../../../_ui/editor/settings.ts';
 import type { TypeState } from '../../../_ui/editor/type-state.ts';
 
 export interface SolutionSettings {
@@ -30,13 +33,15 @@ export interface Cursor {
 
 export function useSolution({ owner, kata, server, work, api, pasteOff, onAttempt }: SolutionSettings) {
   const editor = useRef<EditorHandle | null>(null);
-  const [ready, setReady] = useState(false);
+  /** The same as `editor.current`, for effects that must run once it is there. */
+  const [mounted, setMounted] = useState<EditorHandle | null>(null);
   const [language, setLanguage] = useState(work.language);
   const [sources, setSources] = useState(work.sources);
   const [prose, setProse] = useState(work.prose);
   const [cursor, setCursor] = useState<Cursor>({ line: 1, column: 1 });
   const [tabMovesFocus, setTabMovesFocus] = useState(false);
   const [types, setTypes] = useState<TypeState>({ kind: 'starting' });
+  const [format, setFormat] = useState<FormatReport | null>(null);
   const [pasteRefused, setPasteRefused] = useState(false);
   /** Whether the editor shows what this browser had kept through a crash. */
   const [recovered, setRecovered] = useState(false);
@@ -64,7 +69,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   changed.current = draft.changed;
 
   /** Called once Monaco has arrived, in the browser: only now is there a storage to read. */
-  const editorOptions = async (): Promise<EditorOptions | null> => {
+  const editorOptions = async (settings: EditorSettings): Promise<EditorOptions | null> => {
     const opened = await draft.open();
     if (!opened) return null;
     setSources(opened.sources);
@@ -77,21 +82,28 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
       language: opened.shown,
       sources: { typescript: opened.sources.typescript ?? '', javascript: opened.sources.javascript ?? '' },
       pasteOff,
+      counted: lineLimitOf(kata.slug)?.function ?? null,
+      settings,
       onChange: (of, source) => {
         setSources((before) => ({ ...before, [of]: source }));
         setPasteRefused(false);
+        setFormat((report) => (report?.source === source ? report : null));
         if (!given.current) changed.current({ language: of, source });
       },
       onCursor: (line, column) => setCursor({ line, column }),
       onTabMovesFocus: setTabMovesFocus,
       onTypes: setTypes,
+      onFormat: (report) => {
+        setFormat(report);
+        setPasteRefused(false);
+      },
       onPasteRefused: () => setPasteRefused(true),
     };
   };
 
   const onReady = useCallback((handle: EditorHandle) => {
     editor.current = handle;
-    setReady(true);
+    setMounted(handle);
   }, []);
 
   const choose = (chosen: Language) => {
@@ -109,7 +121,8 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
 
   return {
     editor,
-    ready: ready && !checking,
+    mounted,
+    ready: mounted !== null && !checking,
     editorOptions,
     onReady,
     language,
@@ -123,6 +136,8 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
     cursor,
     tabMovesFocus,
     types,
+    /** How formatting went, until the next change. */
+    format: format && format.source === sources[language] ? format.outcome : null,
     pasteOff,
     pasteRefused,
     refusePaste: () => setPasteRefused(true),

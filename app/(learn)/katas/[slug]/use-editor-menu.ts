@@ -1,0 +1,21 @@
+'use client';
+/** Connects the editor menu and its two shortcuts to the editor. */
+import { useEffect } from 'react';
+import { useEditorSettings } from '../../../_ui/editor/use-editor-settings.ts';
+import { useVim } from '../../../_ui/editor/use-vim.ts';
+import { useCaughtKeys } from './use-shortcuts.ts';
+import type { Solution } from './use-solution.ts';
+
+/** `inCode` is false while the pane shows the argument instead. */
+export function useEditorMenu({ mounted, ready, draft }: Solution, inCode: boolean) {
+  const [settings, changeSettings] = useEditorSettings();
+  useEffect(() => mounted?.configure(settings), [mounted, settings]);
+  const vim = useVim(mounted, settings.vim, () => void draft.keeper?.flush());
+  const format = () => {
+    mounted?.focus();
+    mounted?.format();
+  };
+  const toggleWrap = () => changeSettings({ wordWrap: !settings.wordWrap });
+  useCaughtKeys(inCode && ready ? { 'Alt+z': toggleWrap, 'Shift+Alt+f': format } : {});
+  return { settings, changeSettings, format, vim };
+}

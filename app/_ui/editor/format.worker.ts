@@ -1,0 +1,12 @@
+/** Runs Prettier off the page's thread. Each question brings its own port for the answer. */
+import '../zod-without-eval.ts';
+import { z } from 'zod';
+import { formatSource } from '../../../content/format-source.ts';
+import { languageSchema } from '../../../grader/contract/request.ts';
+
+const questionSchema = z.object({ source: z.string(), language: languageSchema, counted: z.string().nullable() });
+
+self.addEventListener('message', ({ data, ports: [port] }: MessageEvent<unknown>) => {
+  const { source, language, counted } = questionSchema.parse(data);
+  void formatSource(source, language, counted).then((formatted) => port?.postMessage(formatted));
+});

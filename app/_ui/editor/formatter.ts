@@ -1,0 +1,48 @@
+/** Makes Prettier the formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the caret. Client only. */
+import type { Formatted } from '../../../content/format-source.ts';
+import { languageSchema } from '../../../grader/contract/request.ts';
+import type { FormatOutcome, FormatReport } from './format-report.ts';
+import { monaco } from './monaco.ts';
+
+/** Serves the workbench's models. `counted` names the function whose length the judge limits, if there is one. */
+export function provideFormatter(counted: string | null, onReport: (report: FormatReport) => void): monaco.IDisposable {
+  // Started on first use, because Prettier is over a megabyte.
+  let worker: Worker | null = null;
+  const stop = () => {
+    worker?.terminate();
+    worker = null;
+  };
+  const ask = (source: string, language: string) =>
+    new Promise<FormatOutcome>((resolve) => {
+      worker ??= new Worker(new URL('./format.worker.ts', import.meta.url), { type: 'module', name: 'format' });
+      worker.onerror = (event) => {
+        event.preventDefault();
+        stop();
+        resolve({ kind: 'unavailable' });
+      };
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }: MessageEvent<Formatted>) => {
+        port1.close();
+        resolve(data.kind === 'formatted' && data.source === source ? { kind: 'unchanged' } : data);
+      };
+      worker.postMessage({ source, language, counted }, [port2]);
+    });
+
+  const solutions = languageSchema.options.map((language) => ({ language, scheme: 'file' }));
+  const provider = monaco.languages.registerDocumentFormattingEditProvider(solutions, {
+    async provideDocumentFormattingEdits(model) {
+      const [source, range] = [model.getValue(), model.getFullModelRange()];
+      onReport({ outcome: { kind: 'formatting' }, source });
+      const outcome = await ask(source, model.getLanguageId());
+      // If the learner types or moves the caret meanwhile, Monaco drops the edit, and this report never applies.
+      onReport({ outcome, source: outcome.kind === 'formatted' ? outcome.source : source });
+      return outcome.kind === 'formatted' ? [{ range, text: outcome.source }] : [];
+    },
+  });
+  return {
+    dispose() {
+      provider.dispose();
+      stop();
+    },
+  };
+}

@@ -1,0 +1,32 @@
+/** A learner's choices in the editor menu. */
+import { z } from 'zod';
+
+/** In px, smallest first. */
+export const fontSizes = [11, 12, 13, 14, 16, 18, 20, 24] as const;
+export const defaultFontSize = 13;
+
+const settingsSchema = z.object({
+  /** Null until the learner chooses: lines then wrap only in a narrow window. */
+  wordWrap: z.boolean().nullable().catch(null),
+  fontSize: z.literal(fontSizes).catch(defaultFontSize),
+  vim: z.boolean().catch(false),
+});
+
+export type StoredSettings = z.infer<typeof settingsSchema>;
+export type EditorSettings = StoredSettings & { wordWrap: boolean };
+
+/** Stored text is input: a bad value falls back to its default, and leaves the others alone. */
+export function readSettings(stored: string | null): StoredSettings {
+  try {
+    return settingsSchema.parse(JSON.parse(stored ?? '{}'));
+  } catch {
+    return settingsSchema.parse({});
+  }
+}
+
+/** The next size up or down, or undefined at either end. */
+export const stepFontSize = (size: EditorSettings['fontSize'], by: 1 | -1): EditorSettings['fontSize'] | undefined =>
+  fontSizes[fontSizes.indexOf(size) + by];
+
+/** In px: 20 for the default size. */
+export const lineHeightOf = (fontSize: number): number => Math.round((fontSize * 20) / defaultFontSize);

@@ -1,0 +1,81 @@
+/** Vim keys for one editor, by monaco-vim. Client only; loaded when a learner turns them on. */
+import { initVimMode, VimMode } from 'monaco-vim';
+import type { monaco } from './monaco.ts';
+import { refuseArrivals } from './no-paste.ts';
+import { mendAdapter } from './vim-adapter.ts';
+import { repeatInsertedText, type MacroState } from './vim-repeat.ts';
+import { VimStatus } from './vim-status.ts';
+
+export interface VimOptions {
+  /** An empty element for the mode, the command line and messages. */
+  status: HTMLElement;
+  /** Called by `:w`. */
+  onWrite(): void;
+}
+
+interface VimSurroundings {
+  /** Null if pasting is allowed. */
+  onPasteRefused: (() => void) | null;
+  /** Whether the page, not the learner, is changing the text right now. */
+  isRewriting(): boolean;
+}
+
+interface ExParameters {
+  args?: string[];
+}
+
+/** The part of CodeMirror's vim that is used here. monaco-vim's types leave it out. */
+const { Vim } = VimMode as unknown as {
+  Vim: {
+    resetVimGlobalState_(): void;
+    getVimGlobalState_(): { macroModeState: MacroState };
+    mapclear(): void;
+    map(keys: string, toKeys: string, mode?: string): void;
+    defineEx(name: string, prefix: string, run: (vim: VimMode, parameters: ExParameters, mode?: string) => void): void;
+    handleKey(vim: VimMode, key: string): void;
+  };
+};
+
+// `mapclear` cannot remove a mapping of an ex command, so one could carry text into the next attempt. `:imap` and the rest call this too.
+Vim.defineEx('map', 'map', (vim, { args: [keys, toKeys] = [] }, mode) => {
+  if (keys === undefined || toKeys === undefined || /^:./.test(keys))
+    vim.openNotification('Only keys can be mapped, as in :imap jk <Esc>');
+  else Vim.map(keys, toKeys, mode);
+});
+
+// These go straight to the model, which knows nothing of the editor's lock.
+for (const name of ['undo', 'redo'] as const) {
+  const run = VimMode.commands[name];
+  VimMode.commands[name] = (vim: VimMode) => vim.getOption('readOnly') || run(vim);
+}
+
+/** Starts in normal mode. The returned function gives the editor its usual keys back. */
+export function startVim(
+  editor: monaco.editor.IStandaloneCodeEditor,
+  options: VimOptions & VimSurroundings,
+): () => void {
+  // Registers, macros, histories and mappings belong to the page. They would carry code into an attempt from memory.
+  Vim.resetVimGlobalState_();
+  Vim.mapclear();
+  for (const [name, prefix] of [
+    ['write', 'w'],
+    ['wq', 'wq'],
+    ['xit', 'x'],
+  ] as const)
+    Vim.defineEx(name, prefix, options.onWrite);
+
+  const vim = initVimMode(editor, options.status, VimStatus);
+  const unmend = mendAdapter(vim, editor, {
+    isRewriting: options.isRewriting,
+    press: (key) => Vim.handleKey(vim, key),
+  });
+  const repeating = repeatInsertedText(vim, editor, Vim.getVimGlobalState_().macroModeState);
+  // Otherwise `:s` would insert whatever is pasted into the command line.
+  const allowPaste = options.onPasteRefused && refuseArrivals(options.status, options.onPasteRefused);
+  return () => {
+    allowPaste?.();
+    repeating.dispose();
+    unmend();
+    vim.dispose();
+  };
+}
