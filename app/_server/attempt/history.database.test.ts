@@ -7,6 +7,7 @@ import { database } from '../database.ts';
 import { selectSurroundings } from '../submission/history.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { listAttempts, selectOptionalDraft } from './history.ts';
 import { listHistory } from './history-page.ts';
 import { sightOfAttempt, sightOfSubmission } from './history-sight.ts';
 import { inOrder, selectOptionalTimeline } from './timeline.ts';
@@ -179,4 +180,12 @@ it('beside a submission stand the one before it and the hints that had been open
   const around = await selectSurroundings(actor, (await selectOptionalSubmission(actor, second.id))!);
   expect(around).toMatchObject({ previous: first.id, hintsBefore: 1, limitMs: 1_200_000 });
   expect(around.others.map((row) => row.id)).toEqual([third.id, first.id]);
+});
+
+it('gives an analysis no language, although its drafts were saved with one', async () => {
+  const actor = await someActor();
+  const { id } = await someAttempt(database(), actor.id, { kata: 'outage-postmortem', incident: 'github-2018-10-21' });
+  await draft(id, 1, 1, '');
+  expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ language: null }]);
+  expect(await selectOptionalDraft(actor, id, 1)).toMatchObject({ language: null });
 });

@@ -1,4 +1,5 @@
 /** What a learner has done, attempt by attempt, and each revision of its drafts. The same hiding holds here as in queries.ts. */
+import { findKata } from '../../../content/catalogue.ts';
 import { languageSchema } from '../../../grader/contract/request.ts';
 import type { Language } from '../../../grader/contract/request.ts';
 import type { Verdict } from '../../../grader/contract/verdict.ts';
@@ -83,7 +84,7 @@ export async function listAttempts(
       ...row,
       mode: modeOf(mode),
       state: attemptState({ ...row, endedAt, end }, at),
-      language: languages.get(row.id) ?? null,
+      language: isProse(row.kata) ? null : (languages.get(row.id) ?? null),
       hintsOpened: _count.hintUses,
       submissions: outcome?.submissions ?? 0,
       draftHandedIn: outcome?.byDeadline ?? false,
@@ -93,6 +94,9 @@ export async function listAttempts(
     };
   });
 }
+
+/** The analysis desk saves its drafts with a language, like any editor, but an analysis has none. */
+const isProse = (kata: string): boolean => findKata(kata)?.languages.length === 0;
 
 async function outcomesOf(attempts: string[]): Promise<Map<string, Outcome>> {
   if (attempts.length === 0) return new Map();
@@ -152,9 +156,10 @@ export async function selectOptionalDraft(
   revision: number,
 ): Promise<DraftDetail | null> {
   if (!Number.isSafeInteger(revision) || revision < 1 || revision > 2 ** 31 - 1) return null;
-  if (!(await isSeen(actor, attempt))) return null;
+  const sight = await sightOfAttempt(actor, attempt);
+  if (sight.kind !== 'shown') return null;
   const row = await database().draft.findUnique({ where: { attemptId_revision: { attemptId: attempt, revision } } });
-  return row && draftDetail(row);
+  return row && draftDetail(isProse(sight.kata) ? { ...row, language: null } : row);
 }
 
 const isSeen = async (actor: Actor, id: string): Promise<boolean> => (await sightOfAttempt(actor, id)).kind === 'shown';

@@ -10,6 +10,7 @@ import { modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
 import { Status, type StatusProps } from '../../../_ui/status.tsx';
+import { counted } from '../../../_ui/verdict/words.ts';
 import { languageNames } from '../../katas/[slug]/language-names.ts';
 
 export const heads = [
@@ -107,13 +108,10 @@ function WritingCells({ writing: { id, kind, kata, incident, state, words } }: {
         </Link>
         {incident && <span className="block text-12 text-ink-3">{findIncident(incident)?.title ?? incident}</span>}
       </th>
-      <td className="text-ink-2">Prose</td>
+      <td className="text-ink-2">Prose, {counted(words, 'word')}</td>
       <td />
       <td />
-      <td className="num">
-        {words.toLocaleString('en-GB')}
-        <span className="unit">{words === 1 ? 'word' : 'words'}</span>
-      </td>
+      <td />
     </>
   );
 }
