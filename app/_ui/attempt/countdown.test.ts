@@ -5,6 +5,7 @@ import {
   clockFrom,
   countdownAt,
   driftMs,
+  saidAfter,
   serverNow,
   sleptAfter,
   spokenText,
@@ -91,6 +92,15 @@ test('after a sleep only the latest of what was missed is said, and nothing at t
   expect(announcement(at(20 * minute), at(30_000), true)).toBe('1 minute left.');
   expect(announcement(null, at(4 * minute), true)).toBeNull();
   expect(announcement(at(30_000), at(-1), false)).toBe('Time is up.');
+});
+
+test('“5 minutes left” is withdrawn when time is granted, and when that minute has passed', () => {
+  const said = saidAfter('', at(5 * minute + 1), at(5 * minute), true);
+  expect(saidAfter(said, at(5 * minute), at(4 * minute + 1), true)).toBe('5 minutes left.');
+  expect(saidAfter(said, at(4 * minute + 1), at(9 * minute), true)).toBe('');
+  expect(saidAfter(said, at(4 * minute + 1), at(4 * minute), true)).toBe('');
+  expect(saidAfter('Time is up.', at(-1), at(-5 * minute), false)).toBe('Time is up.');
+  expect(saidAfter('Time is up.', at(-1), at(30_000), false)).toBe('');
 });
 
 test('times are spoken in words', () => {

@@ -102,6 +102,16 @@ export function announcement(before: Countdown | null, now: Countdown, drafted: 
   return passed === undefined ? null : `${spokenText(passed)} left.`;
 }
 
+/** Rounded up, so that the last minute counts until it is over; 0 in overtime. */
+export const minutesLeft = (countdown: Countdown): number =>
+  countdown.kind === 'left' ? Math.ceil(countdown.leftMs / 60_000) : 0;
+
+/** What the live region holds after another look at the clock. A sentence is withdrawn once its minute has passed or time is granted. */
+export function saidAfter(said: string, before: Countdown | null, now: Countdown, drafted: boolean): string {
+  const isStillTrue = before !== null && minutesLeft(before) === minutesLeft(now);
+  return announcement(before, now, drafted) ?? (isStillTrue ? said : '');
+}
+
 /** Milliseconds until the shown second changes. */
 export function untilNextSecond(countdown: Countdown): number {
   const rest = countdown.kind === 'left' ? countdown.leftMs % 1000 : 1000 - (countdown.overMs % 1000);

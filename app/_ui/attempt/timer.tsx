@@ -1,7 +1,7 @@
 'use client';
 /** The time that is left, as figures in the bar and as a rule across it. */
 import { useEffect, useRef, useState } from 'react';
-import { announcement, clockText, spokenText, timerText, type Countdown } from './countdown.ts';
+import { clockText, saidAfter, spokenText, timerText, type Countdown } from './countdown.ts';
 import type { PageClock } from './server-clock.ts';
 import { grantedText } from './mode-words.ts';
 import { timingOf, type Sitting, type Timing } from './sitting.ts';
@@ -82,9 +82,9 @@ function Announcer({ countdown, drafted }: { countdown: Countdown; drafted: bool
   const before = useRef<Countdown | null>(null);
   const [said, setSaid] = useState('');
   useEffect(() => {
-    const sentence = announcement(before.current, countdown, drafted);
+    const last = before.current;
     before.current = countdown;
-    if (sentence !== null) setSaid(sentence);
+    setSaid((earlier) => saidAfter(earlier, last, countdown, drafted));
   }, [countdown, drafted]);
   return (
     <span className="sr-only" aria-live="assertive" data-said="time">
