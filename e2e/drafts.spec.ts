@@ -147,6 +147,11 @@ test('signed out elsewhere, a page says in whole sentences why nothing is saved,
     'Not saved. You’re signed out. Sign in from another tab, then continue here. Your work is kept in this browser.',
   );
   await takeScreenshots(page, 'attempt-signed-out', expectAccessible);
+  const opened = context.waitForEvent('page');
+  await page.getByRole('link', { name: 'Sign in from another tab' }).click();
+  const tab = await opened;
+  await expect(tab.getByRole('heading', { name: 'Sign in' })).toBeVisible();
+  await tab.close();
   await signIn(context, installation, account);
   await workbench.expectSaved('saved');
   await expect(page.locator('.offline-bar')).toHaveCount(0);

@@ -8,6 +8,7 @@ import { LocalTime } from '../verdict/local-time.tsx';
 import { counted } from '../verdict/words.ts';
 import type { DraftContent, OtherDraft } from './draft-sync.ts';
 import { MergeView } from './merge-view.tsx';
+import { RefusalText } from './refusal-text.tsx';
 
 interface DivergedDialogProps {
   theirs: OtherDraft;
@@ -46,7 +47,7 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         {comparing ? (

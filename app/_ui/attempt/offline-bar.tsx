@@ -3,6 +3,7 @@
 import { TriangleAlert, WifiOff } from 'lucide-react';
 import { smallIcon } from '../icon.ts';
 import type { Kept } from './draft-keeper.ts';
+import { RefusalText } from './refusal-text.tsx';
 import type { PageClock } from './server-clock.ts';
 import { timingOf, type Sitting, type Timing } from './sitting.ts';
 import { useCountdown } from './use-countdown.ts';
@@ -24,7 +25,7 @@ export function OfflineBar({ kept, attempt }: OfflineBarProps) {
     <p className="offline-bar">
       <Glyph {...smallIcon} className="flex-none text-ochre" />
       <span>
-        <b>{head}.</b> {text} {attempt && timing && <ClockWords timing={timing} {...attempt} />}
+        <b>{head}.</b> <RefusalText message={text} /> {attempt && timing && <ClockWords timing={timing} {...attempt} />}
       </span>
     </p>
   );

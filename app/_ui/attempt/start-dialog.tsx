@@ -4,6 +4,7 @@ import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { ModesList, type StartProps } from './modes-list.tsx';
+import { RefusalText } from './refusal-text.tsx';
 import type { Phase } from './sitting.ts';
 
 interface StartDialogProps extends StartProps {
@@ -26,7 +27,7 @@ export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogPr
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         <ModesList {...start} post={null} primary withoutPractice={phase === 'open'} />

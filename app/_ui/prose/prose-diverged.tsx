@@ -2,6 +2,7 @@
 /** Two editors have changed one text: what is kept is chosen field by field. */
 import { useId, useState } from 'react';
 import type { DraftContent, OtherDraft } from '../attempt/draft-sync.ts';
+import { RefusalText } from '../attempt/refusal-text.tsx';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
@@ -51,7 +52,7 @@ export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, o
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         <div className="mt-3 min-h-0 flex-1 overflow-auto" tabIndex={0} role="region" aria-label="Differences">

@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'rea
 import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
 import { submitSpotting } from '../../../_server/spotting/actions.ts';
 import type { SpottingNow } from '../../../_server/spotting/queries.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
 import { Choices } from './choices.tsx';
@@ -93,7 +94,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
           <Choices concepts={concepts} picks={question.picks} picked={picked} onPick={pick} />
           {refusal && (
             <p role="alert" className="note note-ochre mt-4">
-              {refusal}
+              <RefusalText message={refusal} />
             </p>
           )}
           <p className="mt-4 flex items-center gap-3 max-wide:sticky max-wide:bottom-0 max-wide:-mx-4 max-wide:border-t max-wide:border-line max-wide:bg-page max-wide:px-4 max-wide:py-2">

@@ -1,6 +1,7 @@
 'use client';
 /** Asks for the reasons before something is returned. What is typed is part of the draft, and survives closing it. */
 import { useId, type KeyboardEvent } from 'react';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
@@ -46,7 +47,7 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
         />
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         <p className="mt-4 flex flex-wrap gap-2">

@@ -7,6 +7,7 @@ import type { LeisureText } from '../../../../grader/contract/draft.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
 import type { ServerDraft } from '../../../_ui/attempt/local-copy.ts';
 import { OfflineBar } from '../../../_ui/attempt/offline-bar.tsx';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { SavedState } from '../../../_ui/attempt/saved-state.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { LeisureNotes } from '../../../_ui/prose/leisure-notes.tsx';
@@ -179,7 +180,7 @@ export function ReviewDesk(props: ReviewDeskProps) {
             <div className={`decide ${refusal && !returning ? '' : 'max-wide:hidden'}`}>
               {refusal && !returning && (
                 <p className="note note-ochre w-full" role="alert">
-                  {refusal}
+                  <RefusalText message={refusal} />
                 </p>
               )}
               <span className="contents max-wide:hidden">
@@ -194,7 +195,7 @@ export function ReviewDesk(props: ReviewDeskProps) {
         <footer className="actionbar flex-wrap wide:hidden">
           {refusal && !returning && front !== 'key' && (
             <p className="note note-ochre basis-full" role="alert">
-              {refusal}
+              <RefusalText message={refusal} />
             </p>
           )}
           <SavedState kept={kept} leisure="closed" />
