@@ -20,19 +20,16 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
     analysed('gitlab-2017-01-31'),
     analysed('github-2018-10-21'),
   ];
-  it('stays open after every kata twice in TypeScript and JavaScript, and says what it waits for', () => {
-    const fluent = distinction('fluent', ...everyKataTwice);
-    expect(fluent.state).toEqual({ kind: 'open' });
-    expect(fluent.text).toContain(
-      '4 of 4 katas passed twice. The coding katas also require a second language (TypeScript and JavaScript count as one) or a second coordination service or store',
-    );
-    expect(fluent.text).toContain('None is available yet');
+  it('is not offered while nobody can earn it', () => {
+    expect(distinction('fluent', ...everyKataTwice)).toBeUndefined();
   });
-  it('counts a kata once it is passed in a second attempt, not in a second submission', () => {
-    const sitting = attempt('raft-election', 'timed');
-    const once = [submission(sitting), submission(sitting, { at: into(sitting, 20) })];
-    expect(distinction('fluent', ...once).text).toMatch(/^0 of 4/);
-    expect(distinction('fluent', ...once, pass('raft-election')).text).toMatch(/^1 of 4/);
+  it('needs two attempts that count, in a catalogue that lacks no language', () => {
+    const prose = allOpen.filter(({ languages }) => languages.length === 0);
+    expect(distinctionsOf([analysed('gitlab-2017-01-31')], prose)[0]).toMatchObject({
+      id: 'fluent',
+      state: { kind: 'open' },
+    });
+    expect(distinctionsOf(everyKataTwice, prose)[0]).toMatchObject({ id: 'fluent', state: { kind: 'earned' } });
   });
 });
 
@@ -56,6 +53,6 @@ describe('a bonus', () => {
       pass('raft-election', { bonus: [partitionMajorityElects.id] }),
       pass('idempotent-payments', { bonus: [staleClaimRecovered.id] }),
     ];
-    expect(distinctionsOf(held, allOpen).map(({ state }) => state.kind)).toEqual(['open', 'earned', 'earned']);
+    expect(distinctionsOf(held, allOpen).map(({ state }) => state.kind)).toEqual(['earned', 'earned']);
   });
 });

@@ -29,7 +29,7 @@ const bonuses = [
 export function distinctionsOf(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction[] {
   const required = katas.filter(({ slug }) => requiredKatas.includes(slug));
   return [
-    fluency(records, required),
+    ...(canBeFluent(required) ? [fluency(records, required)] : []),
     ...bonuses.map(({ id, kata, invariant, title, text }): Distinction => {
       const submission = inTime(records, kata).find(({ bonus }) => bonus.includes(invariant));
       return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
@@ -44,6 +44,10 @@ const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRec
     .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts')
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 
+/** Fluency is offered only once every coding kata has a second language to earn it in. */
+const canBeFluent = (katas: readonly Kata[]): boolean =>
+  katas.every(({ languages }) => new Set(languages.map((language) => families[language])).size !== 1);
+
 /** Every required kata at least twice, those in code in two languages (TypeScript and JavaScript are one) or against two coordination services or stores. */
 function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
@@ -55,14 +59,10 @@ function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Di
   const inTwoLanguages = code.filter(
     ({ slug }) => new Set(inTime(records, slug).map(({ language }) => families[language])).size >= 2,
   ).length;
-  const possible = code.every(({ languages }) => new Set(languages.map((language) => families[language])).size >= 2);
-  const progress = `${twice} of ${katas.length} katas passed twice`;
   return {
     id: 'fluent',
     title: 'Fluent',
-    text: possible
-      ? `${progress}, ${inTwoLanguages} of ${code.length} in two languages.`
-      : `${progress}. The coding katas also require a second language (TypeScript and JavaScript count as one) or a second coordination service or store. None is available yet, so this can’t be earned for now.`,
+    text: `${twice} of ${katas.length} katas passed twice, ${inTwoLanguages} of ${code.length} in two languages.`,
     state:
       twice === katas.length && inTwoLanguages === code.length
         ? { kind: 'earned', submission: null }
