@@ -7,6 +7,10 @@ it('asks for a sentence about every required kata', () => {
   expect(explanationTasks.map(({ kata }) => kata)).toEqual(requiredKatas);
 });
 
+it('starts each audience in lower case, because it follows a colon', () => {
+  for (const { reader } of explanationTasks) expect(reader).toMatch(/^[a-z]/);
+});
+
 it('takes one sentence of six to sixty words', () => {
   expect(checkSentence('Take the larger counter, then count the event itself.')).toEqual({ kind: 'ready', words: 9 });
   expect(checkSentence('One two three\nfour five six')).toEqual({ kind: 'ready', words: 6 });

@@ -12,22 +12,22 @@ export const explanationTasks: readonly ExplanationTask[] = [
   {
     kata: 'logical-clocks',
     question: 'How can counters put events in causal order without a wall clock?',
-    reader: 'A programmer who has never heard of Lamport.',
+    reader: 'a programmer who has never heard of Lamport.',
   },
   {
     kata: 'raft-election',
     question: 'Why can a term never have two leaders, despite crashes, partitions and duplicated messages?',
-    reader: 'A programmer who has never heard of Raft.',
+    reader: 'a programmer who has never heard of Raft.',
   },
   {
     kata: 'idempotent-payments',
     question: 'How does a request that arrives many times move money only once?',
-    reader: 'Someone who has written a payment handler but never protected one against retries.',
+    reader: 'someone who has written a payment handler but never protected one against retries.',
   },
   {
     kata: 'outage-postmortem',
     question: 'What do you look for in an outage to identify what made it possible?',
-    reader: 'Someone who has been on call but has never read a research paper.',
+    reader: 'someone who has been on call but has never read a research paper.',
   },
 ];
 
