@@ -21,7 +21,7 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
           <h2 id={id} className="min-w-0 flex-1 font-medium text-pretty">
             {requirement.sentence}
           </h2>
-          <RequirementStatus standing={standing} className="self-center max-wide:mt-1.5 max-wide:basis-full" />
+          <RequirementStatus standing={standing} className="items-baseline max-wide:mt-1.5 max-wide:basis-full" />
         </div>
         {missing && <p className="mt-0.5 pl-9 text-13 text-ink-2 max-wide:mt-1 max-wide:pl-0">{missing}</p>}
         {shown.length > 0 && (
