@@ -44,6 +44,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
   }));
   return (
     <div className={`sheet ${remarks.length > 0 ? 'sheet-margin' : ''}`}>
+      <h2 className="sr-only">Answers</h2>
       {questions.map(({ id: question, question: asked, guidance, words: advised }, index) => (
         <section key={question} className="answer answer-written" id={`answer-${index + 1}`}>
           <h3 id={`${id}-${question}`}>

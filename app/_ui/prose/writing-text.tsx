@@ -47,6 +47,7 @@ function AnalysisText({ analysis, quoted, remarks = [], current, beside }: Writi
   const lines = questions.map((_question, index) => lineOfAnswer(index));
   return (
     <div className={`sheet ${remarks.length > 0 || beside ? 'sheet-margin' : ''}`}>
+      <h2 className="sr-only">Answers</h2>
       {questions.map(({ id, question }, index) => {
         const line = lines[index]!;
         const answer = analysis.answers[index]!;
