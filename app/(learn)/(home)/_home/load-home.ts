@@ -33,8 +33,6 @@ export interface Home {
   now: Date;
 }
 
-const recentLimit = 6;
-
 export async function loadHome(actor: Actor): Promise<Home> {
   const at = now();
   const [{ read, katas, standing, byDate, dates, mixed }, own] = await Promise.all([
@@ -48,7 +46,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
   return {
     ...{ katas, summaries, standing, next, record, dates, mixed },
     violation: mend?.outcome === 'failed' ? await firstViolation(actor, mend.id) : null,
-    recent: read.records.toReversed().slice(0, recentLimit),
+    recent: read.records.toReversed(),
     now: at,
   };
 }

@@ -8,6 +8,8 @@ import { EmptyRing } from '../../../_ui/empty-ring.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { OutcomeStatus, outcomes, Status } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
+import { counted } from '../../../_ui/verdict/words.ts';
+import { recentEntries, type RecentAttempt } from './recent-entries.ts';
 
 export function Recent({ records }: { records: readonly StandingRecord[] }) {
   return (
@@ -27,11 +29,11 @@ export function Recent({ records }: { records: readonly StandingRecord[] }) {
         </div>
       ) : (
         <ul className="lines">
-          {records.map((record) =>
-            record.kind === 'submission' ? (
-              <SubmissionLine key={record.id} record={record} />
+          {recentEntries(records).map((entry) =>
+            entry.kind === 'attempt' ? (
+              <AttemptLine key={entry.latest.id} {...entry} />
             ) : (
-              <WritingLine key={record.id} record={record} />
+              <WritingLine key={entry.id} record={entry} />
             ),
           )}
         </ul>
@@ -42,8 +44,8 @@ export function Recent({ records }: { records: readonly StandingRecord[] }) {
 
 const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
 
-function SubmissionLine({ record }: { record: SubmissionRecord }) {
-  const { outcome, headline } = record;
+function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttempt) {
+  const { outcome, headline, attempt } = record;
   return (
     <Line
       at={record.at}
@@ -61,6 +63,14 @@ function SubmissionLine({ record }: { record: SubmissionRecord }) {
           {detailOf(record)}
         </span>
       )}
+      <Link
+        className="quiet block py-1 text-12 text-ink-3 hover:underline"
+        href={`/attempts/${attempt.id}`}
+        prefetch={false}
+      >
+        Attempt {attempt.number}, {counted(submissions, 'submission')}
+        {passedEarlier && ', passed earlier'}
+      </Link>
     </Line>
   );
 }

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { argument, attempt, submission } from '../../../../content/testing/standing-records.ts';
+import { recentEntries } from './recent-entries.ts';
+
+test('a burst of submissions takes one line, and leaves room for the attempt’s argument and for older work', () => {
+  const [before, now] = [attempt('raft-election', 'timed'), attempt('idempotent-payments', 'timed')];
+  const failures = Array.from({ length: 7 }, () => submission(now, { outcome: 'failed' }));
+  const [text, old] = [argument(now), submission(before)];
+  expect(recentEntries([text, ...failures, submission(now), old])).toEqual([
+    text,
+    { kind: 'attempt', latest: failures[0], submissions: 8, passedEarlier: true },
+    { kind: 'attempt', latest: old, submissions: 1, passedEarlier: false },
+  ]);
+});
+
+test('six attempts are listed at most', () => {
+  const records = Array.from({ length: 9 }, () => submission(attempt('raft-election', 'timed')));
+  expect(recentEntries(records)).toHaveLength(6);
+});

@@ -1,0 +1,24 @@
+/** What Recent lists: each text, and each attempt once, however many submissions it had. Pure. */
+import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing-record.ts';
+
+export interface RecentAttempt {
+  kind: 'attempt';
+  latest: SubmissionRecord;
+  submissions: number;
+  /** The latest submission did not pass, but an earlier one did. */
+  passedEarlier: boolean;
+}
+
+const entriesMax = 6;
+
+/** `records`: newest first, like the result. */
+export function recentEntries(records: readonly StandingRecord[]): (RecentAttempt | WritingRecord)[] {
+  const groups = Map.groupBy(records, (record) => (record.kind === 'submission' ? record.attempt.id : record.id));
+  return [...groups.values()].slice(0, entriesMax).map((group) => {
+    const latest = group[0]!;
+    if (latest.kind !== 'submission') return latest;
+    return { kind: 'attempt', latest, submissions: group.length, passedEarlier: !isPass(latest) && group.some(isPass) };
+  });
+}
+
+const isPass = (record: StandingRecord): boolean => record.kind === 'submission' && record.outcome === 'passed';
