@@ -7,6 +7,7 @@ import { shortcutOf } from '../shell/shortcut.ts';
 import { outcomes, toneClass } from '../status.tsx';
 import { visibleText } from '../verdict/visible-text.ts';
 import { CompareForm } from './compare-form.tsx';
+import { suggestedPair } from './suggested-pair.ts';
 import { spanText, pauseText } from './time-words.ts';
 import { TimelineSign } from './timeline-sign.tsx';
 import type { TimelineItem } from './timeline-item.ts';
@@ -23,9 +24,9 @@ interface TimelineProps {
 export function Timeline({ items, startedAt, compareHref }: TimelineProps) {
   const comparable = items.filter((item) => item.comparable);
   const order = comparable.map(({ id }) => id);
-  // Until something is marked, what was done last is compared with what was before it.
   const [marked, setMarked] = useState<string[]>([]);
-  const [left, right] = marked.length === 2 ? inTimeOrder(marked, order) : [marked[0] ?? order.at(-2), order.at(-1)];
+  const [left, right] =
+    marked.length === 0 ? suggestedPair(comparable) : inTimeOrder([...marked, ...order.slice(-1)].slice(0, 2), order);
   const list = useRef<HTMLDivElement>(null);
   const toggle = (id: string) => setMarked((before) => mark(before, id));
 
