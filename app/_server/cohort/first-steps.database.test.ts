@@ -12,7 +12,7 @@ withServerDatabase();
 it('leads an operator from the first cohort to the first learner, and a cohort to its first day', async () => {
   const [operator, colleague, learner] = [await someActor(true), await someActor(), await someActor()];
   const steps = () => selectInstallationSteps(operator);
-  expect(await steps()).toMatchObject({ cohort: null, hasInstructors: false, isOpen: false });
+  expect(await steps()).toMatchObject({ cohort: null, hasInstructors: false, reports: 0, isOpen: false });
   expect(await selectInstallationSteps(colleague)).toBeNull();
 
   const made = await makeCohort(operator, 'Autumn', 'America/New_York');
@@ -23,6 +23,11 @@ it('leads an operator from the first cohort to the first learner, and a cohort t
     timeZone: 'America/New_York',
     ...{ dated: 0, invited: 0, joined: 0, tried: false },
   });
+
+  await database().publisherText.create({
+    data: { incident: 'github-2018-10-21', text: Buffer.from('A report'), importedAt: new Date() },
+  });
+  expect(await steps()).toMatchObject({ reports: 1 });
 
   await appointInstructor(operator, id, colleague.email);
   expect(await steps()).toMatchObject({ hasInstructors: true });

@@ -8,6 +8,8 @@ export interface InstallationSteps {
   cohort: string | null;
   /** Somebody besides the operator who asks instructs one. */
   hasInstructors: boolean;
+  /** How many publishers' reports are stored. */
+  reports: number;
   isOpen: boolean;
   url: string;
 }
@@ -28,6 +30,7 @@ export async function selectInstallationSteps(actor: Actor): Promise<Installatio
   return {
     cohort: cohort?.id ?? null,
     hasInstructors: instructor !== null,
+    reports: await database().publisherText.count(),
     isOpen: isOpenToNetwork(),
     url: publicUrl(),
   };

@@ -1,11 +1,12 @@
 /** What comes first on a new installation, for its operator. */
+import { incidents } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import type { InstallationSteps } from '../../../_server/installation/first-steps.ts';
 import type { Step } from '../../../_ui/checklist.tsx';
 
 /** `hidden` once the operator wants to see them no more. */
 export const stepsCookie = 'first-steps';
 
-export const listInstallationSteps = ({ cohort, hasInstructors, isOpen, url }: InstallationSteps): Step[] => [
+export const listInstallationSteps = ({ cohort, hasInstructors, reports, isOpen, url }: InstallationSteps): Step[] => [
   {
     done: cohort !== null,
     title: 'Create a cohort',
@@ -25,5 +26,14 @@ export const listInstallationSteps = ({ cohort, hasInstructors, isOpen, url }: I
       ? `The site is available at ${url}.`
       : 'The site is only reachable from this machine. Put an HTTPS proxy in front of it, and restart it with PUBLIC_URL set to the proxy’s address. See docs/operating.md.',
     action: null,
+  },
+  {
+    done: reports > 0,
+    title: 'Import outage reports (optional)',
+    note:
+      reports > 0
+        ? `${reports} of ${incidents.length} reports imported. Add more under Publications.`
+        : 'The site checks a learner’s quotation only if you’ve imported that report. Start with the incidents you’ll teach.',
+    action: { label: 'Open publications', href: '/publications' },
   },
 ];
