@@ -1,3 +1,4 @@
+import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import {
@@ -34,10 +35,9 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
   test.slow();
   await test.step('chooses', async () => {
     await page.goto('/katas/outage-postmortem');
-    await expect(page.getByRole('row', { name: /AWS Service Event/ })).toContainText(
-      '“The Kinesis one” is from another year',
-    );
     await takeScreenshots(page, 'analysis-choose', expectAccessible);
+    await page.getByRole('searchbox', { name: 'Find an incident' }).fill('github 2018');
+    await expect(page.getByRole('main').getByRole('rowheader')).toHaveCount(1);
     await page.getByRole('link', { name: 'October 21 post-incident analysis' }).click();
     const link = page.getByRole('link', { name: 'Read on github.blog' });
     await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
@@ -87,6 +87,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await key.getByRole('button', { name: 'Submit marks' }).click();
     await expect(key).toContainText('Accepted, self-assessed');
     await takeScreenshots(page, 'writing-accepted', expectAccessible);
+    expect((await new AxeBuilder({ page }).withRules('heading-order').analyze()).violations).toEqual([]);
     await page.goto('/katas/outage-postmortem');
     await expect(page.getByRole('row', { name: /October 21/ })).toContainText('Accepted');
     await page.goto(desk);

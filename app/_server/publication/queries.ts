@@ -55,6 +55,12 @@ export async function selectOptionalPublication(actor: Actor, incident: string):
 export const isStored = async (incident: string): Promise<boolean> =>
   (await database().publisherText.count({ where: { incident } })) > 0;
 
+/** Words in each stored report, by incident; null if an earlier version stored it. */
+export async function selectReportLengths(): Promise<Map<string, number | null>> {
+  const rows = await database().publisherText.findMany({ select: { incident: true, words: true } });
+  return new Map(rows.map(({ incident, words }) => [incident, words]));
+}
+
 /** Whether a line stands in the publisher's text as it is stored now. */
 export async function verbatimOf(incident: string, quotation: string): Promise<Verbatim> {
   const row = await database().publisherText.findUnique({ where: { incident }, select: { text: true } });

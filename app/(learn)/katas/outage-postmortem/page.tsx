@@ -7,16 +7,19 @@ import { incidents } from '../../../../content/katas/outage-postmortem/incidents
 import { readKataTexts } from '../../../../content/read-kata.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOpenAttempt } from '../../../_server/attempt/queries.ts';
+import { selectReportLengths } from '../../../_server/publication/queries.ts';
 import { listWritings } from '../../../_server/review/queries.ts';
+import { dayOf } from '../../../_ui/prose/incident-name.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Markdown } from '../[slug]/markdown.tsx';
 import { howFar } from './_choose/how-far.ts';
-import { IncidentTable } from './_choose/incident-table.tsx';
+import { IncidentList } from './_choose/incident-list.tsx';
+import { incidentRow } from './_choose/incident-rows.ts';
 import { OpenAnalysis } from './_choose/open-analysis.tsx';
 
 const slug = 'outage-postmortem';
-/** Those that loose names are in use for, which the catalogue has first: their lines say which incident is meant. */
-const named = 8;
+/** The catalogue lists this many well-known incidents first. */
+const wellKnown = 8;
 
 export const metadata: Metadata = { title: findKata(slug)?.title };
 
@@ -24,16 +27,21 @@ export default async function ChoosePage() {
   const kata = findKata(slug);
   if (kata?.status !== 'open') notFound();
   const actor = await requireActor();
-  const [{ prompt }, attempt, writings] = await Promise.all([
+  const [{ prompt }, attempt, writings, lengths] = await Promise.all([
     readKataTexts(slug),
     selectOpenAttempt(actor, slug),
     listWritings(actor, { kind: 'analysis' }),
+    selectReportLengths(),
   ]);
   const open = attempt?.state.kind === 'open' ? attempt : null;
-  const rows = incidents.map((incident) => ({
-    incident,
-    far: howFar(incident.slug, writings, open?.incident ?? null),
-  }));
+  const rows = incidents.map((incident) =>
+    incidentRow(
+      incident,
+      dayOf(incident),
+      howFar(incident.slug, writings, open?.incident ?? null),
+      lengths.get(incident.slug) ?? null,
+    ),
+  );
   return (
     <>
       <TopBar person={actor} />
@@ -46,8 +54,12 @@ export default async function ChoosePage() {
             <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement&nbsp;5.
           </p>
           {open && <OpenAnalysis attempt={open} />}
-          <IncidentTable title="Well known" rows={rows.slice(0, named)} />
-          <IncidentTable title="Lesser known" rows={rows.slice(named)} />
+          <IncidentList
+            groups={[
+              { title: 'Well known', rows: rows.slice(0, wellKnown) },
+              { title: 'Lesser known', rows: rows.slice(wellKnown) },
+            ]}
+          />
         </div>
         <aside className="min-w-0" aria-label="Task">
           <div className="prose prose-close">

@@ -2,20 +2,19 @@
 import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import { useId } from 'react';
-import type { Incident } from '../../../../../content/katas/outage-postmortem/incident.ts';
-import { dayOf } from '../../../../_ui/prose/incident-name.ts';
 import { Status } from '../../../../_ui/status.tsx';
 import type { HowFar } from './how-far.ts';
+import type { IncidentRow } from './incident-rows.ts';
 
 interface IncidentTableProps {
   title: string;
-  rows: readonly { incident: Incident; far: HowFar }[];
+  rows: readonly IncidentRow[];
 }
 
 export function IncidentTable({ title, rows }: IncidentTableProps) {
   const id = useId();
   return (
-    <section aria-labelledby={id} className="mt-8">
+    <section aria-labelledby={id} className="mt-6">
       <h2 id={id} className="mb-1">
         {title}
       </h2>
@@ -23,12 +22,6 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
         <thead>
           <tr>
             <th scope="col">Report</th>
-            <th scope="col" className="w-32 max-wide:hidden">
-              Publisher
-            </th>
-            <th scope="col" className="w-36 max-wide:hidden">
-              Started
-            </th>
             <th scope="col" className="w-48 max-wide:hidden">
               Duration
             </th>
@@ -38,8 +31,8 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ incident, far }) => (
-            <Row key={incident.slug} incident={incident} far={far} />
+          {rows.map((row) => (
+            <Row key={row.slug} {...row} />
           ))}
         </tbody>
       </table>
@@ -47,25 +40,18 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
   );
 }
 
-function Row({ incident, far }: { incident: Incident; far: HowFar }) {
-  const { slug, title, publisher, duration, labels = [] } = incident;
+function Row({ slug, title, publisher, day, duration, readingMinutes, far }: IncidentRow) {
   return (
-    <tr>
+    <tr data-far={far.kind}>
       <th scope="row">
         <Link href={`/katas/outage-postmortem/${slug}`} className="font-medium">
           {title}
         </Link>
-        <span className="hint wide:hidden">
-          {publisher}, {dayOf(incident)}; {duration}
+        <span className="block text-12 text-ink-3">
+          {publisher}, {day}
+          {readingMinutes !== null && `. About ${readingMinutes} min to read`}
         </span>
-        {labels.map((label) => (
-          <span key={label} className="hint">
-            {label}
-          </span>
-        ))}
       </th>
-      <td className="max-wide:hidden">{publisher}</td>
-      <td className="whitespace-nowrap max-wide:hidden">{dayOf(incident)}</td>
       <td className="max-wide:hidden">{duration}</td>
       <td>
         <HowFarStatus far={far} />
