@@ -8,6 +8,7 @@ import { listPlaces } from '../../_server/cohort/agreement.ts';
 import { readTheme, themeCookie } from '../../_ui/theme/theme.ts';
 import { AccountDetails } from './account-details.tsx';
 import { Cohorts } from './cohorts.tsx';
+import { OwnData } from './own-data.tsx';
 import { PasswordForm } from './password-form.tsx';
 import { Sessions } from './sessions.tsx';
 import { SignOutEverywhere } from './sign-out-everywhere.tsx';
@@ -51,6 +52,9 @@ export default async function SettingsPage() {
             }))}
           />
           <SignOutEverywhere />
+        </Section>
+        <Section title="Your data">
+          <OwnData actor={actor} />
         </Section>
       </div>
     </main>

@@ -43,6 +43,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/katas/outage-postmortem':                [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/katas/outage-postmortem/[incident]':     [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/settings':                               [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
+  'GET /settings/data':                      [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/spotting':                               [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
   '/standing':                               [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
 

@@ -26,6 +26,8 @@ export const limits = {
   passwordRequestsByAddress: createLimiter('password-request-address', 300, hour),
   /** Addresses that somebody who is signed in tries to take for themself: each answer tells whether another account has it. */
   ownEmail: createLimiter('own-email', 10, hour),
+  /** Downloads of all one's data, each of which reads every draft and verdict. */
+  ownData: createLimiter('own-data', 10, hour),
   submissions: createLimiter('submission', 30, minute),
   runs: createLimiter('run', 60, minute),
   attempts: createLimiter('attempt', 30, minute),

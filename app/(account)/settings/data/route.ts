@@ -1,0 +1,22 @@
+import { exportOwnData } from '../../../_server/account/own-data.ts';
+import { requireActor } from '../../../_server/account/session.ts';
+
+export const dynamic = 'force-dynamic';
+
+/** The account and work of the person who asks, to be saved. */
+export async function GET(): Promise<Response> {
+  const data = await exportOwnData(await requireActor());
+  const headers = { 'Cache-Control': 'private, no-store' };
+  if (data.kind === 'refused')
+    return new Response(`${data.message}\n`, {
+      status: data.status,
+      headers: { ...headers, 'Content-Type': 'text/plain; charset=utf-8' },
+    });
+  return new Response(data.body, {
+    headers: {
+      ...headers,
+      'Content-Type': 'application/json; charset=utf-8',
+      'Content-Disposition': 'attachment; filename="quorum-dojo-data.json"',
+    },
+  });
+}

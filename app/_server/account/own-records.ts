@@ -1,0 +1,123 @@
+/** An account's records, list by list, as its owner downloads them. Fields are named one by one, so that a new column is never exported by accident. */
+import type { Draft } from '../../../prisma/generated/client.ts';
+import { modeOf } from '../attempt/mode.ts';
+import { decodeText } from '../attempt/text.ts';
+import { database } from '../database.ts';
+
+type Rows = Promise<readonly object[]> | AsyncIterable<object>;
+
+/** Each list is read when its function is called. */
+export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> = {
+  sessions: (accountId) =>
+    database().session.findMany({
+      where: { accountId },
+      select: { browser: true, startedAt: true, seenAt: true, endedAt: true },
+    }),
+  cohorts: (accountId) =>
+    database().membership.findMany({
+      where: { accountId },
+      select: {
+        cohort: { select: { name: true } },
+        ...{ role: true, joinedAt: true, leftAt: true, sharesSince: true, extraPercent: true, extraMinutes: true },
+      },
+    }),
+  attempts,
+  drafts,
+  submissions,
+  writings,
+  unsentTexts: async (accountId) =>
+    (await database().leisureDraft.findMany({ where: { accountId } })).map(({ text, savedAt, prose }) => ({
+      of: text,
+      savedAt,
+      prose: jsonOf(prose),
+    })),
+  spottingAnswers: (accountId) =>
+    database().spotting.findMany({
+      where: { accountId },
+      orderBy: { answeredAt: 'asc' },
+      select: { vignette: true, picked: true, right: true, answeredAt: true },
+    }),
+  // Without their tokens: passing the file on must not share the links.
+  recordsOfCompletion: (accountId) =>
+    database().completionRecord.findMany({
+      where: { accountId },
+      select: { name: true, evidence: true, issuedAt: true, withdrawnAt: true },
+    }),
+};
+
+const jsonOf = (bytes: Uint8Array): unknown => JSON.parse(decodeText(bytes));
+
+async function attempts(accountId: string): Promise<object[]> {
+  const rows = await database().attempt.findMany({
+    where: { accountId },
+    orderBy: { startedAt: 'asc' },
+    select: {
+      ...{ id: true, kata: true, incident: true, number: true, mode: true },
+      ...{ startedAt: true, deadlineAt: true, endedAt: true, end: true },
+      grants: { select: { minutes: true, grantedAt: true } },
+      hintUses: { select: { hint: true, openedAt: true } },
+    },
+  });
+  return rows.map((row) => ({ ...row, mode: modeOf(row.mode) }));
+}
+
+/** Sources and verdicts are large, so only this many are in memory at a time. */
+const batch = 20;
+
+async function* drafts(accountId: string): AsyncIterable<object> {
+  const owned = await database().attempt.findMany({
+    where: { accountId },
+    orderBy: { startedAt: 'asc' },
+    select: { id: true },
+  });
+  for (const { id: attemptId } of owned)
+    for (let after: number | undefined = 0; after !== undefined;) {
+      const rows: Draft[] = await database().draft.findMany({
+        where: { attemptId, revision: { gt: after } },
+        orderBy: { revision: 'asc' },
+        take: batch,
+      });
+      for (const { revision, savedAt, language, source, prose } of rows)
+        yield { attemptId, revision, savedAt, language, source: decodeText(source), prose: prose && jsonOf(prose) };
+      after = rows[batch - 1]?.revision;
+    }
+}
+
+async function* submissions(accountId: string): AsyncIterable<object> {
+  const owned = await database().submission.findMany({
+    where: { accountId },
+    orderBy: { createdAt: 'asc' },
+    select: { id: true },
+  });
+  for (let start = 0; start < owned.length; start += batch) {
+    const rows = await database().submission.findMany({
+      where: { id: { in: owned.slice(start, start + batch).map(({ id }) => id) } },
+      orderBy: { createdAt: 'asc' },
+      select: {
+        ...{ id: true, attemptId: true, kata: true, createdAt: true, by: true },
+        ...{ language: true, pastedPercent: true, source: true, verdict: true },
+      },
+    });
+    for (const row of rows) yield { ...row, source: decodeText(row.source) };
+  }
+}
+
+async function writings(accountId: string): Promise<object[]> {
+  const review = {
+    createdAt: true,
+    selfAssessed: true,
+    outcome: true,
+    marks: true,
+    remarks: true,
+    reasons: true,
+  } as const;
+  const rows = await database().writing.findMany({
+    where: { accountId },
+    orderBy: { createdAt: 'asc' },
+    select: {
+      ...{ id: true, attemptId: true, kind: true, kata: true, incident: true, createdAt: true, text: true },
+      reviews: { orderBy: { createdAt: 'asc' }, select: { ...review, reviewer: { select: { name: true } } } },
+    },
+  });
+  return rows.map((row) => ({ ...row, text: jsonOf(row.text) }));
+}
