@@ -62,6 +62,12 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   const learner = await context.newPage();
   await learner.goto(joinLink!);
   await learner.getByRole('button', { name: 'Join cohort' }).click();
+  await expect(learner.getByText(/^You’ve joined /)).toBeFocused();
+  await expect(learner.getByRole('main').getByRole('heading')).toHaveText(cohortName);
+  await takeScreenshots(learner, 'joined');
+  await learner.reload();
+  await expect(learner.getByRole('main')).toContainText('You’re already in this cohort.');
+  await expect(learner.getByRole('link', { name: 'Go to katas' })).toBeVisible();
   const row = page.getByRole('row', { name: /Ada Learner/ });
   await expect(row).toContainText('not met');
 

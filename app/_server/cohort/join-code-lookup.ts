@@ -7,7 +7,10 @@ import { readJoinCode } from './join-code.ts';
 import { mayJoin } from './policy.ts';
 
 export type Joinable =
-  { kind: 'open'; code: string; name: string; instructors: string[] } | { kind: 'refused'; message: string };
+  | { kind: 'open'; code: string; name: string; instructors: string[] }
+  /** The actor is in that cohort already. */
+  | { kind: 'member'; name: string; message: string }
+  | { kind: 'refused'; message: string };
 
 /** Counts one try; null where it is free. */
 export async function takeTry(actor: Actor): Promise<{ kind: 'refused'; message: string } | null> {
@@ -32,7 +35,11 @@ export async function lookUpJoinCode(actor: Actor, typed: string): Promise<Joina
     }));
   const role = (cohort && cohort.memberships.find(({ accountId }) => accountId === actor.id)?.role) || null;
   const decision = mayJoin(cohort ? { archived: cohort.archivedAt !== null } : null, role);
-  if (decision.kind === 'denied') return { kind: 'refused', message: decision.message };
+  if (decision.kind === 'denied') {
+    const { message } = decision;
+    const isMember = cohort && cohort.archivedAt === null && role !== null;
+    return isMember ? { kind: 'member', name: cohort.name, message } : { kind: 'refused', message };
+  }
   const { joinCode, name, memberships } = cohort as Exclude<typeof cohort, '' | null>;
   const instructors = memberships
     .filter(({ role, account }) => role === 'instructor' && account.removedAt === null)

@@ -289,7 +289,10 @@ describe('a cohort', () => {
       name: 'Autumn',
       instructors: ['Somebody'],
     });
-    expect(await lookUpJoinCode(learner, code)).toMatchObject({ message: 'You’re already in this cohort.' });
+    expect(await lookUpJoinCode(learner, code)).toMatchObject({
+      kind: 'member',
+      message: 'You’re already in this cohort.',
+    });
     await archiveCohort(instructor, id, true);
     const archived = await lookUpJoinCode(newcomer, code);
     expect(archived).toMatchObject({ kind: 'refused' });

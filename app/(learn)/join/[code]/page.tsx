@@ -1,25 +1,34 @@
 /** What a join code opens, and what joining means, before anybody joins. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
+import { cache } from 'react';
 import { requireActor } from '../../../_server/account/session.ts';
 import { lookUpJoinCode } from '../../../_server/cohort/join-code-lookup.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { WhatJoiningMeans } from '../../../_ui/sharing/what-joining-means.tsx';
+import { titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { JoinForm } from '../_join/join-form.tsx';
+import { Joined } from '../_join/joined.tsx';
 
 interface JoinCodePageProps {
   params: Promise<{ code: string }>;
 }
 
-export const metadata: Metadata = { title: 'Join a cohort' };
+/** Cached so that the title and the page count as one try between them. */
+const lookUp = cache(async (code: string) => lookUpJoinCode(await requireActor(), code));
+
+export async function generateMetadata({ params }: JoinCodePageProps): Promise<Metadata> {
+  const found = await lookUp((await params).code);
+  return titled(found.kind === 'refused' ? 'Join a cohort' : `Join ${found.name}`);
+}
 
 const listed = new Intl.ListFormat('en-GB');
 
 export default async function JoinCodePage({ params }: JoinCodePageProps) {
   const actor = await requireActor();
-  const found = await lookUpJoinCode(actor, (await params).code);
+  const found = await lookUp((await params).code);
   return (
     <>
       <TopBar person={actor} />
@@ -35,8 +44,10 @@ export default async function JoinCodePage({ params }: JoinCodePageProps) {
                 Try another code
               </Link>
             </>
+          ) : found.kind === 'member' ? (
+            <Joined name={found.name} message={found.message} />
           ) : (
-            <>
+            <JoinForm code={found.code} name={found.name}>
               <h1 className="wrap-anywhere">
                 Join <bdi>{visibleText(found.name)}</bdi>?
               </h1>
@@ -46,8 +57,7 @@ export default async function JoinCodePage({ params }: JoinCodePageProps) {
                 </p>
               )}
               <WhatJoiningMeans />
-              <JoinForm code={found.code} />
-            </>
+            </JoinForm>
           )}
         </div>
       </main>

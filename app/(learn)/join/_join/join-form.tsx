@@ -1,27 +1,25 @@
 'use client';
 /** Asks before anybody joins, and says what became of it. */
 import Link from 'next/link';
-import { useActionState } from 'react';
+import { type ReactNode, useActionState } from 'react';
 import { idle } from '../../../_server/account/form-state.ts';
 import { joinCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button, buttonClass } from '../../../_ui/button.tsx';
-import { Held } from '../../../_ui/status.tsx';
+import { Joined } from './joined.tsx';
 
-export function JoinForm({ code }: { code: string }) {
+interface JoinFormProps {
+  code: string;
+  name: string;
+  /** The question and what joining means, which go once it is answered. */
+  children: ReactNode;
+}
+
+export function JoinForm({ code, name, children }: JoinFormProps) {
   const [state, send, pending] = useActionState(joinCohortByForm, idle);
-  if (state.kind === 'done')
-    return (
-      <div role="status">
-        <Held>{state.message}</Held>
-        <p className="mt-4">
-          <Link href="/" className={buttonClass({ look: 'primary' })}>
-            Go to katas
-          </Link>
-        </p>
-      </div>
-    );
+  if (state.kind === 'done') return <Joined name={name} message={state.message} />;
   return (
     <form action={send}>
+      {children}
       <input type="hidden" name="code" value={code} />
       {state.kind === 'refused' && (
         <p role="alert" className="note note-ochre mb-4">

@@ -1,0 +1,30 @@
+'use client';
+/** Replaces the question for somebody who is in the cohort, and leads on. */
+import Link from 'next/link';
+import { useEffect, useRef } from 'react';
+import { buttonClass } from '../../../_ui/button.tsx';
+import { visibleText } from '../../../_ui/verdict/visible-text.ts';
+
+export function Joined({ name, message }: { name: string; message: string }) {
+  // The button that had the focus is gone.
+  const told = useRef<HTMLParagraphElement>(null);
+  useEffect(() => told.current?.focus(), []);
+  return (
+    <>
+      <h1 className="wrap-anywhere">
+        <bdi>{visibleText(name)}</bdi>
+      </h1>
+      <p ref={told} tabIndex={-1} role="status" className="mt-1 mb-4 wrap-anywhere text-ink-2 outline-none">
+        {visibleText(message)}
+      </p>
+      <p className="flex flex-wrap gap-2">
+        <Link href="/" className={buttonClass({ look: 'primary' })}>
+          Go to katas
+        </Link>
+        <Link href="/settings" className={buttonClass()}>
+          Who sees your work
+        </Link>
+      </p>
+    </>
+  );
+}

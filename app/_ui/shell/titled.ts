@@ -1,0 +1,10 @@
+/** A page's title. Narrow tabs cut off the end, so the most specific part comes first. */
+import { visibleText } from '../verdict/visible-text.ts';
+
+/** Joins the parts that exist. They may hold names that people chose. */
+export const titled = (...parts: readonly (string | null | undefined)[]): { title: string } => ({
+  title: visibleText(parts.filter(Boolean).join(' · ')),
+});
+
+/** For a subject that does not exist or that the reader may not see. The title must not tell the two apart. */
+export const notFoundTitle = titled('Page not found');
