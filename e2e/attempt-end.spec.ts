@@ -111,6 +111,7 @@ test('an open page learns of the end and of granted minutes by itself', async ({
   await tellOf(database, id);
   await expect(signedIn.getByRole('banner')).toContainText('10 min added by Ada Learner');
   await expect(signedIn.getByRole('timer')).toContainText('left of 30:00');
+  await expect(signedIn).toHaveTitle(/^(30|29) min left · Lamport and vector clocks · Quorum Dojo$/);
 
   await passMinutes(database, id, 26);
   await tellOf(database, id);
@@ -120,6 +121,7 @@ test('an open page learns of the end and of granted minutes by itself', async ({
   await tellOf(database, id);
   await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft submitted', { timeout: 60_000 });
   await expect(signedIn.locator('[data-said=time]')).toContainText('Time is up.');
+  await expect(signedIn).toHaveTitle(/^Overtime · .*Lamport and vector clocks · Quorum Dojo$/);
 });
 
 test('time runs out without a connection: the page stays, and what was written offline is saved as overtime', async ({

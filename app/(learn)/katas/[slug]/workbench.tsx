@@ -9,6 +9,7 @@ import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '../../../_ui/attempt/use-arrival-focus.ts';
 import { isFromMemory, timingOf, type Sitting } from '../../../_ui/attempt/sitting.ts';
+import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useDeadlineSaves } from '../../../_ui/attempt/use-countdown.ts';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
@@ -255,6 +256,7 @@ function Bench({ account, kata, actions, arrivals, ...props }: WorkbenchProps & 
           }
         />
       </main>
+      {inBar && <TabTitle sitting={inBar.sitting} clock={inBar.clock} followed={judging.submission.followed} />}
       {inBar && <ActionBar phase={inBar.phase} {...doing} />}
       <AttemptDialogs
         asking={asking}

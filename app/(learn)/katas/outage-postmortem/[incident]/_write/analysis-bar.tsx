@@ -9,6 +9,7 @@ import { OfflineBar } from '../../../../../_ui/attempt/offline-bar.tsx';
 import { SavedState } from '../../../../../_ui/attempt/saved-state.tsx';
 import type { PageClock } from '../../../../../_ui/attempt/server-clock.ts';
 import type { Phase, Sitting } from '../../../../../_ui/attempt/sitting.ts';
+import { TabTitle } from '../../../../../_ui/attempt/tab-title.tsx';
 import { Timer, TimeRule } from '../../../../../_ui/attempt/timer.tsx';
 import { Button } from '../../../../../_ui/button.tsx';
 import { smallIcon } from '../../../../../_ui/icon.ts';
@@ -60,6 +61,7 @@ export function AnalysisBar({ title, attempt, ...doing }: AnalysisBarProps) {
         )}
       </header>
       {attempt && <TimeRule sitting={attempt.sitting} clock={attempt.clock} />}
+      {attempt && <TabTitle sitting={attempt.sitting} clock={attempt.clock} />}
       {attempt && <OfflineBar kept={attempt.kept} attempt={attempt} />}
     </>
   );

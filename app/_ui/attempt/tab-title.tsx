@@ -1,0 +1,53 @@
+'use client';
+/** Shows a running attempt's clock and verdict in its browser tab: "12 min left · Failed · Raft leader election". */
+import { useEffect } from 'react';
+import type { SubmissionState } from '../../../grader/contract/progress.ts';
+import type { Followed } from '../verdict/errand.ts';
+import type { PageClock } from './server-clock.ts';
+import { timingOf, type Sitting, type Timing } from './sitting.ts';
+import { tabClock, tabVerdict } from './tab-words.ts';
+import { useCountdown } from './use-countdown.ts';
+
+interface TabTitleProps {
+  sitting: Sitting;
+  clock: PageClock | null;
+  /** The submission that the verdict pane shows. */
+  followed?: Followed<SubmissionState> | null;
+}
+
+export function TabTitle({ sitting, clock, followed = null }: TabTitleProps) {
+  const timing = timingOf(sitting);
+  const verdict = tabVerdict(followed, sitting.startedAt);
+  if (timing) return <Timed {...{ sitting, clock, timing, verdict }} />;
+  return verdict && <Prefix text={`${verdict} · `} renderedAt={sitting.serverNow} />;
+}
+
+function Timed({ sitting, clock, timing, verdict }: TabTitleProps & { timing: Timing; verdict: string | null }) {
+  const left = tabClock(useCountdown(timing, clock, sitting.serverNow));
+  return <Prefix text={verdict ? `${left} · ${verdict} · ` : `${left} · `} renderedAt={sitting.serverNow} />;
+}
+
+/**
+ * After a refresh, Next reads the title aloud if it has changed, which would interrupt the verdict. `renderedAt` changes with each refresh,
+ * so the prefix comes off just before Next's effect looks, and returns a moment later.
+ */
+function Prefix({ text, renderedAt }: { text: string; renderedAt: number }) {
+  useEffect(() => {
+    // Next writes the plain title again whenever the page's metadata arrives.
+    const observer = new MutationObserver(putOn);
+    function putOn() {
+      const title = document.querySelector('head > title, body > div > title');
+      if (title && !document.title.startsWith(text)) document.title = text + document.title;
+      for (const node of [document.head, title]) if (node) observer.observe(node, changes);
+    }
+    const timer = setTimeout(putOn);
+    return () => {
+      clearTimeout(timer);
+      observer.disconnect();
+      if (document.title.startsWith(text)) document.title = document.title.slice(text.length);
+    };
+  }, [text, renderedAt]);
+  return null;
+}
+
+const changes = { childList: true, characterData: true, subtree: true };

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import type { SubmissionState } from '../../../grader/contract/progress.ts';
+import { countdownAt } from './countdown.ts';
+import { tabClock, tabVerdict } from './tab-words.ts';
+
+const minute = 60_000;
+const at = (leftMs: number) => tabClock(countdownAt(0, 20 * minute, -leftMs));
+
+test('a tab’s clock changes once a minute, and not at all in overtime', () => {
+  expect([at(12 * minute), at(11 * minute + 1)]).toEqual(['12 min left', '12 min left']);
+  expect([at(11 * minute), at(1)]).toEqual(['11 min left', '1 min left']);
+  expect([at(0), at(-5 * minute)]).toEqual(['Overtime', 'Overtime']);
+});
+
+test('a tab names a verdict only once it is in, and only in the attempt that got it', () => {
+  const subject = { id: 's', language: 'typescript', source: '', createdAt: 1000 } as const;
+  const followed = (state: object) => ({ subject, state: state as SubmissionState, connection: 'live' as const });
+  const failed = followed({ kind: 'done', verdict: { kind: 'failed' } });
+  expect(tabVerdict(failed, 500)).toBe('Failed');
+  expect(tabVerdict(failed, 2000)).toBeNull();
+  expect(tabVerdict(followed({ kind: 'queued' }), 500)).toBeNull();
+});

@@ -1,0 +1,15 @@
+/** What a browser tab says about a running attempt, in front of the page's title. Pure. */
+import type { SubmissionState } from '../../../grader/contract/progress.ts';
+import { outcomes } from '../status.tsx';
+import type { Followed } from '../verdict/errand.ts';
+import { minutesLeft, type Countdown } from './countdown.ts';
+
+/** Whole minutes only, because a screen reader may read out every change of title. */
+export const tabClock = (countdown: Countdown): string =>
+  countdown.kind === 'left' ? `${minutesLeft(countdown)} min left` : 'Overtime';
+
+/** Null for an earlier attempt's submission, and until the verdict is in: a hidden tab gets no news, so "Judging" would go stale. */
+export function tabVerdict(followed: Followed<SubmissionState> | null, startedAt: number): string | null {
+  if (followed?.state.kind !== 'done' || followed.subject.createdAt < startedAt) return null;
+  return outcomes[followed.state.verdict.kind].word;
+}
