@@ -4,7 +4,7 @@ import { roles } from '../app/_server/access/roles.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { makeAccount, removeAccount, sessionCookie, type TestAccount } from './harness/account.ts';
-import { makeCohort, removeCohorts, written } from './harness/cohort.ts';
+import { cohortName, makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';
 import type { InstallationUnderTest } from './harness/installation.ts';
 import { returnedAnalysis } from './harness/returned-analysis.ts';
@@ -67,16 +67,62 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
 /** What is saved where a route takes a draft. */
 const save = JSON.stringify({ tab: randomUUID(), base: 1, language: 'typescript', source: '', prose: {} });
 
-/** Asks as somebody with this cookie. A stream is answered once it begins, and then left. */
-async function ask(site: string, method: string, path: string, cookie: string): Promise<Answer | number> {
+/** Asks as somebody with this cookie, and reads the whole of a page. A stream is answered once it begins, and then left. */
+async function ask(site: string, method: string, path: string, cookie: string): Promise<[Answer | number, string]> {
   const sent = method === 'PUT' ? { body: save, headers: { 'content-type': 'application/json' } } : {};
   const headers = { ...sent.headers, cookie, origin: site };
-  const { status, headers: told, body } = await fetch(site + path, { method, redirect: 'manual', ...sent, headers });
-  await body?.cancel();
-  if (status >= 300 && status < 400) return /^(http:\/\/[^/]+)?\/sign-in/.test(told.get('location')!) ? 'sign-in' : 'elsewhere'; // prettier-ignore
+  const response = await fetch(site + path, { method, redirect: 'manual', ...sent, headers });
+  if (response.headers.get('content-type')?.startsWith('text/html')) return [answerOf(response), await response.text()];
+  await response.body?.cancel();
+  return [answerOf(response), ''];
+}
+
+function answerOf({ status, headers }: Response): Answer | number {
+  if (status >= 300 && status < 400) return /^(http:\/\/[^/]+)?\/sign-in/.test(headers.get('location')!) ? 'sign-in' : 'elsewhere'; // prettier-ignore
   if (status === 401 || status === 403) return 'refused';
   if (status === 404) return 'not-found';
   return status < 300 ? 'opens' : status;
+}
+
+const ownerName = 'Olive Owner';
+const clocks = 'Lamport and vector clocks';
+
+/** What the title of a page with a parameter names, by how its address starts. Of two that fit, the first counts. */
+const subjects: [string, string][] = [
+  ['/attempts/', `Attempt 1 · ${clocks}`],
+  ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
+  ['/cohorts/[id]/rules/', `merge-takes-maximum · ${cohortName}`],
+  ['/cohorts/', cohortName],
+  ['/shared/', cohortName],
+  ['/concepts/', 'Quorum'],
+  ['/explanations/', clocks],
+  ['/katas/[slug]', clocks],
+  ['/katas/outage-postmortem/', 'GitHub, 21 October 2018'],
+  ['/publications/', 'GitHub, 21 October 2018'],
+  ['/writings/[id]/again', 'GitHub, 21 October 2018'],
+  ['/writings/', 'Explanation, Raft leader election'],
+  ['/reviews/', `${ownerName} · Explanation, Raft leader election`],
+  ['/join/', cohortName],
+  ['/invited/', 'Invitation'],
+  ['/password/', 'New password'],
+  ['/records/', 'Record'],
+  ['/submissions/', ''],
+];
+
+/** `pages`: the HTML that somebody got, by address. */
+function expectTellingTitles(pages: ReadonlyMap<string, string>): void {
+  const titles = [...pages].map(([address, html]) => {
+    const title = /<title>([^<]*) · Quorum Dojo<\/title>/.exec(html)?.[1];
+    expect(title, `${address} has a title`).toBeDefined();
+    const subject = address.includes('[') ? subjects.find(([start]) => address.startsWith(start))?.[1] : '';
+    if (subject === undefined) throw new Error(`Say what the title of ${address} names.`);
+    expect(title, address).toContain(subject);
+    return title;
+  });
+  expect(
+    titles.filter((title, index) => titles.indexOf(title) !== index),
+    'No two pages share a title',
+  ).toEqual([]);
 }
 
 test.describe('with somebody in every role', () => {
@@ -86,7 +132,10 @@ test.describe('with somebody in every role', () => {
     await removeCohorts(database);
   });
 
-  test('every page and route gives each of them what the table says', async ({ installation, database }) => {
+  test('every page and route gives each of them what the table says, under a title that names its subject', async ({
+    installation,
+    database,
+  }) => {
     const somebody = async (operator = false) => {
       const account = await makeAccount(database, operator);
       people.push(account);
@@ -96,7 +145,9 @@ test.describe('with somebody in every role', () => {
     const [stranger, operator] = [await somebody(), await somebody(true)];
     const cohortId = await makeCohort(database, instructor, owner);
     await database.membership.create({ data: { cohortId, accountId: classmate.id, role: 'learner' } });
-    await makeCohort(database, stranger, await somebody());
+    const otherCohort = await makeCohort(database, stranger, await somebody());
+    await database.cohort.update({ where: { id: otherCohort }, data: { name: 'Another cohort' } });
+    await database.account.update({ where: { id: owner.id }, data: { name: ownerName } });
     const work = await someWork(database, owner, cohortId);
     const pathOf = (address: string) => {
       const path = work.reduce((before, [pattern, example]) => before.replace(pattern, example), address);
@@ -110,13 +161,22 @@ test.describe('with somebody in every role', () => {
       if (role === 'unagreed')
         await database.membership.updateMany({ where: { accountId: owner.id }, data: { sharesSince: null } });
       const cookie = await cookieOf(installation, asking[role]);
+      const opened = new Map<string, string>();
       await Promise.all(
         Object.keys(addresses).map(async (address) => {
           const [path, method = 'GET'] = address.split(' ').toReversed() as [string, string?];
-          const answer = await ask(installation.url, method, pathOf(path), cookie);
+          const [answer, html] = await ask(installation.url, method, pathOf(path), cookie);
           (found[address] ??= []).push(`${role}: ${answer}`);
+          if (answer === 'opens' && path === address) opened.set(address, html);
+          if (answer !== 'not-found' && answer !== 'sign-in') return;
+          const secrets = [cohortName, 'Attempt 1', ...(role === 'owner' ? [] : [ownerName])];
+          expect(
+            secrets.filter((secret) => html.includes(secret)),
+            `${address} tells ${role} nothing`,
+          ).toEqual([]);
         }),
       );
+      expectTellingTitles(opened);
     }
     const told = ([address, row]: [string, readonly Answer[]]) => [
       address,

@@ -13,7 +13,10 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
 }) => {
   const { page } = workbench;
   await workbench.judge(broken, 'failed');
+  await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
   await workbench.judge(correct, 'passed');
+  await expect(page).toHaveTitle('Passed · Lamport and vector clocks · Quorum Dojo');
+  await expect(page.locator('#__next-route-announcer__'), 'The title is not read out over the verdict').toBeEmpty();
   const [first, second] = await database.submission.findMany({
     where: { accountId: account.id },
     orderBy: { createdAt: 'asc' },
@@ -38,6 +41,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(timeline).toContainText(invariant);
     await expect(timeline).toContainText('Passed');
     await expect(timeline).toContainText('pasted');
+    await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first!.id);
     await takeScreenshots(page, 'attempt', expectAccessible);
   });
 
@@ -177,6 +181,7 @@ test('old work is hidden while an attempt from memory is open, in the list as by
     const answer = await page.goto(path);
     await expect(page.getByRole('main')).toContainText('Hidden while your from-memory attempt is open.');
     expect(await answer!.text(), path).not.toContain('remembered');
+    expect(await page.title(), path).not.toMatch(/attempt 1/i);
   }
   for (const path of [`/submissions/${id}/source`, `/attempts/${memory.id}/compare?left=${old.id}.d1&right=${id}`])
     expect((await page.request.get(path)).status(), path).toBe(404);

@@ -88,13 +88,16 @@ test('whoever starts an installation makes the first account, solves kata 1, bre
     await expect(workbench.text).toContainText('Stamps share the live vector');
   });
 
-  await test.step('the first verdict is still there, and on the way home both are', async () => {
+  await test.step('the first verdict is still there, and home lists the attempt once', async () => {
     await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
     await workbench.verdict.getByRole('link', { name: /^Passed/ }).click();
     await workbench.expectVerdict('passed');
     await page.getByRole('link', { name: 'Katas' }).click();
+    await expect(page).toHaveTitle('Katas · Quorum Dojo');
     const recent = page.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*stamps-never-change/, /Passed.*1,000 schedules/]);
+    await expect(recent.getByRole('listitem')).toHaveText([
+      /Failed.*stamps-never-change.*2 submissions, passed earlier/,
+    ]);
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,
     );

@@ -11,11 +11,10 @@ import { buttonClass } from '../../../_ui/button.tsx';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
 import { Timeline } from '../../../_ui/history/timeline.tsx';
 import { AttemptHead } from '../_history/attempt-head.tsx';
+import { attemptTitle } from '../_history/attempt-title.ts';
 import { HistoryPageFrame } from '../_history/page-frame.tsx';
 import { HiddenPage } from '../_history/hidden-page.tsx';
 import { describeEvent } from './describe-event.ts';
-
-export const metadata: Metadata = { title: 'Attempt' };
 
 interface AttemptPageProps {
   params: Promise<{ id: string }>;
@@ -24,6 +23,10 @@ interface AttemptPageProps {
 
 /** Of each of up to two hundred comparisons: about a millisecond. */
 const cellsMax = 250_000;
+
+export async function generateMetadata({ params }: AttemptPageProps): Promise<Metadata> {
+  return attemptTitle((await params).id);
+}
 
 export default async function AttemptPage({ params, searchParams }: AttemptPageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);

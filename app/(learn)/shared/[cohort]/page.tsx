@@ -4,6 +4,7 @@ import { notFound } from 'next/navigation';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOptionalPlace } from '../../../_server/cohort/learner.ts';
 import { selectLearnerSheet } from '../../../_server/cohort/learner-sheet.ts';
+import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { LearnerView } from '../../../(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
 import { readQuery } from '../../../(teach)/cohorts/[id]/learners/[account]/_learner/sheet-address.ts';
@@ -13,7 +14,11 @@ interface SharedPageProps {
   searchParams: Promise<Record<string, string | string[] | undefined>>;
 }
 
-export const metadata: Metadata = { title: 'What your instructors see' };
+export async function generateMetadata({ params }: SharedPageProps): Promise<Metadata> {
+  const actor = await requireActor();
+  const place = await selectOptionalPlace(actor, (await params).cohort, actor.id);
+  return place ? titled('What your instructors see', place.cohort.name) : notFoundTitle;
+}
 
 export default async function SharedPage({ params, searchParams }: SharedPageProps) {
   const [{ cohort }, given, actor] = await Promise.all([params, searchParams, requireActor()]);

@@ -9,6 +9,7 @@ import { selectOptionalWriting, type WritingDetail } from '../../../_server/revi
 import { selectNextStep } from '../../../_server/standing/progress.ts';
 import { otherDraft } from '../../../_ui/attempt/save-draft.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
+import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { WritingDesk } from './_writing/writing-desk.tsx';
@@ -17,7 +18,10 @@ interface WritingPageProps {
   params: Promise<{ id: string }>;
 }
 
-export const metadata: Metadata = { title: 'Your written work' };
+export async function generateMetadata({ params }: WritingPageProps): Promise<Metadata> {
+  const writing = await selectOptionalWriting(await requireActor(), (await params).id);
+  return writing ? titled(writingName(writing)) : notFoundTitle;
+}
 
 export default async function WritingPage({ params }: WritingPageProps) {
   const actor = await requireActor();

@@ -1,24 +1,38 @@
 /** What the link of an invitation opens: who invites whom, what joining means, and the way in, with an account or without one. */
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
+import { cache } from 'react';
 import { currentActor } from '../../../_server/account/session.ts';
 import { addressOf } from '../../../_server/limit/address.ts';
 import { lookUpInvitation } from '../../../_server/roster/look-up.ts';
 import { Brand } from '../../../_ui/shell/brand.tsx';
+import { titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Invited } from './_invited/invited.tsx';
 import { LinkRefused } from './_invited/link-refused.tsx';
 
-/** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
-export const metadata: Metadata = {
-  title: 'Invitation',
-  robots: { index: false, follow: false, nocache: true },
-  referrer: 'no-referrer',
-};
+interface InvitedPageProps {
+  params: Promise<{ code: string }>;
+}
 
-export default async function InvitedPage({ params }: { params: Promise<{ code: string }> }) {
+/** Cached so that the title and the page count as one try between them. */
+const lookUp = cache(async (code: string) =>
+  lookUpInvitation(code, await currentActor(), addressOf((await headers()).get('x-forwarded-for'))),
+);
+
+/** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
+export async function generateMetadata({ params }: InvitedPageProps): Promise<Metadata> {
+  const link = await lookUp((await params).code);
+  return {
+    ...titled('Invitation', link.kind === 'open' ? link.cohort : null),
+    robots: { index: false, follow: false, nocache: true },
+    referrer: 'no-referrer',
+  };
+}
+
+export default async function InvitedPage({ params }: InvitedPageProps) {
   const [{ code }, actor] = await Promise.all([params, currentActor()]);
-  const link = await lookUpInvitation(code, actor, addressOf((await headers()).get('x-forwarded-for')));
+  const link = await lookUp(code);
   return (
     <>
       {actor ? (

@@ -13,6 +13,7 @@ import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Board } from '../_cohort/board.tsx';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';
 import { CohortHead } from '../_cohort/cohort-head.tsx';
+import { cohortTitle } from '../_cohort/cohort-title.ts';
 import { CohortWork } from '../_cohort/cohort-work.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
@@ -22,7 +23,9 @@ interface CohortPageProps {
   params: Promise<{ id: string }>;
 }
 
-export const metadata: Metadata = { title: 'Cohort' };
+export async function generateMetadata({ params }: CohortPageProps): Promise<Metadata> {
+  return cohortTitle((await params).id);
+}
 
 export default async function CohortPage({ params }: CohortPageProps) {
   const [actor, { id }] = [await requireTeacher(), await params];

@@ -6,9 +6,15 @@ import { findIncident } from '../../../../content/katas/outage-postmortem/incide
 import { requireOperator } from '../../../_server/account/session.ts';
 import { selectOptionalPublication } from '../../../_server/publication/queries.ts';
 import { summaryOf } from '../../../_server/publication/reading/report.ts';
+import { incidentName } from '../../../_ui/prose/incident-name.ts';
+import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 
-export const metadata: Metadata = { title: 'Stored text' };
+export async function generateMetadata({ params }: { params: Promise<{ incident: string }> }): Promise<Metadata> {
+  await requireOperator();
+  const incident = findIncident((await params).incident);
+  return incident ? titled('Stored text', incidentName(incident.slug)) : notFoundTitle;
+}
 
 export default async function StoredTextPage({ params }: { params: Promise<{ incident: string }> }) {
   const actor = await requireOperator();

@@ -9,6 +9,7 @@ import { listWaiting, selectOptionalWriting } from '../../../_server/review/quer
 import { requireTeacher } from '../../../_server/review/teaching.ts';
 import { otherDraft } from '../../../_ui/attempt/save-draft.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
+import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { ageText } from '../_review/age-text.ts';
 import { Changes } from '../_review/changes.tsx';
@@ -18,7 +19,11 @@ interface ReviewPageProps {
   params: Promise<{ id: string }>;
 }
 
-export const metadata: Metadata = { title: 'Reviews' };
+export async function generateMetadata({ params }: ReviewPageProps): Promise<Metadata> {
+  const writing = await selectOptionalWriting(await requireTeacher(), (await params).id);
+  if (writing === null || writing.own || writing.rubric === null) return notFoundTitle;
+  return titled('Review', writing.writer, writingName(writing));
+}
 
 export default async function ReviewPage({ params }: ReviewPageProps) {
   const actor = await requireTeacher();

@@ -11,17 +11,20 @@ import { compareLines } from '../../../../_ui/editor/line-difference.ts';
 import { CompareForm } from '../../../../_ui/history/compare-form.tsx';
 import { CompareView } from '../../../../_ui/history/compare-view.tsx';
 import { proseText } from '../../../../_ui/history/prose-text.ts';
+import { attemptTitle } from '../../_history/attempt-title.ts';
 import { comparedSide } from '../../_history/compared-side.tsx';
 import { HiddenPage } from '../../_history/hidden-page.tsx';
 import { Crumbs } from '../../_history/page-frame.tsx';
 import { choicesOf } from '../choices-of.ts';
 import { selectOptionalSide } from '../select-side.ts';
 
-export const metadata: Metadata = { title: 'Compare' };
-
 interface ComparePageProps {
   params: Promise<{ id: string }>;
   searchParams: Promise<Record<'left' | 'right' | 'part', string | string[] | undefined>>;
+}
+
+export async function generateMetadata({ params }: ComparePageProps): Promise<Metadata> {
+  return attemptTitle((await params).id, 'Compare');
 }
 
 export default async function ComparePage({ params, searchParams }: ComparePageProps) {

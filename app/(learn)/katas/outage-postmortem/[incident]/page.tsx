@@ -10,6 +10,7 @@ import { selectExtraMinutes } from '../../../../_server/extra-time/queries.ts';
 import { isStored } from '../../../../_server/publication/queries.ts';
 import { listWritings } from '../../../../_server/review/queries.ts';
 import { readKataTexts } from '../../../../../content/read-kata.ts';
+import { incidentName } from '../../../../_ui/prose/incident-name.ts';
 import { Markdown } from '../../[slug]/markdown.tsx';
 import { sittingOf, workOf } from '../../[slug]/sitting-of.ts';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
@@ -25,7 +26,9 @@ interface AnalysisPageProps {
 }
 
 export async function generateMetadata({ params }: AnalysisPageProps): Promise<Metadata> {
-  return { title: findIncident((await params).incident)?.title };
+  const incident = findIncident((await params).incident);
+  // Several reports have titles that begin alike.
+  return { title: incident && incidentName(incident.slug) };
 }
 
 export default async function AnalysisPage({ params }: AnalysisPageProps) {

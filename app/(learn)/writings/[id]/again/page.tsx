@@ -7,6 +7,7 @@ import { selectOptionalLeisureDraft } from '../../../../_server/review/leisure-d
 import { selectOptionalWriting } from '../../../../_server/review/queries.ts';
 import { otherDraft } from '../../../../_ui/attempt/save-draft.ts';
 import { writingName } from '../../../../_ui/prose/writing-names.ts';
+import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { ReviseDesk } from './_revise/revise-desk.tsx';
 
@@ -14,7 +15,10 @@ interface RevisePageProps {
   params: Promise<{ id: string }>;
 }
 
-export const metadata: Metadata = { title: 'Resubmit' };
+export async function generateMetadata({ params }: RevisePageProps): Promise<Metadata> {
+  const writing = await selectOptionalWriting(await requireActor(), (await params).id);
+  return writing?.own ? titled('New version', writingName(writing)) : notFoundTitle;
+}
 
 export default async function RevisePage({ params }: RevisePageProps) {
   const actor = await requireActor();

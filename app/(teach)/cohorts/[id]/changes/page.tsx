@@ -7,13 +7,16 @@ import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { ChangeList } from '../../../_changes/change-list.tsx';
+import { cohortTitle } from '../../_cohort/cohort-title.ts';
 
 interface CohortChangesPageProps {
   params: Promise<{ id: string }>;
   searchParams: Promise<{ after?: string }>;
 }
 
-export const metadata: Metadata = { title: 'Cohort changes' };
+export async function generateMetadata({ params }: CohortChangesPageProps): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Changes');
+}
 
 export default async function CohortChangesPage({ params, searchParams }: CohortChangesPageProps) {
   const [actor, { id }, { after }] = [await requireTeacher(), await params, await searchParams];

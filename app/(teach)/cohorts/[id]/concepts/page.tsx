@@ -9,8 +9,11 @@ import { EmptyRing } from '../../../../_ui/empty-ring.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { MissedTable } from '../../../../_ui/spotting/missed-table.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
+import { cohortTitle } from '../../_cohort/cohort-title.ts';
 
-export const metadata: Metadata = { title: 'Concepts missed' };
+export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Concepts missed');
+}
 
 export default async function CohortConceptsPage({ params }: { params: Promise<{ id: string }> }) {
   const actor = await requireTeacher();

@@ -8,14 +8,17 @@ import { findZone } from '../../../../_server/assignment/zones.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
+import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { DatesForm } from './_dates/dates-form.tsx';
-
-export const metadata: Metadata = { title: 'Dates' };
 
 interface DatesPageProps {
   params: Promise<{ id: string }>;
   /** `zone`: one that is chosen and not saved, to say what its clocks do. */
   searchParams: Promise<{ zone?: string | string[] }>;
+}
+
+export async function generateMetadata({ params }: DatesPageProps): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Dates');
 }
 
 export default async function DatesPage({ params, searchParams }: DatesPageProps) {

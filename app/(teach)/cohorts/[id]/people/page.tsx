@@ -10,12 +10,15 @@ import { listPeople } from '../../../../_server/roster/queries.ts';
 import { signUpSetting } from '../../../../_server/settings.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
+import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';
 import { LinksTable } from './_people/links-table.tsx';
 import { PeopleDesk } from './_people/people-desk.tsx';
 
-export const metadata: Metadata = { title: 'People' };
+export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
+  return cohortTitle((await params).id, 'People');
+}
 
 export default async function PeoplePage({ params }: { params: Promise<{ id: string }> }) {
   const [actor, { id }] = [await requireTeacher(), await params];

@@ -15,19 +15,30 @@ import { spanText } from '../../../../../_ui/history/time-words.ts';
 import { Moment } from '../../../../../_ui/moment.tsx';
 import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
 import { languageNames } from '../../../../katas/[slug]/language-names.ts';
+import { attemptTitle } from '../../../_history/attempt-title.ts';
 import { HiddenPage } from '../../../_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../../_history/page-frame.tsx';
 
-export const metadata: Metadata = { title: 'Draft' };
+interface DraftPageProps {
+  params: Promise<{ id: string; revision: string }>;
+}
 
-export default async function DraftPage({ params }: { params: Promise<{ id: string; revision: string }> }) {
+/** 0, which no draft has, for anything that is not a number. */
+const revisionOf = (text: string): number => (/^\d{1,10}$/.test(text) ? Number(text) : 0);
+
+export async function generateMetadata({ params }: DraftPageProps): Promise<Metadata> {
+  const { id, revision } = await params;
+  return attemptTitle(id, `Draft ${revisionOf(revision)}`);
+}
+
+export default async function DraftPage({ params }: DraftPageProps) {
   const [{ id, revision }, actor] = await Promise.all([params, requireActor()]);
   const sight = await sightOfAttempt(actor, id);
   if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
   if (sight.kind === 'unknown') notFound();
   const [attempt, draft, drafts, learner] = await Promise.all([
     selectOptionalAttempt(actor, id),
-    selectOptionalDraft(actor, id, /^\d{1,10}$/.test(revision) ? Number(revision) : 0),
+    selectOptionalDraft(actor, id, revisionOf(revision)),
     listDrafts(actor, id),
     selectWorkOwner(actor, sight.owner),
   ]);

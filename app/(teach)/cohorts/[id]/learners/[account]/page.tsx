@@ -4,6 +4,7 @@ import { notFound } from 'next/navigation';
 import { selectOptionalPlace } from '../../../../../_server/cohort/learner.ts';
 import { selectLearnerSheet } from '../../../../../_server/cohort/learner-sheet.ts';
 import { requireTeacher } from '../../../../../_server/review/teaching.ts';
+import { notFoundTitle, titled } from '../../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../../_ui/shell/top-bar.tsx';
 import { LearnerView } from './_learner/learner-view.tsx';
 import { Pager } from './_learner/pager.tsx';
@@ -15,7 +16,11 @@ interface LearnerPageProps {
   searchParams: Promise<Record<string, string | string[] | undefined>>;
 }
 
-export const metadata: Metadata = { title: 'Learner' };
+export async function generateMetadata({ params }: LearnerPageProps): Promise<Metadata> {
+  const { id, account } = await params;
+  const place = await selectOptionalPlace(await requireTeacher(), id, account);
+  return place ? titled(place.name, place.cohort.name) : notFoundTitle;
+}
 
 export default async function LearnerPage({ params, searchParams }: LearnerPageProps) {
   const [{ id: cohort, account }, given, actor] = await Promise.all([params, searchParams, requireTeacher()]);

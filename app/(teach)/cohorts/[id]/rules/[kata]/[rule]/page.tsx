@@ -5,6 +5,7 @@ import { medianOf } from '../../../../../../../content/broken-rules.ts';
 import { listSharing } from '../../../../../../_server/cohort/managed.ts';
 import { selectOptionalRule, selectOptionalShortest, selectRuleBoard } from '../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../_server/review/teaching.ts';
+import { notFoundTitle, titled } from '../../../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
 import { counted } from '../../../../../../_ui/verdict/words.ts';
 import { Breakers } from './_rule/breakers.tsx';
@@ -20,7 +21,8 @@ interface RulePageProps {
 }
 
 export async function generateMetadata({ params }: RulePageProps): Promise<Metadata> {
-  return { title: (await params).rule };
+  const asked = await selectOptionalRule(await requireTeacher(), await params);
+  return asked ? titled(asked.rule.id, asked.cohort.name) : notFoundTitle;
 }
 
 export default async function RulePage({ params }: RulePageProps) {

@@ -4,11 +4,19 @@ import { notFound } from 'next/navigation';
 import { listSharing } from '../../../../../../../_server/cohort/managed.ts';
 import { selectOptionalRule, selectOptionalShortest } from '../../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../../_server/review/teaching.ts';
+import { notFoundTitle, titled } from '../../../../../../../_ui/shell/titled.ts';
 import { Stage } from '../_rule/stage.tsx';
 
-export const metadata: Metadata = { title: 'Class view' };
+interface ClassPageProps {
+  params: Promise<{ id: string; kata: string; rule: string }>;
+}
 
-export default async function ClassPage({ params }: { params: Promise<{ id: string; kata: string; rule: string }> }) {
+export async function generateMetadata({ params }: ClassPageProps): Promise<Metadata> {
+  const asked = await selectOptionalRule(await requireTeacher(), await params);
+  return asked ? titled('Class view', asked.rule.id, asked.cohort.name) : notFoundTitle;
+}
+
+export default async function ClassPage({ params }: ClassPageProps) {
   const actor = await requireTeacher();
   const asked = await selectOptionalRule(actor, await params);
   if (asked === null) notFound();

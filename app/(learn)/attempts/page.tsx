@@ -1,19 +1,22 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { findKata } from '../../../../content/catalogue.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { listHistory } from '../../../_server/attempt/history-page.ts';
-import { now } from '../../../_server/clock.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { EmptyRing } from '../../../_ui/empty-ring.tsx';
-import { DayTable } from '../../../_ui/history/day-table.tsx';
-import { HiddenNote } from '../../../_ui/history/hidden-note.tsx';
-import { EntryCells, heads } from '../_history/entry-cells.tsx';
-import { HistoryFrame } from '../_history/history-frame.tsx';
-
-export const metadata: Metadata = { title: 'History' };
+import { findKata } from '../../../content/catalogue.ts';
+import { requireActor } from '../../_server/account/session.ts';
+import { listHistory } from '../../_server/attempt/history-page.ts';
+import { now } from '../../_server/clock.ts';
+import { buttonClass } from '../../_ui/button.tsx';
+import { EmptyRing } from '../../_ui/empty-ring.tsx';
+import { DayTable } from '../../_ui/history/day-table.tsx';
+import { HiddenNote } from '../../_ui/history/hidden-note.tsx';
+import { titled } from '../../_ui/shell/titled.ts';
+import { EntryCells, heads } from './_history/entry-cells.tsx';
+import { HistoryFrame } from './_history/history-frame.tsx';
 
 type Query = Record<'kata' | 'after', string | string[] | undefined>;
+
+export async function generateMetadata({ searchParams }: { searchParams: Promise<Query> }): Promise<Metadata> {
+  return titled('History', findKata(String((await searchParams).kata))?.title);
+}
 
 export default async function HistoryPage({ searchParams }: { searchParams: Promise<Query> }) {
   const query = await searchParams;

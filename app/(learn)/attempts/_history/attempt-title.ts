@@ -1,0 +1,16 @@
+import type { Metadata } from 'next';
+import { findKata } from '../../../../content/catalogue.ts';
+import { requireActor } from '../../../_server/account/session.ts';
+import { selectAttemptSubject } from '../../../_server/attempt/attempt-subject.ts';
+import { incidentName } from '../../../_ui/prose/incident-name.ts';
+import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
+
+/** The title of a page about an attempt, such as "Draft 4 · Attempt 2 · Raft leader election". Instructors get the learner's name too. */
+export async function attemptTitle(id: string, page?: string): Promise<Metadata> {
+  const subject = await selectAttemptSubject(await requireActor(), id);
+  if (subject.kind === 'unknown') return notFoundTitle;
+  const kata = findKata(subject.kata)?.title ?? subject.kata;
+  if (subject.kind === 'hidden') return titled('Hidden work', kata);
+  const { learner, number, incident } = subject;
+  return titled(page, learner, `Attempt ${number}`, incident === null ? kata : incidentName(incident));
+}
