@@ -2,15 +2,29 @@ import './globals.css';
 import type { Metadata, Viewport } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
+import { publicUrl } from './_server/settings.ts';
+import { NoScriptsBar } from './_ui/shell/no-scripts.tsx';
 import { fontVariables } from './_ui/theme/fonts.ts';
 import { readTheme, themeCookie } from './_ui/theme/theme.ts';
 
-export const metadata: Metadata = {
-  title: { default: 'Quorum Dojo', template: '%s · Quorum Dojo' },
-  icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/apple-touch-icon.png' },
-  description:
-    'Practise distributed systems patterns with timed code katas, judged on replayable executions with injected faults.',
-};
+/** A function, because link previews need the site's address, which is not known when the site is built. */
+export function generateMetadata(): Metadata {
+  return {
+    metadataBase: URL.parse(publicUrl()),
+    title: { default: 'Quorum Dojo', template: '%s · Quorum Dojo' },
+    description:
+      'Practise distributed systems patterns with timed code katas, judged on replayable executions with injected faults.',
+    icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/apple-touch-icon.png' },
+    manifest: '/manifest.webmanifest',
+    // Next adds each page's own title and description. A page that sets `openGraph` replaces all of this.
+    openGraph: {
+      type: 'website',
+      siteName: 'Quorum Dojo',
+      locale: 'en_GB',
+      images: { url: '/preview.png', width: 1200, height: 630, alt: 'Quorum Dojo: timed katas in distributed systems' },
+    },
+  };
+}
 
 export const viewport: Viewport = {
   colorScheme: 'light dark',
@@ -25,7 +39,10 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
   const theme = readTheme((await cookies()).get(themeCookie)?.value);
   return (
     <html lang="en" className={fontVariables} data-theme={theme === 'system' ? undefined : theme}>
-      <body>{children}</body>
+      <body>
+        <NoScriptsBar />
+        {children}
+      </body>
     </html>
   );
 }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -37,8 +38,31 @@ test('signing in works with what this site serves alone, and nothing that a page
   expect(complaints).toEqual([]);
 });
 
-test('someone signed in is known without the sign-in page', async ({ signedIn, account }) => {
+test('someone signed in is known without the sign-in page, and can download their data', async ({
+  signedIn,
+  account,
+}) => {
   await signedIn.goto('/settings');
   await expect(signedIn).toHaveURL(/settings/);
   await expect(signedIn.locator('body')).toContainText(account.email);
+  const saved = signedIn.waitForEvent('download');
+  await signedIn.getByRole('link', { name: 'Download your data' }).click();
+  expect(JSON.parse(readFileSync(await (await saved).path(), 'utf8'))).toMatchObject({
+    account: { email: account.email },
+  });
+});
+
+test('a link to the site has a preview, and browsers and crawlers find the files they look for', async ({
+  request,
+  installation,
+}) => {
+  const page = await (await request.get('/sign-in', { headers: { 'user-agent': 'Slackbot' } })).text();
+  expect(page).toContain('<meta property="og:title" content="Sign in · Quorum Dojo"');
+  expect(page).toContain('<meta property="og:description" content="Practise distributed systems');
+  expect(page).toContain(`<meta property="og:image" content="${installation.url}/preview.png"`);
+  expect(page).toContain('<link rel="manifest" href="/manifest.webmanifest"');
+  const { icons } = (await (await request.get('/manifest.webmanifest')).json()) as { icons: { src: string }[] };
+  for (const path of ['/preview.png', '/favicon.ico', ...icons.map(({ src }) => src)])
+    expect((await request.get(path)).headers()['content-type'], path).toMatch(/^image\//);
+  expect(await (await request.get('/robots.txt')).text()).toMatch(/^Allow: \/records\/$[^]*^Disallow: \/$/m);
 });
