@@ -45,3 +45,7 @@ test('every event stream closes in a hidden tab, because only `followStream` ope
 test('no listener compares a key with a character itself, which would fail on other keyboard layouts', () => {
   expect(filesWith(/\.key(\.to\w+Case\(\))? [!=]== ['"]\S['"]/), 'Use shortcutOf').toEqual([]);
 });
+
+test('no page is streamed behind a placeholder, which would never go away without JavaScript', () => {
+  expect(files.map(({ path }) => path).filter((path) => path.endsWith('loading.tsx'))).toEqual([]);
+});

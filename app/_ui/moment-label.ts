@@ -10,3 +10,6 @@ export function momentLabel(at: Date, now: Date, timeZone?: string): string {
   const sameYear = format({ year: 'numeric' }) === format({ year: 'numeric' }, now);
   return format({ day: 'numeric', month: 'short', ...(sameYear ? {} : { year: 'numeric' }) });
 }
+
+/** "2026-11-19 19:02 UTC", for a browser that runs no scripts and so cannot apply its own time zone. */
+export const utcLabel = (at: Date): string => `${at.toISOString().slice(0, 16).replace('T', ' ')} UTC`;

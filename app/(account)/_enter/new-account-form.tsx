@@ -4,6 +4,7 @@ import { useActionState, useEffect, useRef, useState } from 'react';
 import type { FormField, FormState } from '../../_server/account/form-state.ts';
 import { idle } from '../../_server/account/form-state.ts';
 import { Button } from '../../_ui/button.tsx';
+import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { EmailField, Field, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
@@ -37,40 +38,42 @@ export function NewAccountForm({ action, act, to, token, known }: NewAccountForm
   }, [refused]);
 
   return (
-    <form ref={form} className="flex flex-col gap-4" action={send}>
-      <Refusal message={general} />
-      {token !== undefined && <input type="hidden" name="token" value={token} />}
-      <Field
-        key={`name ${typed('name')}`}
-        label="Name"
-        name="name"
-        autoComplete="name"
-        required
-        maxLength={80}
-        autoFocus={state.kind === 'idle' && !known}
-        defaultValue={typed('name')}
-        refusal={refusalOf('name')}
-      />
-      <EmailField
-        key={`email ${typed('email')}`}
-        label="Email"
-        name="email"
-        autoComplete="username"
-        required
-        defaultValue={typed('email')}
-        refusal={refusalOf('email')}
-      />
-      <PasswordField
-        label="Password"
-        name="password"
-        autoComplete="new-password"
-        required
-        hint="At least 12 characters. A passphrase works well."
-        refusal={refusalOf('password')}
-      />
-      <Button type="submit" look="primary" size="big" aria-disabled={pending || state.kind === 'done'}>
-        {pending ? 'Creating account' : act}
-      </Button>
-    </form>
+    <NeedsScripts to="create an account">
+      <form ref={form} className="flex flex-col gap-4" action={send}>
+        <Refusal message={general} />
+        {token !== undefined && <input type="hidden" name="token" value={token} />}
+        <Field
+          key={`name ${typed('name')}`}
+          label="Name"
+          name="name"
+          autoComplete="name"
+          required
+          maxLength={80}
+          autoFocus={state.kind === 'idle' && !known}
+          defaultValue={typed('name')}
+          refusal={refusalOf('name')}
+        />
+        <EmailField
+          key={`email ${typed('email')}`}
+          label="Email"
+          name="email"
+          autoComplete="username"
+          required
+          defaultValue={typed('email')}
+          refusal={refusalOf('email')}
+        />
+        <PasswordField
+          label="Password"
+          name="password"
+          autoComplete="new-password"
+          required
+          hint="At least 12 characters. A passphrase works well."
+          refusal={refusalOf('password')}
+        />
+        <Button type="submit" look="primary" size="big" aria-disabled={pending || state.kind === 'done'}>
+          {pending ? 'Creating account' : act}
+        </Button>
+      </form>
+    </NeedsScripts>
   );
 }

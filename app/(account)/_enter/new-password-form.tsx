@@ -4,6 +4,7 @@ import { useActionState, useEffect, useRef, useState } from 'react';
 import { type FormState, idle } from '../../_server/account/form-state.ts';
 import { setPasswordByLink } from '../../_server/account/password-actions.ts';
 import { Button } from '../../_ui/button.tsx';
+import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
@@ -26,23 +27,25 @@ export function NewPasswordForm({ token, email }: { token: string; email: string
     if (ofPassword) form.current?.querySelector<HTMLInputElement>('[name="password"]')?.focus();
   }, [refused, ofPassword]);
   return (
-    <form ref={form} className="flex flex-col gap-4" action={send}>
-      <Refusal message={refused && !ofPassword ? refused.message : signInRefusal} />
-      <input type="hidden" name="token" value={token} />
-      {/* Tells a password manager whose password this is. */}
-      <input type="text" name="username" autoComplete="username" value={email} readOnly hidden />
-      <PasswordField
-        label="New password"
-        name="password"
-        autoComplete="new-password"
-        required
-        autoFocus
-        hint="At least 12 characters. A passphrase works well."
-        refusal={ofPassword}
-      />
-      <Button type="submit" look="primary" size="big" aria-disabled={pending || state.kind === 'done'}>
-        {pending ? 'Setting password' : 'Set password'}
-      </Button>
-    </form>
+    <NeedsScripts to="set a new password">
+      <form ref={form} className="flex flex-col gap-4" action={send}>
+        <Refusal message={refused && !ofPassword ? refused.message : signInRefusal} />
+        <input type="hidden" name="token" value={token} />
+        {/* Tells a password manager whose password this is. */}
+        <input type="text" name="username" autoComplete="username" value={email} readOnly hidden />
+        <PasswordField
+          label="New password"
+          name="password"
+          autoComplete="new-password"
+          required
+          autoFocus
+          hint="At least 12 characters. A passphrase works well."
+          refusal={ofPassword}
+        />
+        <Button type="submit" look="primary" size="big" aria-disabled={pending || state.kind === 'done'}>
+          {pending ? 'Setting password' : 'Set password'}
+        </Button>
+      </form>
+    </NeedsScripts>
   );
 }

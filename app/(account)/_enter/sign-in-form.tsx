@@ -2,6 +2,8 @@
 /** E-mail and password. What was typed stays after a refusal, and the focus goes to the password. */
 import { type FormEvent, useRef, useState } from 'react';
 import { Button } from '../../_ui/button.tsx';
+import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';
+import { useAwake } from '../../_ui/use-awake.ts';
 import { enterWith } from './enter-with.ts';
 import { EmailField, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
@@ -10,6 +12,8 @@ export function SignInForm({ to }: { to: string }) {
   const [state, setState] = useState<{ kind: 'idle' } | { kind: 'sending' } | { kind: 'refused'; message: string }>({
     kind: 'idle',
   });
+  // Until the scripts have arrived, the browser would post the form to the page, which would come back empty.
+  const awake = useAwake();
   const password = useRef<HTMLInputElement>(null);
 
   const onSubmit = async (event: FormEvent<HTMLFormElement>) => {
@@ -24,20 +28,22 @@ export function SignInForm({ to }: { to: string }) {
   };
 
   return (
-    <form className="flex flex-col gap-4" method="post" onSubmit={(event) => void onSubmit(event)}>
-      <Refusal message={state.kind === 'refused' ? state.message : null} />
-      <EmailField label="Email" name="email" autoComplete="username" required autoFocus />
-      <PasswordField
-        ref={password}
-        label="Password"
-        name="password"
-        autoComplete="current-password"
-        required
-        aria-invalid={state.kind === 'refused' ? true : undefined}
-      />
-      <Button type="submit" look="primary" size="big" aria-disabled={state.kind === 'sending'}>
-        {state.kind === 'sending' ? 'Signing in' : 'Sign in'}
-      </Button>
-    </form>
+    <NeedsScripts to="sign in">
+      <form className="flex flex-col gap-4" method="post" onSubmit={(event) => void onSubmit(event)}>
+        <Refusal message={state.kind === 'refused' ? state.message : null} />
+        <EmailField label="Email" name="email" autoComplete="username" required autoFocus />
+        <PasswordField
+          ref={password}
+          label="Password"
+          name="password"
+          autoComplete="current-password"
+          required
+          aria-invalid={state.kind === 'refused' ? true : undefined}
+        />
+        <Button type="submit" look="primary" size="big" disabled={!awake} aria-disabled={state.kind === 'sending'}>
+          {state.kind === 'sending' ? 'Signing in' : 'Sign in'}
+        </Button>
+      </form>
+    </NeedsScripts>
   );
 }

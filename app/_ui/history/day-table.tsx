@@ -54,7 +54,10 @@ export function DayTable({ caption, heads, rows, now }: DayTableProps) {
             <tr key={id} data-entry={id}>
               {cells}
               <td className="num text-ink-3">
-                <time dateTime={new Date(at).toISOString()}>
+                <time
+                  dateTime={new Date(at).toISOString()}
+                  data-utc={timeZone === null ? `${timeOfDay(at, 'UTC')} UTC` : undefined}
+                >
                   {timeZone === null ? '\u2007'.repeat(5) : timeOfDay(at, timeZone)}
                 </time>
               </td>

@@ -58,7 +58,7 @@ export function Disclosure({ label, button, look = iconLook, className = '', chi
   }, [open, id]);
 
   return (
-    <div ref={box} className={`relative ${className}`}>
+    <div ref={box} className={`disclosure relative ${className}`}>
       <button
         type="button"
         className={look}

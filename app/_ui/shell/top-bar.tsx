@@ -1,7 +1,7 @@
 'use client';
 /** The bar above every page but the workbench, which has one of its own made of the same parts. */
 import { Keyboard, Menu, Search } from 'lucide-react';
-import Link from 'next/link';
+import Link, { useLinkStatus } from 'next/link';
 import { usePathname } from 'next/navigation';
 import { buttonClass } from '../button.tsx';
 import { icon, smallIcon } from '../icon.ts';
@@ -33,8 +33,9 @@ export function TopBar({ person, without }: TopBarProps) {
       <Brand />
       <nav className="tabs flex-1 gap-5" aria-label="Main">
         {links.map(({ href, title, count, current }) => (
-          <Link key={href} href={href} aria-current={current} className="tab text-14 max-wide:hidden">
+          <Link key={href} href={href} aria-current={current} className="tab relative text-14 max-wide:hidden">
             {title} <Count count={count} />
+            <OnItsWay />
           </Link>
         ))}
       </nav>
@@ -43,8 +44,9 @@ export function TopBar({ person, without }: TopBarProps) {
       <Disclosure label="Menu" button={<Menu {...icon} />} className="wide:hidden">
         <nav aria-label="Menu">
           {links.map(({ href, title, count, current }) => (
-            <Link key={href} href={href} aria-current={current} className={panelItem}>
+            <Link key={href} href={href} aria-current={current} className={`${panelItem} relative`}>
               {title} <Count count={count} />
+              <OnItsWay />
             </Link>
           ))}
         </nav>
@@ -54,6 +56,12 @@ export function TopBar({ person, without }: TopBarProps) {
       </Disclosure>
     </header>
   );
+}
+
+/** Underlines a link whose page takes longer than 200 ms. Pages have no loading.tsx, because a streamed page stays hidden without scripts. */
+function OnItsWay() {
+  const { pending } = useLinkStatus();
+  return pending && <span className="skeleton absolute inset-x-0 bottom-0 border-b-2 border-dotted border-ai" />;
 }
 
 const Count = ({ count }: { count: number | undefined }) =>

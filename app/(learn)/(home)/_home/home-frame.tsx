@@ -1,4 +1,4 @@
-/** The two columns of home, the same while they load and when they are there. */
+/** The two columns of home. */
 import type { ReactNode } from 'react';
 
 export function HomeFrame({ aside, children }: { aside: ReactNode; children: ReactNode }) {

@@ -1,4 +1,4 @@
-/** History's head, the same while it loads and when it is there. */
+/** History's head, with its filter by kata. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { catalogue } from '../../../../content/catalogue.ts';

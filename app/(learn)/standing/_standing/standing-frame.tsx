@@ -1,4 +1,4 @@
-/** The two columns of the standing, the same while it loads and when it is there. */
+/** The two columns of the standing. */
 import type { ReactNode } from 'react';
 
 export function StandingFrame({ aside, children }: { aside: ReactNode; children: ReactNode }) {

@@ -1,0 +1,47 @@
+import { someAttempt } from '../prisma/testing/attempt.ts';
+import { signIn } from './harness/account.ts';
+import { expect, test } from './harness/test.ts';
+
+test('without JavaScript, pages can be read and say what needs it', async ({
+  browser,
+  installation,
+  database,
+  account,
+}) => {
+  const context = await browser.newContext({ baseURL: installation.url, javaScriptEnabled: false });
+  const page = await context.newPage();
+
+  await test.step('signing in says so, and offers no form that would do nothing', async () => {
+    await page.goto('/sign-in');
+    await expect(page.locator('main noscript p')).toBeVisible();
+    expect(await page.locator('main noscript p').innerText()).toContain('You need JavaScript to sign in.');
+    await expect(page.getByLabel('Email')).toBeHidden();
+  });
+
+  await signIn(context, installation, account);
+  await someAttempt(database, account.id);
+
+  await test.step('home, standing and history show their content', async () => {
+    const pages = { '/': 'Raft leader election', '/standing': 'Distinctions', '/attempts': 'attempt 1' };
+    for (const [path, words] of Object.entries(pages)) {
+      await page.goto(path);
+      await expect(page.locator('.no-scripts-bar')).toBeVisible();
+      await expect(page.getByRole('main')).toContainText(words);
+    }
+  });
+
+  await test.step('the workbench does not claim that anything is starting', async () => {
+    await page.goto('/katas/logical-clocks');
+    await expect(page.locator('[data-editor]')).toBeVisible();
+    expect(await page.locator('body').innerText()).not.toMatch(/TypeScript starting|is loading/);
+  });
+
+  await test.step('the menu opens on a phone', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/');
+    await page.getByRole('button', { name: 'Menu', exact: true }).click();
+    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Standing' }).click();
+    await expect(page).toHaveURL('/standing');
+  });
+  await context.close();
+});
