@@ -5,7 +5,7 @@ import { findRule } from '../../../../../../content/read-rules.ts';
 import { attemptName } from '../../../../../_ui/attempt/mode-words.ts';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { StandingRing } from '../../../../../_ui/standing/ring.tsx';
-import { count } from '../../../../../_ui/verdict/words.ts';
+import { summarisePassed } from '../../../../../_ui/verdict/words.ts';
 import { passedSentence } from '../../result.ts';
 import type { Passed } from './load-passed.ts';
 
@@ -21,9 +21,9 @@ export function PassedHead({ kata, passed: { pass, verdict, attempts, progress }
           {attemptName(pass.attempt)}. {row && passedSentence(row, attempts)}
         </p>
         <p className="text-ink-2">
-          All {verdict.invariants} rules held in {count(verdict.schedules)} schedules.{' '}
+          {summarisePassed(verdict)}{' '}
           {verdict.bonus.map((rule) => (
-            <Bonus key={rule} kata={kata.slug} rule={rule} word="earned" />
+            <Bonus key={rule} kata={kata.slug} rule={rule} word="held" />
           ))}
           {verdict.bonusViolations.map(({ invariant }) => (
             <Bonus key={invariant} kata={kata.slug} rule={invariant} word="missed" />
@@ -48,7 +48,7 @@ export function PassedHead({ kata, passed: { pass, verdict, attempts, progress }
   );
 }
 
-async function Bonus({ kata, rule, word }: { kata: string; rule: string; word: 'earned' | 'missed' }) {
+async function Bonus({ kata, rule, word }: { kata: string; rule: string; word: 'held' | 'missed' }) {
   const title = (await findRule(kata, rule))?.title ?? rule;
   return (
     <>
