@@ -2,6 +2,7 @@
 /** Asked before an attempt ends: hand in, give up, or go on. */
 import { useId } from 'react';
 import { Button } from '../button.tsx';
+import { RefusalText } from './refusal-text.tsx';
 import { Modal } from '../shell/modal.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';
@@ -32,7 +33,7 @@ export function EndDialog({ standing, practice, passed, ending, refusal, onEnd, 
         </p>
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         <p className="mt-4 flex flex-wrap gap-2">

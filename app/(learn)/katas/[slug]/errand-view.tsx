@@ -2,6 +2,7 @@
 /** One errand's place on the page: nothing yet, on its way, refused, or its outcome. All four in the same spot. */
 import type { ReactNode } from 'react';
 import type { RunState, SubmissionState } from '../../../../grader/contract/progress.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import type { LineLinks } from '../../../_ui/verdict/ending-view.tsx';
 import type { Errand, Followed, Subject } from '../../../_ui/verdict/errand.ts';
@@ -27,7 +28,7 @@ export function ErrandView<State extends SubmissionState | RunState>(props: Erra
       {trouble !== null && (
         <div className={`note mb-4 ${sending.kind === 'reconnected' ? '' : 'note-ochre'}`} role="alert">
           <span>
-            {trouble}
+            <RefusalText message={trouble} />
             <br />
             <Button className="mt-2" onClick={onAgain}>
               Try again

@@ -5,6 +5,7 @@ import { useActionState, useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { requiredKatas } from '../../../../content/required-katas.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { LeftList } from '../../../_ui/attempt/left-list.tsx';
 import { attemptName, extraText, modeNames } from '../../../_ui/attempt/mode-words.ts';
@@ -111,7 +112,7 @@ export function StartPanel({
           </p>
           {refusal && (
             <p className="note note-ochre mt-3" role="alert">
-              {refusal}
+              <RefusalText message={refusal} />
             </p>
           )}
           <LeftList behind={behind} attempts={attempts} />

@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import { makeOwnRecord } from '../../../_server/record/actions.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 
 export function MakeRecord() {
@@ -32,7 +33,7 @@ export function MakeRecord() {
       </Button>
       {refusal && (
         <p role="alert" className="note note-ochre mt-3">
-          {refusal}
+          <RefusalText message={refusal} />
         </p>
       )}
     </>

@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
 import { withdrawOwnRecord } from '../../../_server/record/actions.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
 
@@ -34,7 +35,7 @@ export function WithdrawRecord({ token, onClose }: { token: string; onClose: () 
         </p>
         {refusal && (
           <p role="alert" className="note note-ochre mt-3">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         <p className="mt-4 flex gap-2">

@@ -6,6 +6,7 @@ import { checkSentence, explanationWords } from '../../../../../content/explanat
 import { countSentences, countWords } from '../../../../../content/prose.ts';
 import type { LeisureText } from '../../../../../grader/contract/draft.ts';
 import { submitExplanation } from '../../../../_server/review/actions.ts';
+import { RefusalText } from '../../../../_ui/attempt/refusal-text.tsx';
 import type { ServerDraft } from '../../../../_ui/attempt/local-copy.ts';
 import { OfflineBar } from '../../../../_ui/attempt/offline-bar.tsx';
 import { SavedState } from '../../../../_ui/attempt/saved-state.tsx';
@@ -84,7 +85,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
         </p>
         {work.refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {work.refusal} Your text is still here.
+            <RefusalText message={`${work.refusal} Your text is still here.`} />
           </p>
         )}
         <p className="mt-4 flex items-center gap-3">

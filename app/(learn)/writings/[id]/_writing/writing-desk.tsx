@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { assess, type Mark } from '../../../../../content/rubric.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import type { Reviewed, SelfAssessmentGiven } from '../../../../_server/review/record-review.ts';
+import { RefusalText } from '../../../../_ui/attempt/refusal-text.tsx';
 import type { ServerDraft } from '../../../../_ui/attempt/local-copy.ts';
 import { OfflineBar } from '../../../../_ui/attempt/offline-bar.tsx';
 import { SavedState } from '../../../../_ui/attempt/saved-state.tsx';
@@ -129,7 +130,7 @@ export function WritingDesk({ account, writing, draft: server, name, quoted, onA
             <div className="decide">
               {refusal && (
                 <p className="note note-ochre w-full" role="alert">
-                  {refusal}
+                  <RefusalText message={refusal} />
                 </p>
               )}
               <SavedState kept={kept} leisure="closed" />

@@ -2,6 +2,7 @@
 /** Asked before an attempt ends: hand in, give up, or go on. */
 import { useId } from 'react';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
 import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
 import { Button } from '../../../../../_ui/button.tsx';
 import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
@@ -33,7 +34,7 @@ export function EndAnalysis({ findings, ending, refusal, onEnd, onClose }: EndAn
         {worthSaying.length > 0 && <CheckList findings={worthSaying} />}
         {refusal && (
           <p className="note note-ochre mt-3" role="alert">
-            {refusal}
+            <RefusalText message={refusal} />
           </p>
         )}
         <p className="mt-4 flex flex-wrap gap-2">

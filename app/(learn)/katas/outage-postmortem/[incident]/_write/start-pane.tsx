@@ -6,6 +6,7 @@ import type { Kata } from '../../../../../../content/kata.ts';
 import { compareCopy, postStart } from '../../../../../_server/attempt/actions.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
+import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
 import { LeftList } from '../../../../../_ui/attempt/left-list.tsx';
 import { attemptName, extraText } from '../../../../../_ui/attempt/mode-words.ts';
 import { StartForm } from '../../../../../_ui/attempt/start-form.tsx';
@@ -70,7 +71,7 @@ export function StartPane({ className, kata, attempt, elsewhere, handedIn, count
           </p>
           {refusal && (
             <p className="note note-ochre mt-3" role="alert">
-              {refusal}
+              <RefusalText message={refusal} />
             </p>
           )}
           <LeftList behind={behind} attempts={attempts} />

@@ -7,6 +7,7 @@ import type { Prose } from '../../../../../../grader/contract/draft.ts';
 import { checkQuotation } from '../../../../../_server/publication/actions.ts';
 import { submitRevision } from '../../../../../_server/review/actions.ts';
 import type { WritingDetail } from '../../../../../_server/review/queries.ts';
+import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
 import type { ServerDraft } from '../../../../../_ui/attempt/local-copy.ts';
 import { OfflineBar } from '../../../../../_ui/attempt/offline-bar.tsx';
 import { SavedState } from '../../../../../_ui/attempt/saved-state.tsx';
@@ -151,7 +152,7 @@ export function ReviseDesk({ account, writing, name, draft: server, stored }: Re
             </div>
             {refusal && (
               <p ref={alert} className="note note-ochre mx-auto mt-4 max-w-[41rem]" role="alert">
-                {refusal} Your text is still here.
+                <RefusalText message={`${refusal} Your text is still here.`} />
               </p>
             )}
             {isAnalysis ? (
