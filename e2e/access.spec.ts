@@ -106,7 +106,7 @@ const subjects: [string, string][] = [
   ['/invited/', 'Invitation'],
   ['/password/', 'New password'],
   ['/records/', 'Record'],
-  ['/submissions/', ''],
+  ['/submissions/', clocks],
 ];
 
 /** `pages`: the HTML that somebody got, by address. */

@@ -44,9 +44,10 @@ test('each page of the bar has a key of its own', () => {
   expect(new Set(mainPages.map(({ key }) => key)).size).toBe(mainPages.length);
 });
 
-test('a page of the bar is current on the pages below it, and home on itself alone', () => {
+test('a page of the bar is current on the pages below it, and home on the katas’ pages', () => {
   expect(isWithin('/attempts/0193', '/attempts')).toBe(true);
   expect(isWithin('/attemptsx', '/attempts')).toBe(false);
   expect(isWithin('/', '/')).toBe(true);
+  expect(isWithin('/katas/raft-election/passed', '/')).toBe(true);
   expect(isWithin('/standing', '/')).toBe(false);
 });

@@ -40,7 +40,7 @@ export const teachingPages = ({ instructs, waiting }: Teaching): { title: string
 
 /** The page that one of `mainPages` is, or belongs to. */
 export const isWithin = (path: string, href: string): boolean =>
-  path === href || (href !== '/' && path.startsWith(`${href}/`));
+  path === href || path.startsWith(href === '/' ? '/katas/' : `${href}/`);
 
 /** Everywhere this person can go, in the order in which an empty query lists it. */
 export function destinationsFor(katas: readonly Open[], operator: boolean, teaching: Teaching): Destination[] {

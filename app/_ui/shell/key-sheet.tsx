@@ -10,6 +10,7 @@ import {
   learner,
   reviews,
   rule,
+  solutions,
   verdict,
   viewer,
   workbench,
@@ -18,7 +19,8 @@ import { Modal } from './modal.tsx';
 
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
   const id = useId();
-  const inWorkbench = path.startsWith('/katas/');
+  const afterPass = path.endsWith('/passed');
+  const inWorkbench = path.startsWith('/katas/') && !afterPass;
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[26rem]">
       <div className="p-5">
@@ -27,6 +29,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
         {inWorkbench && <Section title="Workbench" keys={workbench} />}
         {inWorkbench && <Section title="Diagram" keys={diagram} />}
         {(inWorkbench || /^\/submissions\/[^/]+$/.test(path)) && <Section title="Verdict" keys={verdict} />}
+        {afterPass && <Section title="Solutions" keys={solutions} />}
         {path.includes('/executions/') && <Section title="Execution" keys={viewer} />}
         {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
         {path.includes('/rules/') && <Section title="Rule" keys={rule} />}

@@ -23,6 +23,8 @@ export const workbench: readonly KeyHelp[] = [
 
 export const verdict: readonly KeyHelp[] = [{ keys: ['V'], does: 'Step through the failure (outside the editor)' }];
 
+export const solutions: readonly KeyHelp[] = [{ keys: ['[', ']'], does: 'Previous and next solution' }];
+
 export const viewer: readonly KeyHelp[] = [
   { keys: ['←', '→'], does: 'Previous and next event' },
   { keys: ['[', ']'], does: 'Previous and next event on this node' },
