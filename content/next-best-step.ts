@@ -2,7 +2,7 @@
 import { findExplanationTask } from './explanations.ts';
 import type { Kata } from './kata.ts';
 import type { AttemptMode, WritingRecord } from './standing-record.ts';
-import type { NextBestStep, RequirementStanding } from './standing.ts';
+import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
 
 /** A step, and the requirement that it belongs to. */
 export interface RequirementStep {
@@ -88,8 +88,6 @@ function assessArgument({ evidence }: RequirementStanding): NextBestStep | null 
   if (!awaitsWriter(best.argument)) return null;
   return assessStep(best.argument, 'It already counts. Compare it with the key to see what it misses.');
 }
-
-const awaitsWriter = ({ review }: WritingRecord): boolean => review.kind === 'waiting' && review.for === 'writer';
 
 const assessStep = ({ id, kind, kata }: WritingRecord, text: string): NextBestStep => ({
   kind: 'assess',

@@ -236,6 +236,8 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     expect(state(4, one, unread)).toBe('in-review, 1 of 2');
     expect(state(4, unread)).toBe('in-review, 0 of 2');
     expect(requirement(4, one, unread).missing).toBe('One analysis is awaiting review.');
+    const own = { ...unread, review: { kind: 'waiting', for: 'writer' } } as const;
+    expect(requirement(4, one, own).missing).toBe('One analysis is awaiting self-assessment.');
     expect(requirement(4, unread).missing).toBe('Analyse a different incident in a timed attempt.');
   });
   it('one that came back does not count until its revision is accepted, which belongs to the same sitting', () => {

@@ -6,7 +6,7 @@ import type { Kata } from './kata.ts';
 import { nextBestStep } from './next-best-step.ts';
 import { requiredKatas } from './required-katas.ts';
 import type { StandingRecord } from './standing-record.ts';
-import type { Evidence, Requirement, RequirementStanding, Standing } from './standing.ts';
+import { awaited, type Evidence, type Requirement, type RequirementStanding, type Standing } from './standing.ts';
 
 const [clocks, election, payments, postmortem] = [
   'logical-clocks',
@@ -131,7 +131,7 @@ function twoAnalyses(records: readonly StandingRecord[]): RequirementStanding {
     const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
     if (accepted + waiting === 0) return 'Analyse two different incidents, each in a timed attempt.';
     if (accepted + waiting === 1) return 'Analyse a different incident in a timed attempt.';
-    return waiting === 1 ? 'One analysis is awaiting review.' : 'Both analyses are awaiting review.';
+    return `${waiting === 1 ? 'One analysis is' : 'Both analyses are'} awaiting ${awaited(evidence)}.`;
   });
 }
 
@@ -141,7 +141,7 @@ function everyExplanation(records: readonly StandingRecord[], katas: readonly Ka
   const accepted = counted(evidence).length;
   return standing(requirement, [accepted, requirement.katas.length], evidence, () => {
     const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
-    if (left.length === 0) return 'Your written work is awaiting review.';
+    if (left.length === 0) return `Your written work is awaiting ${awaited(evidence)}.`;
     const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
     return `Explain ${new Intl.ListFormat('en-GB').format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
   });

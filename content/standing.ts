@@ -118,3 +118,13 @@ export function countingOf(review: ReviewState): Counting {
       return { kind: 'does-not-count', why: review.kind };
   }
 }
+
+/** No instructor will review it, so its writer has to assess it. */
+export const awaitsWriter = ({ review }: WritingRecord): boolean =>
+  review.kind === 'waiting' && review.for === 'writer';
+
+/** What the waiting prose among `evidence` waits for. */
+export const awaited = (evidence: readonly Evidence[]): 'review' | 'self-assessment' =>
+  evidence.some((one) => one.kind !== 'attempt' && one.counting.kind === 'waits' && !awaitsWriter(one.writing!))
+    ? 'review'
+    : 'self-assessment';

@@ -81,6 +81,8 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await end(2);
   await expect(page.getByRole('main')).toContainText('Bonus missed');
   await takeScreenshots(page, 'passed-payments', expectAccessible);
+  const history = await (await page.request.get('/attempts')).text();
+  expect([history.includes('To assess'), history.includes('Awaiting review')]).toEqual([true, false]);
   await follow(page, 'Assess your argument', /\/writings\//);
   await assess(page);
   await explain(page, 'idempotent-payments');

@@ -1,8 +1,10 @@
 /** A page of a learner's history: attempts and writings, newest first. Pages go on from where the last one ended, so that nothing is shown twice or left out when something is added meanwhile. */
 import { z } from 'zod';
+import { awaitsWriter } from '../../../content/standing.ts';
 import type { Actor } from '../account/actor.ts';
 import { listWritings } from '../review/queries.ts';
 import type { WritingRow } from '../review/queries.ts';
+import { selectRecords } from '../standing/queries.ts';
 import { listHidings } from './hiding.ts';
 import { listAttempts } from './history.ts';
 import type { AttemptCursor, AttemptRow } from './history.ts';
@@ -10,7 +12,9 @@ import { maySeeOldWork } from './policy.ts';
 import type { Hiding } from './policy.ts';
 
 export type HistoryEntry =
-  { kind: 'attempt'; at: Date; attempt: AttemptRow } | { kind: 'writing'; at: Date; writing: WritingRow };
+  | { kind: 'attempt'; at: Date; attempt: AttemptRow }
+  /** `toAssess`: it waits for its writer, because no instructor will review it. */
+  | { kind: 'writing'; at: Date; writing: WritingRow; toAssess: boolean };
 
 export type HistoryPage = {
   entries: HistoryEntry[];
@@ -41,18 +45,25 @@ export async function listHistory(
   { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
 ): Promise<HistoryPage> {
   const before = cursorSchema.safeParse(after).data;
-  const [found, writings, hidings] = await Promise.all([
+  const [found, writings, hidings, { records }] = await Promise.all([
     listAttempts(actor, { kata, before, limit: attempts + 1 }),
     listWritings(actor, { kata }),
     listHidings(actor),
+    selectRecords(actor),
   ]);
+  const toAssess = new Set(records.filter((one) => one.kind !== 'submission' && awaitsWriter(one)).map(({ id }) => id));
   const shown = found.slice(0, attempts);
   const last = found.length > attempts ? shown.at(-1)! : null;
   const entries: HistoryEntry[] = [
     ...shown.map((attempt): HistoryEntry => ({ kind: 'attempt', at: attempt.startedAt, attempt })),
     ...writings
       .filter((writing) => isSeen(hidings, writing) && isWithin(writing.createdAt, before, last))
-      .map((writing): HistoryEntry => ({ kind: 'writing', at: writing.createdAt, writing })),
+      .map((writing): HistoryEntry => ({
+        kind: 'writing',
+        at: writing.createdAt,
+        writing,
+        toAssess: toAssess.has(writing.id),
+      })),
   ];
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),

@@ -1,6 +1,8 @@
 /** How an attempt came out, in two words and a glyph. */
 import { Check, Circle, CircleDot, CircleSlash, Hourglass } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
+import { isGivenUp } from '../../../content/evidence.ts';
+import type { AttemptMode } from '../../../content/standing-record.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { Status, type Tone } from '../status.tsx';
 
@@ -13,24 +15,28 @@ export type AttemptOutcome =
   | 'handed-in'
   | 'nothing-handed-in'
   | 'expired'
-  | 'abandoned';
+  | 'given-up'
+  | 'ended';
 
 /** What of an attempt decides. `passed`: null where no submission passed. `prose`: there is no code to pass. */
 export interface OutcomeFacts {
+  mode: AttemptMode;
   state: { kind: 'open' } | { kind: 'expiring' } | { kind: 'ended'; end: 'handed-in' | 'expired' | 'abandoned' };
   passed: { inTime: boolean } | null;
   submissions: number;
   prose: boolean;
 }
 
-/** A pass within the limit is a pass, however the attempt ended; one in overtime is said to be one. */
-export function outcomeOf({ state, passed, submissions, prose }: OutcomeFacts): AttemptOutcome {
+/** A pass within the limit is a pass unless the attempt was given up; one in overtime is said to be one. */
+export function outcomeOf({ mode, state, passed, submissions, prose }: OutcomeFacts): AttemptOutcome {
   if (state.kind !== 'ended') return state.kind;
+  if (isGivenUp({ mode, end: state.end })) return 'given-up';
   if (passed) return passed.inTime ? 'passed' : 'passed-in-overtime';
   switch (state.end) {
     case 'expired':
+      return 'expired';
     case 'abandoned':
-      return state.end;
+      return 'ended';
     case 'handed-in':
       if (prose) return 'handed-in';
       return submissions > 0 ? 'not-passed' : 'nothing-handed-in';
@@ -46,7 +52,8 @@ export const attemptOutcomes: Record<AttemptOutcome, { tone: Tone; glyph: Lucide
   'handed-in': { tone: 'held', glyph: Check, word: 'Submitted' },
   'nothing-handed-in': { tone: 'none', glyph: Circle, word: 'Nothing submitted' },
   expired: { tone: 'caution', glyph: Hourglass, word: 'Expired' },
-  abandoned: { tone: 'none', glyph: CircleSlash, word: 'Abandoned' },
+  'given-up': { tone: 'none', glyph: CircleSlash, word: 'Given up' },
+  ended: { tone: 'none', glyph: Circle, word: 'Ended' },
 };
 
 export function AttemptOutcomeStatus({ outcome, small }: { outcome: AttemptOutcome; small?: boolean }) {

@@ -5,7 +5,7 @@ import type { ReviewState } from '../../../content/standing-record.ts';
 const reasons: Record<WhyNot, string> = {
   practice: 'practice, not counted',
   overtime: 'in overtime, not counted',
-  'given-up': 'abandoned, not counted',
+  'given-up': 'given up, not counted',
   'not-passed': 'not passed',
   'being-judged': 'being judged',
   'our-fault': 'judge error, no penalty',

@@ -1,6 +1,6 @@
 /** The standing in small, beside the katas. */
 import Link from 'next/link';
-import type { Standing } from '../../../../content/standing.ts';
+import { awaited, type Standing } from '../../../../content/standing.ts';
 import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
 
@@ -25,7 +25,7 @@ export function StandingPanel({ standing, record }: { standing: Standing; record
           {waiting > 0 && (
             <>
               ,<br />
-              {waiting} awaiting review
+              {waiting} awaiting {awaited(requirements.flatMap(({ evidence }) => evidence))}
             </>
           )}
           {(record !== null || met === requirements.length) && (

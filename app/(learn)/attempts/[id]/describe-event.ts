@@ -61,7 +61,8 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
         ...plain,
         id: 'end',
         glyph: { kind: 'ended' },
-        title: event.end === 'abandoned' ? 'Abandoned' : 'Ended',
+        // Only practice has no deadline, and practice is never given up.
+        title: event.end === 'abandoned' && timeline.deadlineAt !== null ? 'Given up' : 'Ended',
       };
   }
 }

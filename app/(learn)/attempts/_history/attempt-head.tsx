@@ -34,7 +34,7 @@ export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: n
           {kata?.title ?? slug}, attempt {number}
         </h1>
         <AttemptOutcomeStatus
-          outcome={outcomeOf({ state, passed, submissions, prose: kata?.languages.length === 0 })}
+          outcome={outcomeOf({ mode, state, passed, submissions, prose: kata?.languages.length === 0 })}
         />
       </div>
       {incident && <p className="text-ink-2">{findIncident(incident)?.title ?? incident}</p>}

@@ -26,7 +26,7 @@ export function EntryCells({ entry, now }: { entry: HistoryEntry; now: number })
   return entry.kind === 'attempt' ? (
     <AttemptCells attempt={entry.attempt} now={now} />
   ) : (
-    <WritingCells writing={entry.writing} />
+    <WritingCells writing={entry.writing} toAssess={entry.toAssess} />
   );
 }
 
@@ -42,7 +42,7 @@ function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
   return (
     <>
       <td>
-        <AttemptOutcomeStatus outcome={outcomeOf({ state, passed, submissions, prose })} small />
+        <AttemptOutcomeStatus outcome={outcomeOf({ mode, state, passed, submissions, prose })} small />
       </td>
       <th scope="row" className="what">
         <Link href={`/attempts/${id}`}>
@@ -93,13 +93,19 @@ const writingNames: Record<Writing['kind'], string> = {
   explanation: 'explanation',
 };
 
-function WritingCells({ writing: { id, kind, kata, incident, state, words } }: { writing: Writing }) {
+function WritingCells({
+  writing: { id, kind, kata, incident, state, words },
+  toAssess,
+}: {
+  writing: Writing;
+  toAssess: boolean;
+}) {
   const { tone, glyph, word } = writingStates[state.kind];
   return (
     <>
       <td>
         <Status tone={tone} glyph={glyph} small>
-          {word}
+          {toAssess ? 'To assess' : word}
         </Status>
       </td>
       <th scope="row" className="what">

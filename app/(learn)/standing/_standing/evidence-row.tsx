@@ -1,16 +1,17 @@
 /** A record as evidence: how it counts, what it is, when and how, how long it took, and what proves it. */
-import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
+import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { arrivalWord } from '../../../../content/arrival.ts';
 import { findKata } from '../../../../content/catalogue.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import type {
-  AnalysisEvidence,
-  AttemptEvidence,
-  Counting,
-  Evidence,
-  ExplanationEvidence,
+import {
+  awaitsWriter,
+  type AnalysisEvidence,
+  type AttemptEvidence,
+  type Counting,
+  type Evidence,
+  type ExplanationEvidence,
 } from '../../../../content/standing.ts';
 import type { WritingRecord } from '../../../../content/standing-record.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
@@ -33,18 +34,22 @@ export function EvidenceRow({ evidence }: { evidence: Evidence }) {
 
 function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   const { attempt, submission, counting, argument } = evidence;
-  const failed = submission.outcome === 'failed' && submission.headline;
+  const givenUp = counting.kind === 'does-not-count' && counting.why === 'given-up';
+  const failed = !givenUp && submission.outcome === 'failed' && submission.headline;
   const details = [
     attempt.mode === 'from-memory' && 'from memory',
     submission.outcome === 'passed' && languageNames[submission.language],
     submission.outcome === 'passed' && arrivalWord(submission.pastedPercent),
-    counting.kind === 'counts' && argument && `${argument.words}-word argument`,
     !failed && reasonWords(evidence),
   ].filter(Boolean);
   return (
     <tr>
       <td>
-        {submission.outcome === 'passed' && counting.kind !== 'counts' ? (
+        {givenUp ? (
+          <Status tone="none" glyph={CircleSlash} small wordHidden>
+            Given up
+          </Status>
+        ) : submission.outcome === 'passed' && counting.kind !== 'counts' ? (
           <Status tone="none" glyph={Check} small wordHidden>
             Passed, not counted
           </Status>
@@ -58,6 +63,12 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
       <td className="detail">
         <Moment ms={submission.at.getTime()} />
         {details.length > 0 && `, ${details.join(', ')}`}
+        {argument && (
+          <>
+            , <Link href={`/writings/${argument.id}`}>{argument.words}-word argument</Link>
+            {awaitsWriter(argument) && ' to assess'}
+          </>
+        )}
         {failed && (
           <>
             ,{' '}

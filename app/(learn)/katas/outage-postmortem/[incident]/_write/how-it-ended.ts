@@ -21,7 +21,7 @@ function handedInSentence(state: WritingState): string {
     case 'incomplete':
       return 'Time ran out. Your analysis was submitted unfinished and won’t be reviewed.';
     case 'waiting':
-      return 'Submitted and awaiting review.';
+      return 'Submitted, but not assessed yet.';
     case 'accepted':
       return 'Accepted.';
     case 'returned':

@@ -1,5 +1,6 @@
 /** An attempt and what belongs to it as a line of the table. Pure. */
 import { arrivalWord } from '../../../../../../../content/arrival.ts';
+import { isGivenUp } from '../../../../../../../content/evidence.ts';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { WritingRecord } from '../../../../../../../content/standing-record.ts';
 import { inTime } from '../../../../../../_server/attempt/state.ts';
@@ -70,7 +71,7 @@ export function lineOf(attempt: SheetAttempt, now: Date): AttemptLine {
 }
 
 function outcomeOfLine(
-  { deadlineAt, end, submissions, writings }: SheetAttempt,
+  { mode, deadlineAt, end, submissions, writings }: SheetAttempt,
   pass: SheetSubmission | undefined,
   prose: boolean,
   now: Date,
@@ -78,13 +79,14 @@ function outcomeOfLine(
   const writing = writings.at(-1);
   if (prose && writing) return { kind: 'prose', review: writing.review.kind };
   const last = submissions.findLast(({ rules }) => rules.length > 0);
-  if (!pass && last && last === submissions.at(-1)) return { kind: 'rules', count: last.rules.length };
+  if (!pass && !isGivenUp({ mode, end }) && last && last === submissions.at(-1))
+    return { kind: 'rules', count: last.rules.length };
   const state =
     end === null
       ? ({ kind: inTime({ deadlineAt }, now) ? 'open' : 'expiring' } as const)
       : ({ kind: 'ended', end } as const);
   const passed = pass ? { inTime: inTime({ deadlineAt }, pass.at) } : null;
-  return { kind: 'attempt', outcome: outcomeOf({ state, passed, submissions: submissions.length, prose }) };
+  return { kind: 'attempt', outcome: outcomeOf({ mode, state, passed, submissions: submissions.length, prose }) };
 }
 
 function submissionMark({ id, usedMs, outcome, rules, pastedPercent }: SheetSubmission, index: number): LineMark {
