@@ -1,10 +1,9 @@
 /** A page of a learner's history: attempts and writings, newest first. Pages go on from where the last one ended, so that nothing is shown twice or left out when something is added meanwhile. */
 import { z } from 'zod';
-import { awaitsWriter } from '../../../content/standing.ts';
 import type { Actor } from '../account/actor.ts';
 import { listWritings } from '../review/queries.ts';
 import type { WritingRow } from '../review/queries.ts';
-import { selectRecords } from '../standing/queries.ts';
+import { standpointOf } from '../review/standpoint.ts';
 import { listHidings } from './hiding.ts';
 import { listAttempts } from './history.ts';
 import type { AttemptCursor, AttemptRow } from './history.ts';
@@ -45,31 +44,32 @@ export async function listHistory(
   { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
 ): Promise<HistoryPage> {
   const before = cursorSchema.safeParse(after).data;
-  const [found, writings, hidings, { records }] = await Promise.all([
+  const [found, writings, hidings] = await Promise.all([
     listAttempts(actor, { kata, before, limit: attempts + 1 }),
     listWritings(actor, { kata }),
     listHidings(actor),
-    selectRecords(actor),
   ]);
-  const toAssess = new Set(records.filter((one) => one.kind !== 'submission' && awaitsWriter(one)).map(({ id }) => id));
   const shown = found.slice(0, attempts);
   const last = found.length > attempts ? shown.at(-1)! : null;
   const entries: HistoryEntry[] = [
     ...shown.map((attempt): HistoryEntry => ({ kind: 'attempt', at: attempt.startedAt, attempt })),
-    ...writings
-      .filter((writing) => isSeen(hidings, writing) && isWithin(writing.createdAt, before, last))
-      .map((writing): HistoryEntry => ({
-        kind: 'writing',
-        at: writing.createdAt,
-        writing,
-        toAssess: toAssess.has(writing.id),
-      })),
+    ...(await Promise.all(
+      writings
+        .filter((writing) => isSeen(hidings, writing) && isWithin(writing.createdAt, before, last))
+        .map((writing) => writingEntry(actor, writing)),
+    )),
   ];
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
     next: last && cursorOf(last),
     hidden: hidings.filter((hiding) => kata === undefined || hiding.kata === kata).map((hiding) => hiding.kata),
   };
+}
+
+async function writingEntry(actor: Actor, writing: WritingRow): Promise<HistoryEntry> {
+  const waits = writing.state.kind === 'waiting';
+  const toAssess = waits && !(await standpointOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
+  return { kind: 'writing', at: writing.createdAt, writing, toAssess };
 }
 
 /** What was written about a kata gives it away as much as what was programmed. */

@@ -23,7 +23,7 @@ it('leads to the drafts of what was given up', () => {
 
 it.each<[WritingState, RegExp]>([
   [{ kind: 'incomplete' }, /won’t be reviewed/],
-  [{ kind: 'waiting' }, /waiting/],
+  [{ kind: 'waiting' }, /not assessed yet/],
   [{ kind: 'returned', review }, /resubmit/],
   [{ kind: 'accepted', review: { ...review, outcome: 'accepted' } }, /Accepted/],
 ])('leads to what was handed in, %j', (state, sentence) => {
