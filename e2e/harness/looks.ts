@@ -52,6 +52,9 @@ async function takeForcedColours(page: Page, name: string): Promise<void> {
 
 /** WCAG 2.2 A and AA as far as a program can tell, with the offending elements in the message. */
 export async function expectAccessible(page: Page): Promise<void> {
+  // A pane that is hidden for lack of room needs a switch that brings it back.
+  if ((await page.locator('.pane-behind').filter({ visible: false }).count()) > 0)
+    await expect(page.locator('.pane-switch:visible')).toHaveCount(1);
   // After a change of colour scheme a button's background fades, and has too little contrast on the way.
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();

@@ -59,9 +59,12 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
               'You aren’t in a cohort, so you assess your own work.'
             ) : may.selfAssess ? (
               <>
-                You aren’t in a cohort, so you assess your own work. Compare your text with the key, line by line. Press{' '}
-                <kbd translate="no">1</kbd> <kbd translate="no">2</kbd> <kbd translate="no">3</kbd> to mark a line as
-                met, partly met or missing. You can only assess this version once.
+                You aren’t in a cohort, so you assess your own work. Compare your text with the key, line by line.{' '}
+                <span className="pointer-coarse:hidden">
+                  Press <kbd translate="no">1</kbd> <kbd translate="no">2</kbd> <kbd translate="no">3</kbd> to mark a
+                  line as met, partly met or missing.
+                </span>{' '}
+                You can only assess this version once.
               </>
             ) : (
               <>
