@@ -1,11 +1,12 @@
 /** Whether what a record of completion says is in the records still. Pure. */
+import { isGivenUp } from '../../../content/evidence.ts';
 import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../content/standing-record.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
 export type EntryCheck =
   /** It is there as it was, and counts as it did. */
   | 'holds'
-  /** It is there, and something about it is not as it was: judged anew, or no longer accepted. */
+  /** It is there, and something about it is not as it was: judged anew, given up, or no longer accepted. */
   | 'differs'
   | 'not-found';
 
@@ -32,6 +33,8 @@ function checkSubmission(
   if (found === undefined) return 'not-found';
   const holds =
     found.outcome === 'passed' &&
+    // A record can be created while the attempt is still open.
+    !isGivenUp(found.attempt) &&
     found.kata === entry.kata &&
     found.attempt.id === entry.attempt.id &&
     found.attempt.mode === entry.attempt.mode &&

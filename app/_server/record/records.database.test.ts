@@ -109,6 +109,17 @@ it('says which entry is no longer as it was, and which is gone', async () => {
   expect(await checks()).toEqual({ holds: false, not: ['differs', 'not-found'] });
 });
 
+it('no longer vouches for a pass whose attempt was given up afterwards', async () => {
+  const actor = await someActor();
+  await complete(actor);
+  const token = await make(actor);
+  await database().attempt.updateMany({
+    where: { accountId: actor.id, kata: 'raft-election' },
+    data: { end: 'abandoned' },
+  });
+  expect(await selectSharedRecord(token, 'there')).toMatchObject({ record: { holds: false } });
+});
+
 it('says how the code arrived, and opens as it was where it was made before that was kept', async () => {
   const actor = await someActor();
   await complete(actor);

@@ -56,6 +56,6 @@ export function EndDialog({ standing, practice, passed, ending, refusal, onEnd, 
 function leavingWords(practice: boolean, passed: boolean): Record<'act' | 'underWay' | 'means', string> {
   if (practice && passed)
     return { act: 'Just end', underWay: 'Ending', means: 'If you just end it, your drafts and your pass are kept.' };
-  const counts = passed ? 'nothing in this attempt counts, not even its pass' : 'the attempt doesn’t count at all';
+  const counts = passed ? 'nothing in this attempt counts, not even its pass' : 'the attempt doesn’t count';
   return { act: 'Give up', underWay: 'Giving up', means: `If you give up, your drafts are kept but ${counts}.` };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { argument, attempt, submission } from '../../../../content/testing/standing-records.ts';
-import { recentEntries } from './recent-entries.ts';
+import { recentEntries, whyNotCounted } from './recent-entries.ts';
 
 test('a burst of submissions takes one line, and leaves room for the attempt’s argument and for older work', () => {
   const [before, now] = [attempt('raft-election', 'timed'), attempt('idempotent-payments', 'timed')];
@@ -16,4 +16,13 @@ test('a burst of submissions takes one line, and leaves room for the attempt’s
 test('six attempts are listed at most', () => {
   const records = Array.from({ length: 9 }, () => submission(attempt('raft-election', 'timed')));
   expect(recentEntries(records)).toHaveLength(6);
+});
+
+test('a pass that was given up says so, and is not remembered beside a later failure', () => {
+  const givenUp = attempt('raft-election', 'timed', { end: 'abandoned' });
+  expect(whyNotCounted(submission(givenUp))).toBe('given up, not counted');
+  expect(whyNotCounted(submission(attempt('raft-election', 'timed')))).toBeNull();
+  expect(recentEntries([submission(givenUp, { outcome: 'failed' }), submission(givenUp)])).toMatchObject([
+    { passedEarlier: false },
+  ]);
 });

@@ -1,5 +1,7 @@
 /** What Recent lists: each text, and each attempt once, however many submissions it had. Pure. */
+import { attemptsOf, isGivenUp } from '../../../../content/evidence.ts';
 import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing-record.ts';
+import { reasonWords } from '../../../_ui/standing/counting-words.ts';
 
 export interface RecentAttempt {
   kind: 'attempt';
@@ -17,8 +19,16 @@ export function recentEntries(records: readonly StandingRecord[]): (RecentAttemp
   return [...groups.values()].slice(0, entriesMax).map((group) => {
     const latest = group[0]!;
     if (latest.kind !== 'submission') return latest;
-    return { kind: 'attempt', latest, submissions: group.length, passedEarlier: !isPass(latest) && group.some(isPass) };
+    return {
+      kind: 'attempt',
+      latest,
+      submissions: group.length,
+      passedEarlier: !isPass(latest) && !isGivenUp(latest.attempt) && group.some(isPass),
+    };
   });
 }
+
+/** "given up, not counted"; null if the pass counts. */
+export const whyNotCounted = (pass: SubmissionRecord): string | null => reasonWords(attemptsOf([pass], pass.kata)[0]!);
 
 const isPass = (record: StandingRecord): boolean => record.kind === 'submission' && record.outcome === 'passed';

@@ -9,7 +9,7 @@ import { Moment } from '../../../_ui/moment.tsx';
 import { OutcomeStatus, outcomes, Status } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { counted } from '../../../_ui/verdict/words.ts';
-import { recentEntries, type RecentAttempt } from './recent-entries.ts';
+import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
 export function Recent({ records }: { records: readonly StandingRecord[] }) {
   return (
@@ -75,8 +75,9 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
   );
 }
 
-function detailOf({ outcome, headline, schedules }: SubmissionRecord): string {
-  if (outcome === 'passed') return `, ${schedules.toLocaleString('en-GB')} schedules`;
+function detailOf(record: SubmissionRecord): string {
+  const { outcome, headline, schedules } = record;
+  if (outcome === 'passed') return `, ${whyNotCounted(record) ?? `${schedules.toLocaleString('en-GB')} schedules`}`;
   return headline && (outcome === 'crashed' || outcome === 'rejected') ? `: ${visibleText(headline)}` : '';
 }
 
