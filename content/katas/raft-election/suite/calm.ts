@@ -61,7 +61,8 @@ export class Calm {
   reached(endedAt: number): string[] {
     const { rule } = this.#liveness;
     const settledMs = this.#watch.settledMs(endedAt);
-    if (settledMs === null) return [];
+    // A lone node elects itself without a message, which shows nothing about a cluster.
+    if (settledMs === null || this.#side.length < 2) return [];
     return settledMs >= watchedMs && rule !== partitionMajorityElects.id ? [rule, leaderStays.id] : [rule];
   }
 

@@ -1,7 +1,9 @@
 /** A verdict's list of rules gives a node no credit for what it never did. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import suite from './index.ts';
+import { leaderElected, leaderStays } from './rules/live.ts';
 
 /** A node that sends nothing. `start` is the body of that method. */
 const silentNode = (start = ''): string => `
@@ -36,4 +38,10 @@ test('a node that never stands for election reaches no rule about candidates or 
 test('a rule that a node broke shortly before it threw is listed as broken', () => {
   const source = silentNode(`this.currentTerm += 1; this.environment.setTimer(10, () => { throw new Error('no'); });`);
   expect(judged(source)).toMatchObject({ kind: 'crashed', 'candidacy-starts-new-term': 'broken' });
+});
+
+test('a node that ignores every message gets no credit for leading a cluster of one', () => {
+  const solution = readFileSync(new URL('../solutions/plain.js', import.meta.url), 'utf8');
+  const rules: Record<string, string> = judged(solution.replace('receive(from, message) {', '$& return;'));
+  for (const id of [leaderElected.id, leaderStays.id]) expect(['broken', 'not-reached']).toContain(rules[id]);
 });
