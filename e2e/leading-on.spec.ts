@@ -76,6 +76,13 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await explain(page, 'raft-election');
 
   await pass('idempotent-payments', correctPayments);
+  await expect(workbench.verdict).toContainText('You still need to finish the argument');
+  await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Without it, a pass doesn’t count');
+  await takeScreenshots(page, 'end-without-argument');
+  await expect(page.locator('.btn-primary:visible')).toHaveText([/^Submit /, 'Keep working']);
+  await dialog.getByRole('button', { name: 'Keep working' }).click();
   await workbench.editor.getByRole('button', { name: 'Argument' }).click();
   await workbench.editor.getByRole('textbox', { name: /Argument/ }).fill(argument);
   await end(2);

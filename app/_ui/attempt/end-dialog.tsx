@@ -12,6 +12,8 @@ interface EndDialogProps {
   standing: string | null;
   practice: boolean;
   passed: boolean;
+  /** Nothing is left to do, so ending is the expected answer. */
+  finished: boolean;
   /** Under way. */
   ending: EndAs | null;
   refusal: string | null;
@@ -19,7 +21,7 @@ interface EndDialogProps {
   onClose(): void;
 }
 
-export function EndDialog({ standing, practice, passed, ending, refusal, onEnd, onClose }: EndDialogProps) {
+export function EndDialog({ standing, practice, passed, finished, ending, refusal, onEnd, onClose }: EndDialogProps) {
   const id = useId();
   const leaving = leavingWords(practice, passed);
   return (
@@ -37,13 +39,13 @@ export function EndDialog({ standing, practice, passed, ending, refusal, onEnd, 
           </p>
         )}
         <p className="mt-4 flex flex-wrap gap-2">
-          <Button look={passed ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
+          <Button look={finished ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
             Keep working
           </Button>
           <Button look="ghost" className="wide:mr-auto" disabled={ending !== null} onClick={() => onEnd('abandoned')}>
             {ending === 'abandoned' ? leaving.underWay : leaving.act}
           </Button>
-          <Button look={passed ? 'primary' : 'plain'} disabled={ending !== null} onClick={() => onEnd('handed-in')}>
+          <Button look={finished ? 'primary' : 'plain'} disabled={ending !== null} onClick={() => onEnd('handed-in')}>
             {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
           </Button>
         </p>

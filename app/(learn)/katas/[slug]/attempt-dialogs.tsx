@@ -12,6 +12,7 @@ import { EndDialog, type EndAs } from '../../../_ui/attempt/end-dialog.tsx';
 import { StartDialog } from '../../../_ui/attempt/start-dialog.tsx';
 import { unsavedWords } from '../../../_ui/attempt/unsaved-words.ts';
 import type { Mode } from '../../../_ui/attempt/sitting.ts';
+import { lacksArgument } from './lacks-argument.ts';
 import type { AttemptInHand } from './use-attempt.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
 
@@ -76,6 +77,7 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
         standing={standingOf(kata, row, solution)}
         practice={attempt.sitting?.mode === 'practice'}
         passed={row?.passed != null}
+        finished={row?.passed != null && !lacksArgument(kata, solution.prose)}
         ending={attempt.ending ?? (isEnd(savingFor) ? savingFor : null)}
         refusal={attempt.refusal}
         onEnd={(as) => void end(as)}
@@ -102,6 +104,8 @@ const isEnd = (errand: EndAs | Mode | null): errand is EndAs => errand === 'hand
 function standingOf(kata: Kata, row: AttemptRow | null, solution: Solution): string {
   const code = row?.passed ? 'This attempt has a passing submission.' : 'This attempt has no passing submission yet.';
   if (kata.prose !== 'argument') return code;
+  const counts =
+    row?.mode === 'practice' ? '' : ' Without it, a pass doesn’t count and you’ll have to repeat the kata.';
   const { kind, message } = checkArgument({ argument: argumentOf(solution.prose) });
-  return `${code} ${kind === 'ready' ? 'Your argument will be submitted too.' : kind === 'too-long' ? message : `Your argument has ${message}.`}`;
+  return `${code} ${kind === 'ready' ? 'Your argument will be submitted too.' : kind === 'too-long' ? message : `Your argument has ${message}.${counts}`}`;
 }

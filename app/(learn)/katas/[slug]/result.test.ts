@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { requirementsOf } from '../../../../content/standard.ts';
-import { attempt, submission } from '../../../../content/testing/standing-records.ts';
+import { argument, attempt, submission } from '../../../../content/testing/standing-records.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import { endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
+import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');
 const minute = 60_000;
@@ -63,6 +63,15 @@ test('a pass says what it does for the standard, if it does anything', () => {
   expect(said('raft-election', 'timed')).toBe('The second requirement is met.');
   expect(said('logical-clocks', 'timed')).toBe('This counts towards the first requirement.');
   expect(said('raft-election', 'practice')).toBeNull();
+});
+
+test('a payments pass that ended without a finished argument says that the kata must be repeated', () => {
+  const sitting = attempt('idempotent-payments', 'timed');
+  const said = (...more: ReturnType<typeof argument>[]) =>
+    argumentSentence(requirementsOf([submission(sitting), ...more]), sitting.id);
+  expect(said()).toMatch(/^This pass doesn’t count.*Pass it again/);
+  expect(said(argument(sitting, { words: 10 }))).toBe(said());
+  expect(said(argument(sitting))).toBeNull();
 });
 
 test('neither practice nor overtime makes a personal best', () => {

@@ -1,6 +1,6 @@
 /** What an attempt has come to, in a sentence. Pure. */
 import { isGivenUp } from '../../../../content/evidence.ts';
-import type { RequirementStanding } from '../../../../content/standing.ts';
+import type { RequirementStanding, WhyNot } from '../../../../content/standing.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { ordinal } from '../../../_ui/attempt/mode-words.ts';
@@ -57,6 +57,24 @@ export function requirementSentence(requirements: readonly RequirementStanding[]
   const name = `${ordinal(served.requirement.number)} requirement`;
   return served.state === 'met' ? `The ${name} is met.` : `This counts towards the ${name}.`;
 }
+
+/** For an attempt that has ended: why its pass does not count, if its argument is the reason. */
+export function argumentSentence(requirements: readonly RequirementStanding[], attempt: string): string | null {
+  const lacking = requirements.find(({ evidence }) =>
+    evidence.some(
+      ({ counting, ...one }) =>
+        one.kind === 'attempt' &&
+        one.attempt.id === attempt &&
+        one.attempt.end !== null &&
+        counting.kind === 'does-not-count' &&
+        argumentFaults.includes(counting.why),
+    ),
+  );
+  if (lacking === undefined) return null;
+  return `This pass doesn’t count, because no finished argument was submitted in time. ${lacking.missing ?? ''}`.trim();
+}
+
+const argumentFaults: readonly WhyNot[] = ['no-argument', 'argument-too-short', 'argument-in-overtime'];
 
 export const hintsSentence = (hints: number): string =>
   hints === 0 ? 'No hints used.' : `${counted(hints, 'hint')} used.`;

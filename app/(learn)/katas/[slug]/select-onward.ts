@@ -5,13 +5,15 @@ import type { Actor } from '../../../_server/account/actor.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { accessToSolutions } from '../../../_server/solution/policy.ts';
 import { selectProgress } from '../../../_server/standing/progress.ts';
-import { requirementSentence } from './result.ts';
+import { argumentSentence, requirementSentence } from './result.ts';
 
 export interface Onward {
   /** One per requirement, for the ring. */
   states: readonly RequirementState[];
   /** What the newest attempt does for its requirement; null if it does not count. */
   achieved: string | null;
+  /** Why its pass does not count, if its argument is the reason. */
+  shortfall: string | null;
   /** Null if the next step is on this very page. */
   step: NextBestStep | null;
   /** Whether the learner may see the kata's solutions. */
@@ -27,6 +29,7 @@ export async function selectOnward(actor: Actor, newest: AttemptRow | undefined)
   return {
     states: standing.requirements.map(({ state }) => state),
     achieved: requirementSentence(standing.requirements, newest.id),
+    shortfall: argumentSentence(standing.requirements, newest.id),
     step: step.kind === 'begin' && step.kata === newest.kata ? null : step,
     solutions,
   };

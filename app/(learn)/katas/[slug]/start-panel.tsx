@@ -89,7 +89,7 @@ export function StartPanel({
           {last && (
             <div className="note mb-4 flex-wrap" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
               <span className="grow">
-                <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)}{' '}
+                <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)} {onward?.shortfall}{' '}
                 {onward?.solutions && (
                   <Link href={`/katas/${kata.slug}/passed#solutions`} prefetch={false}>
                     See other solutions

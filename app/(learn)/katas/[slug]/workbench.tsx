@@ -27,6 +27,7 @@ import type { PaneLayout } from './pane-layout.ts';
 import { PaneSwitch } from './pane-switch.tsx';
 import { Panes, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
+import { lacksArgument } from './lacks-argument.ts';
 import { ResultLine } from './result-line.tsx';
 import type { Onward } from './select-onward.ts';
 import type { ShownSubmission } from './select-shown.ts';
@@ -172,7 +173,7 @@ function Bench({ account, kata, actions, arrivals, ...props }: WorkbenchProps & 
     };
   };
   const row = sitting && (props.attempts.find(({ id }) => id === sitting.id) ?? null);
-  const finished = attempt.phase === 'open' && row?.passed != null;
+  const finished = attempt.phase === 'open' && row?.passed != null && !lacksArgument(kata, solution.prose);
   const doing = {
     runDisabled: !solution.ready || judging.isRunning,
     submitDisabled: !solution.ready || judging.isSubmitting,

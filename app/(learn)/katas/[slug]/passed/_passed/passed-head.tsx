@@ -6,12 +6,13 @@ import { attemptName } from '../../../../../_ui/attempt/mode-words.ts';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { StandingRing } from '../../../../../_ui/standing/ring.tsx';
 import { summarisePassed } from '../../../../../_ui/verdict/words.ts';
-import { passedSentence } from '../../result.ts';
+import { argumentSentence, passedSentence } from '../../result.ts';
 import type { Passed } from './load-passed.ts';
 
 export function PassedHead({ kata, passed: { pass, verdict, attempts, progress } }: { kata: Kata; passed: Passed }) {
   const { standing, read } = progress;
   const row = attempts.find(({ id }) => id === pass.attempt.id);
+  const shortfall = argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.records.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
@@ -44,6 +45,7 @@ export function PassedHead({ kata, passed: { pass, verdict, attempts, progress }
           requirements met
         </p>
       </div>
+      {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}
     </header>
   );
 }
