@@ -74,6 +74,7 @@ test('an attempt that runs out with the browser closed is handed in, and may be 
   await again.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await again.untilReady();
   await expect(again.page.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft submitted$/);
+  await expect(again.verdict.getByRole('link', { name: 'See what comes next' })).toBeVisible();
   await takeScreenshots(again.page, 'attempt-overtime', expectAccessible);
   await again.page.getByRole('banner').getByRole('button', { name: 'Start again' }).click();
   await expect(again.page.getByRole('dialog')).toContainText('This ends overtime.');

@@ -1,10 +1,12 @@
 'use client';
 /** Above the verdict: what the attempt has come to, once it has passed, and what is still to do. */
+import Link from 'next/link';
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/argument.ts';
 import type { Prose } from '../../../../grader/contract/draft.ts';
 import type { SubmissionState } from '../../../../grader/contract/progress.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import { buttonClass } from '../../../_ui/button.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
 import type { Followed } from '../../../_ui/verdict/errand.ts';
 import { passedSentence } from './result.ts';
@@ -55,6 +57,12 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
         {open && check?.kind === 'too-short' && ` You still need to finish the argument (${check.message}).`}
         {open && check?.kind === 'too-long' && ` ${check.message}`}
         {open && (check === null || check.kind === 'ready') && ' End the attempt to see what comes next.'}
+        {onward?.shortfall && ` ${onward.shortfall}`}
+        {row.state.kind === 'ended' && onward?.solutions && (
+          <Link className={buttonClass({}, 'mt-2 flex w-fit')} href={`/katas/${kata.slug}/passed`} prefetch={false}>
+            See what comes next
+          </Link>
+        )}
       </p>
     </div>
   );

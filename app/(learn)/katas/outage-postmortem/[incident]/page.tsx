@@ -9,6 +9,7 @@ import { selectOpenAttempt } from '../../../../_server/attempt/queries.ts';
 import { selectExtraMinutes } from '../../../../_server/extra-time/queries.ts';
 import { isStored } from '../../../../_server/publication/queries.ts';
 import { listWritings } from '../../../../_server/review/queries.ts';
+import { selectNextStep } from '../../../../_server/standing/progress.ts';
 import { readKataTexts } from '../../../../../content/read-kata.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
 import { Markdown } from '../../[slug]/markdown.tsx';
@@ -47,6 +48,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
   const elsewhere = attempt !== null && here === null && attempt.state.kind === 'open' ? attempt : null;
   const attemptsHere = attempts.filter(({ state, incident: of }) => of === incident.slug && state.kind === 'ended');
   const [last] = attemptsHere;
+  const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
   return (
     <AnalysisDesk
       account={actor.id}
@@ -58,6 +60,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       attempts={attemptsHere}
       extraMinutes={extraMinutes}
       handedIn={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
+      step={step?.kind === 'begin' && step.kata === slug ? null : step}
       countsAlready={countsAlready(howFar(incident.slug, writings, null))}
       stored={stored}
       facts={<IncidentFacts incident={incident} />}

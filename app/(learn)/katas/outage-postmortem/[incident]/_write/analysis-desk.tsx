@@ -4,6 +4,7 @@ import { useRouter } from 'next/navigation';
 import { flushSync } from 'react-dom';
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import type { Kata } from '../../../../../../content/kata.ts';
+import type { NextBestStep } from '../../../../../../content/standing.ts';
 import type { AttemptNews } from '../../../../../../grader/contract/attempt-events.ts';
 import { endAttempt, openHint, startAttempt } from '../../../../../_server/attempt/actions.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
@@ -48,6 +49,8 @@ export interface AnalysisDeskProps {
   extraMinutes: number;
   /** What the last of them, or the one whose time ran out, handed in. */
   handedIn: Pick<WritingRow, 'id' | 'state'> | null;
+  /** The standard's next step after an attempt, unless that is another analysis. */
+  step: NextBestStep | null;
   /** Another analysis of this incident would not count. */
   countsAlready: boolean;
   /** The publisher's text is stored, so that quotations can be checked. */
@@ -196,6 +199,7 @@ function Desk({ account, kata, incident, arrivals, ...props }: AnalysisDeskProps
             attempts={props.attempts}
             extraMinutes={props.extraMinutes}
             handedIn={props.handedIn}
+            step={props.step}
             countsAlready={props.countsAlready}
           />
         )}

@@ -13,13 +13,14 @@ import { StartForm } from '../../../../../_ui/attempt/start-form.tsx';
 import { useLeftBehind } from '../../../../../_ui/attempt/use-left-behind.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
+import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
 import type { AttemptInHand } from '../../../[slug]/use-attempt.ts';
 import type { AnalysisDeskProps } from './analysis-desk.tsx';
 import { howItEnded } from './how-it-ended.ts';
 
 interface StartPaneProps extends Pick<
   AnalysisDeskProps,
-  'account' | 'incident' | 'elsewhere' | 'attempts' | 'extraMinutes' | 'handedIn' | 'countsAlready'
+  'account' | 'incident' | 'elsewhere' | 'attempts' | 'extraMinutes' | 'handedIn' | 'step' | 'countsAlready'
 > {
   className: string;
   kata: Kata;
@@ -28,7 +29,7 @@ interface StartPaneProps extends Pick<
 
 export function StartPane({ className, kata, attempt, elsewhere, handedIn, countsAlready, ...props }: StartPaneProps) {
   const { starting, start } = attempt;
-  const { account, incident, attempts, extraMinutes } = props;
+  const { account, incident, attempts, extraMinutes, step } = props;
   const limitMinutes = kata.limitMinutes + extraMinutes;
   const [refused, action] = useActionState(postStart, null);
   const refusal = attempt.refusal ?? refused;
@@ -45,6 +46,7 @@ export function StartPane({ className, kata, attempt, elsewhere, handedIn, count
       <div className="pane-body">
         <div className="mx-auto max-w-[41rem] wide:pt-4">
           {last && <LastAttempt last={last} handedIn={handedIn} />}
+          {step && <NextStepNote step={step} primary={countsAlready} className="mb-4 border-b border-line pb-4" />}
           {elsewhere?.incident && (
             <p className="note mb-4 flex-wrap items-center">
               <span className="grow">
@@ -84,7 +86,7 @@ export function StartPane({ className, kata, attempt, elsewhere, handedIn, count
               <StartForm
                 mode="timed"
                 post={post}
-                look="primary"
+                look={step && countsAlready ? 'plain' : 'primary'}
                 disabled={starting !== null || !mayTime}
                 onStart={() => void start('timed', behind.carry)}
               >
