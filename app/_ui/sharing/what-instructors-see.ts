@@ -28,5 +28,5 @@ export const reachOfSharing = {
   before: 'This includes work from before you joined. The operator of this site sees the same.',
   outside: 'They can export what they see, and may show your counterexamples in class without your name.',
   afterwards:
-    'Once you leave, they see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.',
+    'Once you leave, its instructors see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.',
 } as const;
