@@ -74,6 +74,8 @@ test('vim keys edit and save, leave the workbench’s keys alone, and bring noth
   await keyboard.type('k.');
   await command('w');
   await expect.poll(() => savedSource(database, account.id)).toBe('// smuggled\n// smuggled ok\n   * od ok');
+  await command('g/odd/d');
+  await expect(status).toContainText(':global isn’t supported');
   await command('map Q ismuggled');
   await command('map :z ismuggled');
   await expect(status).toContainText('Only keys can be mapped');

@@ -43,6 +43,10 @@ Vim.defineEx('map', 'map', (vim, { args: [keys, toKeys] = [] }, mode) => {
   else Vim.map(keys, toKeys, mode);
 });
 
+// The library's `:g` throws in Monaco, and would stop halfway at the first line where its command finds nothing.
+for (const name of ['global', 'vglobal'])
+  Vim.defineEx(name, name[0]!, (vim) => vim.openNotification(`:${name} isn’t supported. Try :%s or a macro`));
+
 // These go straight to the model, which knows nothing of the editor's lock.
 for (const name of ['undo', 'redo'] as const) {
   const run = VimMode.commands[name];
