@@ -236,7 +236,7 @@ export default {
     // What its learners hand in is judged by the real judge, and kept as the site keeps it.
     may(demo, judge, '^grader/sim/random[.]ts$', publicContent, keys, mutants, server),
     { from: { path: demo }, to: { path: '^content/katas/outage-postmortem/samples/' } },
-    { from: { path: [prisma, ops], pathNot: test }, to: { dependencyTypes: ['npm'] } },
+    { from: { path: [prisma, ops], pathNot: test }, to: { dependencyTypes: ['npm-dev'] } },
     packages('^ops/unit-progress[.]ts$', 'vitest'),
     packages('^ops/bench-steps/', '@playwright/test'),
     core(prisma, ops),

@@ -82,11 +82,12 @@ function readPackages(file) {
 function agree(top) {
   var manifest = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   return ['dependencies', 'devDependencies'].every(function (kind) {
-    var wanted = manifest[kind];
+    var wanted = manifest[kind] || {};
+    var inLock = top[kind] || {};
     return Object.keys(wanted)
-      .concat(Object.keys(top[kind]))
+      .concat(Object.keys(inLock))
       .every(function (name) {
-        return wanted[name] === top[kind][name];
+        return wanted[name] === inLock[name];
       });
   });
 }
