@@ -1,7 +1,7 @@
 /** What an operator may set, all of it through the environment. docs/operating.md has the same table. */
 import { createHmac } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import { isAbsolute, resolve } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { OperatorError } from './failure.ts';
 
@@ -22,6 +22,13 @@ export interface Settings {
   authSecret: string | undefined;
   /** Sandbox children kept warm by one worker: one per core unless set. */
   judgeChildren: number;
+  /** Where automatic backups go. Absolute. */
+  backupDir: string;
+  /** How many daily backups are kept; 0 makes none. */
+  dailyBackups: number;
+  /** What a request for /metrics must present. `undefined`: only this machine may ask. */
+  metricsToken: string | undefined;
+  logLevel: 'debug' | 'info' | 'warn' | 'error';
 }
 
 const isHttpUrl = (text: string): boolean => /^https?:$/.test(URL.parse(text)?.protocol ?? '');
@@ -31,6 +38,8 @@ const endsAfterHost = (text: string): boolean => {
   return url === null || /^\/+$/.test(url.pathname + url.search + url.hash);
 };
 const isPostgresUrl = (text: string): boolean => /^postgres(ql)?:$/.test(URL.parse(text)?.protocol ?? '');
+
+const absolute = (path: string): string => (isAbsolute(path) ? path : resolve(import.meta.dirname, '..', path));
 
 export const environment = z.object({
   HOST: z.string().default('127.0.0.1'),
@@ -49,6 +58,14 @@ export const environment = z.object({
   TRUST_PROXY: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
   AUTH_SECRET: z.string().min(32, 'must be at least 32 characters').optional(),
   JUDGE_CHILDREN: z.coerce.number('must be a number').int('must be a whole number').min(1, 'must be between 1 and 64').max(64, 'must be between 1 and 64').default(() => Math.min(availableParallelism(), 64)), // prettier-ignore
+  BACKUP_DIR: z.string().optional(),
+  DAILY_BACKUPS: z.coerce
+    .number('must be a number')
+    .int('must be a whole number')
+    .min(0, 'must be 0 or more')
+    .default(7),
+  METRICS_TOKEN: z.string().min(16, 'must be at least 16 characters').optional(),
+  LOG_LEVEL: z.enum(['debug', 'info', 'warn', 'error'], 'must be debug, info, warn or error').default('info'),
 });
 
 /**
@@ -65,16 +82,21 @@ export function readSettings(env: Record<string, string | undefined> = process.e
   const value = parsed.data;
   if (value.DATABASE_URL !== undefined && value.AUTH_SECRET === undefined)
     throw new OperatorError('AUTH_SECRET must be set when DATABASE_URL is set. Use the same value on every machine.');
+  const dataDir = absolute(value.DATA_DIR);
   return {
     host: value.HOST,
     port: value.PORT,
     publicUrl: new URL(value.PUBLIC_URL ?? `http://localhost:${value.PORT}`).href.replace(/[/?#]+$/, ''),
     databaseUrl: value.DATABASE_URL,
-    dataDir: isAbsolute(value.DATA_DIR) ? value.DATA_DIR : resolve(import.meta.dirname, '..', value.DATA_DIR),
+    dataDir,
     signUp: value.SIGN_UP,
     trustProxy: value.TRUST_PROXY === '1',
     authSecret: value.AUTH_SECRET,
     judgeChildren: value.JUDGE_CHILDREN,
+    backupDir: value.BACKUP_DIR === undefined ? join(dataDir, 'backups') : absolute(value.BACKUP_DIR),
+    dailyBackups: value.DAILY_BACKUPS,
+    metricsToken: value.METRICS_TOKEN,
+    logLevel: value.LOG_LEVEL,
   };
 }
 
@@ -110,5 +132,9 @@ export function processEnvironment(
     NEXTAUTH_SECRET: resolved.authSecret,
     NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionKey(resolved.authSecret),
     JUDGE_CHILDREN: String(settings.judgeChildren),
+    BACKUP_DIR: settings.backupDir,
+    DAILY_BACKUPS: String(settings.dailyBackups),
+    METRICS_TOKEN: settings.metricsToken ?? '',
+    LOG_LEVEL: settings.logLevel,
   };
 }

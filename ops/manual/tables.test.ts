@@ -36,6 +36,7 @@ test('the settings table has every setting, with its default', () => {
     ...Object.fromEntries(Object.keys(environment.shape).map((name) => [name, String(defaults[name] ?? 'none')])),
     PUBLIC_URL: readSettings({ PORT: '4321' }).publicUrl.replace('4321', 'PORT'),
     JUDGE_CHILDREN: 'one per core',
+    BACKUP_DIR: readSettings({ DATA_DIR: '/DATA_DIR' }).backupDir.slice(1),
   });
 });
 
