@@ -34,7 +34,7 @@ export async function startInstallation({
   log,
   onProcess,
 }: InstallationOptions): Promise<Installation> {
-  const database = await openDatabase(settings);
+  const database = await openDatabase(settings, log);
   log(`Database: ${database.description}.`);
   const running: Partial<Record<'web' | 'worker', Supervised>> = {};
   const stop = async () => {

@@ -26,6 +26,8 @@ export interface EmbeddedPostgres {
   ended: Promise<string>;
   /** Disconnects everyone, writes a checkpoint and stops; about 100 ms. */
   stop(): Promise<void>;
+  /** Once it has ended: the same cluster on the same port. Never makes a new cluster, even if the old one has vanished. */
+  startAgain(): Promise<EmbeddedPostgres>;
 }
 
 export interface EmbeddedOptions {
@@ -54,7 +56,15 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedP
   await stopOrphan(options.directory);
   const created = !existsSync(options.directory);
   if (created) await initialiseCluster(programs, options);
-  const port = await choosePort(options.port);
+  return run(programs, options, await choosePort(options.port), created);
+}
+
+async function run(
+  programs: Programs,
+  options: EmbeddedOptions,
+  port: number,
+  created: boolean,
+): Promise<EmbeddedPostgres> {
   const server = spawnServer(programs, options.directory, port);
   const ended = new Promise<string>((resolve) => {
     server.once('exit', (code, signal) => resolve(`PostgreSQL exited (${signal ?? `exit code ${code}`})`));
@@ -69,6 +79,7 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedP
       server.stdin!.destroy();
       await ended;
     },
+    startAgain: () => stopOrphan(options.directory).then(() => run(programs, options, port, false)),
   };
 }
 
