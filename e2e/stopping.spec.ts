@@ -37,7 +37,7 @@ for (const [signal, how] of [
 test('a site and a worker on machines of their own stop when npm is interrupted', async ({ installation }) => {
   const env = { DATABASE_URL: installation.databaseUrl, AUTH_SECRET: installation.authSecret };
   const site = runNpm('start:web', { ...env, PORT: String(await choosePort()) });
-  const worker = runNpm('start:worker', env);
+  const worker = runNpm('start:worker', { ...env, AUTH_SECRET: '' });
   const both = [site, worker];
   try {
     await Promise.all(both.map((command) => command.printed(started)));
@@ -45,5 +45,26 @@ test('a site and a worker on machines of their own stop when npm is interrupted'
     await Promise.all(both.map(expectNothingLeft));
   } finally {
     both.forEach((command) => command.clear());
+  }
+});
+
+test('PostgreSQL is restarted when it is killed, and the site goes on without a restart of its own', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'quorum-dojo-stopping-'));
+  const port = await choosePort();
+  const command = runNpm('start', { PORT: String(port), DATA_DIR: dataDir, DATABASE_URL: '' });
+  const status = async (path: string) => (await fetch(`http://127.0.0.1:${port}${path}`)).status;
+  try {
+    await command.printed(started);
+    expect(await status('/api/health')).toBe(200);
+    process.kill(parseInt(readFileSync(join(dataDir, 'postgres/postmaster.pid'), 'utf8'), 10), 'SIGKILL');
+    await command.printed('PostgreSQL is running again.');
+    await expect.poll(() => status('/api/health')).toBe(200);
+    expect(await command.printed(started)).not.toContain('The site exited');
+    command.signal('SIGTERM');
+    await expectNothingLeft(command);
+    expect(endOfPostgres(dataDir)).toBe(1);
+  } finally {
+    command.clear();
+    rmSync(dataDir, { recursive: true, force: true, maxRetries: 5 });
   }
 });

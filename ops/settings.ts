@@ -70,9 +70,9 @@ export const environment = z.object({
 
 /**
  * Reads the settings. An empty variable counts as unset, as in a `.env` file with the value left out.
- * Throws an OperatorError that names the first variable that does not hold.
+ * A machine that runs only a worker signs nothing, and is better off without the secret. Throws an OperatorError that names the first variable that does not hold.
  */
-export function readSettings(env: Record<string, string | undefined> = process.env): Settings {
+export function readSettings(env: Record<string, string | undefined> = process.env, { signs = true } = {}): Settings {
   const given = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== ''));
   const parsed = environment.safeParse(given);
   if (!parsed.success) {
@@ -80,7 +80,7 @@ export function readSettings(env: Record<string, string | undefined> = process.e
     throw new OperatorError(`${issue.path.join('.')} ${issue.message}.`);
   }
   const value = parsed.data;
-  if (value.DATABASE_URL !== undefined && value.AUTH_SECRET === undefined)
+  if (signs && value.DATABASE_URL !== undefined && value.AUTH_SECRET === undefined)
     throw new OperatorError('AUTH_SECRET must be set when DATABASE_URL is set. Use the same value on every machine.');
   const dataDir = absolute(value.DATA_DIR);
   return {

@@ -5,6 +5,7 @@
  *     node ops/start.ts web        the site alone, with DATABASE_URL
  *     node ops/start.ts worker     one worker alone, with DATABASE_URL
  */
+import { commandLine } from '../grader/contract/command-line.ts';
 import { OperatorError, runCommand } from './failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
@@ -16,10 +17,10 @@ const log = (line: string): void => console.log(line);
 async function main(): Promise<void> {
   const stopping = stopSignal();
   const parts = partsOf(process.argv[2]);
-  const settings = readSettings();
+  const settings = readSettings(process.env, { signs: parts.includes('web') });
   if (parts.length === 1 && settings.databaseUrl === undefined)
     throw new OperatorError(
-      `DATABASE_URL must be set to run the ${parts[0]} process on its own; use npm start for the built-in database.`,
+      `DATABASE_URL must be set to run the ${parts[0]} process on its own; use ${commandLine('start')} for the built-in database.`,
     );
   await requireReachable(settings, parts);
   await ensureGenerated(log, stopping);

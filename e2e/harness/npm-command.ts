@@ -1,11 +1,11 @@
 /** An npm script of ours, run as a service manager runs it: one process is started, and that one alone is told to stop. */
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, type SpawnOptions, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 
 export interface NpmCommand {
-  /** Resolves once the command has printed this; rejects, with all that it printed, if it ends before. */
-  printed(text: string): Promise<void>;
+  /** Resolves to all that the command has printed, once this is among it; rejects if it ends before. */
+  printed(text: string): Promise<string>;
   /** Everything that the command has started and that lives, as `number: command line`. */
   processes(): string[];
   /** Signals npm, and nothing else. */
@@ -14,10 +14,12 @@ export interface NpmCommand {
   clear(): void;
 }
 
-export function runNpm(script: string, env: Record<string, string>): NpmCommand {
-  const npm = spawn('npm', ['run', script], {
-    cwd: join(import.meta.dirname, '../..'),
-    env: { ...process.env, ...env },
+export const runNpm = (script: string, env: Record<string, string>): NpmCommand =>
+  runProgram('npm', ['run', script], { cwd: join(import.meta.dirname, '../..'), env: { ...process.env, ...env } });
+
+export function runProgram(program: 'npm' | 'npx', args: string[], options: SpawnOptions): NpmCommand {
+  const npm = spawn(program, args, {
+    ...options,
     // A process group of its own, as a service has: by groups we also find what has lost its parent.
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -36,8 +38,9 @@ export function runNpm(script: string, env: Record<string, string>): NpmCommand 
     async printed(text) {
       while (!output.includes(text)) {
         const over = await Promise.race([once(heard, 'text').then(() => false), ended.then(() => true)]);
-        if (over && !output.includes(text)) throw new Error(`npm run ${script} ended early:\n${output}`);
+        if (over && !output.includes(text)) throw new Error(`${program} ${args.join(' ')} ended early:\n${output}`);
       }
+      return output;
     },
     processes: () => livingProcesses(groups).map(({ pid, command }) => `${pid}: ${command}`),
     signal(signal) {
