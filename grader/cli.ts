@@ -5,11 +5,13 @@ import { catalogue } from '../content/catalogue.ts';
 import { exitCodeOf, exitCodes } from './cli/exit-code.ts';
 import { readSource, whyUnreadable } from './cli/read-source.ts';
 import { verdictText } from './cli/verdict-text.ts';
+import { commandLine } from './contract/command-line.ts';
 import { gradeRequestSchema, seedSchema, type GradeRequest, type Language } from './contract/request.ts';
 import { createJudge } from './judge.ts';
 import { whyNoJudge } from './sandbox/why-no-judge.ts';
 
-const usage = 'Usage: npm run --silent grade -- <kata> <file> [--json] [--seed N] [--schedules N]';
+// Without --silent, npm prints lines of its own before the verdict.
+const usage = `Usage: ${commandLine('grade', '<kata> <file>').replace('npm run', 'npm run --silent')} [--json] [--seed N] [--schedules N]`;
 
 const languages: Record<string, Language> = {
   '.ts': 'typescript',

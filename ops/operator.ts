@@ -11,6 +11,7 @@ import { makeOperator } from '../app/_server/account/operators.ts';
 import { makePasswordLink } from '../app/_server/account/password-link.ts';
 import { restoreAccount } from '../app/_server/account/restore-account.ts';
 import { roleWords } from '../app/_server/account/role-words.ts';
+import { commandLine } from '../grader/contract/command-line.ts';
 import type { Account, PrismaClient } from '../prisma/generated/client.ts';
 import { closeAddresses } from './close-addresses.ts';
 import { readNote } from './data-directory.ts';
@@ -48,7 +49,7 @@ async function main(): Promise<void> {
   const deed = Object.hasOwn(deeds, command) ? deeds[command] : undefined;
   if (rest.length > 0 || (deed ? address === undefined : command !== 'list' || address !== undefined))
     throw new OperatorError(
-      `usage: npm run operator -- list, or npm run operator -- ${Object.keys(deeds).join('|')} EMAIL`,
+      `usage: ${commandLine('operator', 'list')}, or ${commandLine('operator', Object.keys(deeds).join('|'))} EMAIL`,
     );
   const settings = readSettings();
   if (settings.databaseUrl === undefined && readNote(settings.dataDir, 'postgres-password') === undefined)
@@ -76,7 +77,7 @@ async function selectAccount(database: PrismaClient, typed: string): Promise<Acc
   const everybody = await database.account.findMany({ select: { email: true } });
   const close = closeAddresses(email, everybody.map((one) => one.email)); // prettier-ignore
   const advice =
-    close.length > 0 ? `did you mean ${close.join(' or ')}?` : 'npm run operator -- list shows all accounts.';
+    close.length > 0 ? `did you mean ${close.join(' or ')}?` : `${commandLine('operator', 'list')} shows all accounts.`;
   throw new OperatorError(`no account found for ${email}; ${advice}`);
 }
 

@@ -10,6 +10,7 @@
 import { constants, setPriority } from 'node:os';
 import { parseArgs } from 'node:util';
 import { catalogue } from '../content/catalogue.ts';
+import { commandLine } from '../grader/contract/command-line.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { exitWith, OperatorError, runCommand } from './failure.ts';
 import { ensure, prismaClient } from './products.ts';
@@ -63,11 +64,12 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   if (apply && !signal.aborted) for (const { id } of report.gains) if (await addPass(database, id)) added += 1;
   if (json) console.log(JSON.stringify({ ...report, added }, null, 2));
   else if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
-  else if (report.gains.length > 0) console.log('Nothing was changed. To add these passes: npm run regrade -- --apply');
+  else if (report.gains.length > 0)
+    console.log(`Nothing was changed. To add these passes: ${commandLine('regrade', '--apply')}`);
 }
 
 function readFlags(): Flags {
-  const usage = `usage: npm run regrade -- [--apply] [--json] [--kata ${judgedKatas.join('|')}] [--since YYYY-MM-DD]`;
+  const usage = `usage: ${commandLine('regrade', '[--apply]')} [--json] [--kata ${judgedKatas.join('|')}] [--since YYYY-MM-DD]`;
   try {
     const { values } = parseArgs({
       options: {

@@ -6,6 +6,7 @@
  *     npm run seed:demo -- --remove                                 takes all of it away again, and nothing else
  */
 import { parseArgs } from 'node:util';
+import { commandLine } from '../grader/contract/command-line.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { instructorEmail } from './demo/names.ts';
 import { OperatorError, runCommand } from './failure.ts';
@@ -38,8 +39,7 @@ async function main(): Promise<void> {
 }
 
 function readFlags(): Flags {
-  const usage =
-    'usage: npm run seed:demo -- [--learners N] [--submissions N] [--beside], or npm run seed:demo -- --remove';
+  const usage = `usage: ${commandLine('seed:demo', '[--learners N] [--submissions N] [--beside]')}, or ${commandLine('seed:demo', '--remove')}`;
   try {
     const { values } = parseArgs({
       options: {
@@ -74,11 +74,11 @@ async function remove(database: PrismaClient): Promise<void> {
 
 async function seed(database: PrismaClient, flags: Flags, publicUrl: string): Promise<void> {
   if ((await database.account.count({ where: { demo: true } })) > 0)
-    throw new OperatorError('demo data already exists. To remove it: npm run seed:demo -- --remove');
+    throw new OperatorError(`demo data already exists. To remove it: ${commandLine('seed:demo', '--remove')}`);
   const people = await database.account.count();
   if (people > 0 && !flags.beside)
     throw new OperatorError(
-      `this installation already has ${people === 1 ? '1 account' : `${people} accounts`}. To add 2 cohorts and ${flags.learners} learners anyway, marked as demo data: npm run seed:demo -- --beside`,
+      `this installation already has ${people === 1 ? '1 account' : `${people} accounts`}. To add 2 cohorts and ${flags.learners} learners anyway, marked as demo data: ${commandLine('seed:demo', '--beside')}`,
     );
   // Imported late, as the judge takes a second to load.
   const [{ judgeApproaches }, { seedDemo }] = await Promise.all([
@@ -95,7 +95,7 @@ Sign in at ${publicUrl}/sign-in as their instructor:
   Email     ${instructorEmail}
   Password  ${password}
 
-To remove the demo: npm run seed:demo -- --remove`);
+To remove the demo: ${commandLine('seed:demo', '--remove')}`);
 }
 
 await runCommand(main);

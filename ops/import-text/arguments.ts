@@ -1,15 +1,22 @@
 /** The command line of `npm run import-text`. */
 import type { Incident } from '../../content/katas/outage-postmortem/incident.ts';
 import { findIncident, incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { commandLine } from '../../grader/contract/command-line.ts';
 import { closeAddresses } from '../close-addresses.ts';
 import { OperatorError } from '../failure.ts';
 
-export const usage = `usage:
-  npm run import-text                           lists the incidents and what is stored
-  npm run import-text -- INCIDENT FILE [--yes]  stores the file's text; --yes skips any question
-  npm run import-text -- INCIDENT --show        prints the stored text
-  npm run import-text -- INCIDENT --undo        undoes the latest import or removal
-  npm run import-text -- INCIDENT --remove      removes the stored text`;
+const forms = {
+  '': 'lists the incidents and what is stored',
+  'INCIDENT FILE [--yes]': "stores the file's text; --yes skips any question",
+  'INCIDENT --show': 'prints the stored text',
+  'INCIDENT --undo': 'undoes the latest import or removal',
+  'INCIDENT --remove': 'removes the stored text',
+};
+const width = Math.max(...Object.keys(forms).map((args) => commandLine('import-text', args).length));
+
+export const usage = `usage:\n${Object.entries(forms)
+  .map(([args, does]) => `  ${commandLine('import-text', args).padEnd(width)}  ${does}`)
+  .join('\n')}`;
 
 export type Command =
   | { kind: 'help' | 'list' }
@@ -38,5 +45,5 @@ function incidentNamed(typed: string): Incident {
     incidents.map(({ slug }) => slug),
   );
   const guess = close.length > 0 ? ` Did you mean ${close.join(' or ')}?` : '';
-  throw new OperatorError(`unknown incident ${typed}.${guess} List the incidents with npm run import-text.`);
+  throw new OperatorError(`unknown incident ${typed}.${guess} List the incidents with ${commandLine('import-text')}.`);
 }

@@ -4,6 +4,7 @@ import type { Done, Doubted, Import } from '../../app/_server/publication/keep-t
 import { openingOf, type Refused, summaryOf } from '../../app/_server/publication/reading/report.ts';
 import { selectOptionalText } from '../../app/_server/publication/stored-text.ts';
 import { incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { commandLine } from '../../grader/contract/command-line.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { OperatorError } from '../failure.ts';
 import type { Terminal } from './terminal.ts';
@@ -14,7 +15,7 @@ export async function store(database: PrismaClient, given: Omit<Import, 'by'>, t
     if (await overrules(outcome, terminal)) return store(database, { ...given, confirmed: true }, terminal);
     throw new OperatorError('nothing was changed. To store this text anyway, add --yes.');
   }
-  const command = `npm run import-text -- ${given.incident.slug}`;
+  const command = commandLine('import-text', given.incident.slug);
   return `${outcome.message} Quotations from this report will now be checked.
   It begins: ${openingOf(given.report.text)}
   To read it: ${command} --show

@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
+import { commandLine } from '../../../grader/contract/command-line.ts';
 import { ownPath, signInPath } from '../../_server/account/own-path.ts';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { RequestPasswordForm } from '../_enter/request-password-form.tsx';
@@ -26,7 +27,7 @@ export default async function RequestPasswordPage({ searchParams }: Props) {
       <p className="border-t border-line pt-4 text-12 text-ink-3">
         If you’re the operator, run this on the server to get your link:
         <code className="mt-1 block wrap-anywhere text-ink-2" translate="no">
-          npm run operator -- reset-password EMAIL
+          {commandLine('operator', 'reset-password EMAIL')}
         </code>
       </p>
     </EnterPage>
