@@ -219,7 +219,8 @@ export default {
     may(ops, prisma, contract),
     // The start refuses a machine on which the judge cannot load.
     may('^ops/installation[.]ts$', '^grader/sandbox/why-no-judge[.]ts$'),
-    may('^ops/write-rules[.]ts$', '^content/(catalogue|read-rules)[.]ts$'),
+    may('^ops/package/bin[.]cjs$', '^package[.]json$'),
+    may('^ops/(write-rules|katas)[.]ts$', '^content/(catalogue|read-rules)[.]ts$'),
     // A publisher's text comes by a page or by a command, and is read and kept by the same functions.
     may(
       '^ops/import-text/',

@@ -4,6 +4,7 @@
  * machine's own if that has the same major version.
  *
  *     node ops/bootstrap.cjs ops/start.ts [arguments]
+ *     node ops/bootstrap.cjs                               only installs
  *
  * Written in the JavaScript of 2009, so that even a Node far too old gets as far as saying so.
  */
@@ -281,7 +282,7 @@ function install(locked, done) {
   if (!whole) fs.rmSync(modules, { recursive: true, force: true });
   var args = ['install', '--no-save', '--ignore-scripts', '--include=dev', '--include=optional'];
   fetchPinnedNode(function () {
-    npm('Installing packages from the lockfile (one-off, about a minute)', args, '', done);
+    npm('Installing packages from the lockfile (one-off)', args, '', done);
   });
 }
 
@@ -304,6 +305,7 @@ function completeInstall(done) {
 /** Runs the module in place of this process: same terminal, same exit; its death by our death, through the channel that closes. */
 function handOver() {
   var args = process.argv.slice(2);
+  if (args.length === 0) process.exit(0);
   var env = Object.assign({}, process.env, {
     // The tools in .bin start with the first `node` on the path.
     PATH: [path.join(modules, '.bin'), path.dirname(runtime), process.env.PATH].join(path.delimiter),
@@ -326,7 +328,7 @@ function handOver() {
 if (Number(process.versions.node.split('.')[0]) < leastNode)
   fail('Node.js ' + leastNode + ' or newer is required; found ' + process.versions.node + '.');
 var locked = readPackages(path.join(root, 'package-lock.json'));
-if (!locked) fail('cannot read package-lock.json; clone the repository again.');
+if (!locked) fail('cannot read package-lock.json; clone the repository or install the package again.');
 if (!agree(locked[''])) fail('package.json and package-lock.json are out of sync; run npm install and commit both.');
 var pinned = locked['node_modules/node'].version;
 var runtime = ownNodeServes() ? process.execPath : pinnedNode;

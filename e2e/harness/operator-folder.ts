@@ -1,0 +1,60 @@
+/** An empty folder in which an ordinary user installs the package: we ourselves, or `nobody` where the tests run as root. */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { type NpmCommand, runProgram } from './npm-command.ts';
+
+export interface OperatorFolder extends Disposable {
+  /** Where commands run. The user may write here, and everyone may read. */
+  folder: string;
+  /** What the package keeps outside itself. */
+  home: string;
+  run(line: string): Promise<{ code: number | null; stdout: string; stderr: string }>;
+  start(...args: string[]): NpmCommand;
+}
+
+const nobody = { uid: 65_534, gid: 65_534 };
+
+export function openOperatorFolder(): OperatorFolder {
+  const top = mkdtempSync(join(tmpdir(), 'quorum-dojo-operator-'));
+  const folder = join(top, 'class');
+  mkdirSync(folder);
+  chmodSync(top, 0o755);
+  // The machine's own Node and npm, not the project's. If they lie in root's home, only root can run them.
+  const path = process.env.PATH!.split(delimiter).filter((one) => !one.includes('node_modules'));
+  const npm = path.map((one) => join(one, 'npm')).find((file) => existsSync(file))!;
+  const user = process.getuid?.() === 0 && !dirname(npm).startsWith('/root') ? nobody : undefined;
+  if (user) for (const own of [top, folder]) chownSync(own, user.uid, user.gid);
+  const inherited = Object.entries(process.env).filter(([name]) => /proxy|CA_CERTS/i.test(name));
+  const env = {
+    ...Object.fromEntries(inherited),
+    PATH: path.join(delimiter),
+    ...(user ? { HOME: top } : { HOME: process.env.HOME, QUORUM_DOJO_HOME: join(top, '.quorum-dojo') }),
+    npm_config_registry: execFileSync(npm, ['config', 'get', 'registry'], { encoding: 'utf8' }).trim(),
+    npm_config_audit: 'false',
+    npm_config_update_notifier: 'false',
+  } as unknown as NodeJS.ProcessEnv;
+  const options = { cwd: folder, env, ...user };
+  const started: NpmCommand[] = [];
+
+  return {
+    folder,
+    home: join(top, '.quorum-dojo'),
+    async run(line) {
+      const child = spawn('sh', ['-c', line], { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
+      const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
+      return { code, stdout, stderr };
+    },
+    start(...args) {
+      started.push(runProgram('npx', ['quorum-dojo', 'start', ...args], options));
+      return started.at(-1)!;
+    },
+    [Symbol.dispose]() {
+      for (const command of started) command.clear();
+      rmSync(top, { recursive: true, force: true, maxRetries: 5 });
+    },
+  };
+}

@@ -1,0 +1,75 @@
+/** The package, from an empty folder to its second release. It installs its libraries from the registry, as it does for an operator. */
+import { execFile } from 'node:child_process';
+import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { catalogue } from '../content/catalogue.ts';
+import { choosePort } from '../prisma/free-port.ts';
+import { openOperatorFolder } from './harness/operator-folder.ts';
+import { correct } from './harness/sources.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+const root = join(import.meta.dirname, '..');
+const started = 'Ctrl-C stops everything.';
+
+test('an operator installs the package, grades, starts, upgrades and finds the data again', async ({ browser }) => {
+  using operator = openOperatorFolder();
+  const { folder, home } = operator;
+  const succeed = async (line: string): Promise<string> => {
+    const { code, stdout, stderr } = await operator.run(line);
+    expect(code, `${line}\n${stdout}${stderr}`).toBe(0);
+    return stdout;
+  };
+  const port = String(await choosePort());
+  await promisify(execFile)('npm', ['run', 'package', '--', folder], { cwd: root });
+  await succeed('npm install ./quorum-dojo-*.tgz');
+  expect(await succeed('npx quorum-dojo')).toMatch(/start .*\n +grade KATA FILE/);
+
+  await test.step('grade judges every kata without the site', async () => {
+    for (const { slug } of catalogue.filter(({ languages }) => languages.length > 0)) {
+      copyFileSync(join(root, 'content/katas', slug, 'starter.ts'), join(folder, 'starter.ts'));
+      const { code, stdout } = await operator.run(`npx quorum-dojo grade ${slug} starter.ts --json --schedules 20`);
+      expect([code, JSON.parse(stdout).kata]).toEqual([1, slug]);
+    }
+    copyFileSync(join(root, 'content/katas/raft-election/solutions/roles.ts'), join(folder, 'my-node.ts'));
+    expect(await succeed('npx quorum-dojo grade raft-election my-node.ts')).toContain('Passed');
+    const copies = readdirSync(join(home, 'programs'));
+    expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
+    expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
+  });
+
+  const page = await browser.newPage({ baseURL: `http://localhost:${port}` });
+  const workbench = new Workbench(page);
+  await test.step('start runs the site that the package brought', async () => {
+    const site = operator.start('--port', port);
+    const output = await site.printed(started);
+    expect(output).not.toContain('Building the site');
+    await page.goto(/http\S+set-up\S+/.exec(output)![0]);
+    await page.getByLabel('Name').fill('Barbara Operator');
+    await page.getByLabel('Email').fill('barbara@example.test');
+    await page.getByLabel('Password', { exact: true }).fill('correct horse battery staple');
+    await page.keyboard.press('Enter');
+    await page.getByRole('link', { name: 'Lamport and vector clocks', exact: true }).click();
+    await workbench.begin('practice');
+    await workbench.judge(correct, 'passed');
+    await page.goto('about:blank');
+    site.signal('SIGTERM');
+    await expect.poll(() => site.processes(), { timeout: 60_000 }).toEqual([]);
+  });
+
+  await test.step('a new release opens the same data', async () => {
+    await succeed('tar -xzf quorum-dojo-*.tgz && cd package && npm pkg set version=9.9.9');
+    await succeed('tar -cf next.tar package');
+    rmSync(join(folder, 'node_modules'), { recursive: true });
+    await succeed('npm install ./next.tar');
+    expect(await succeed('npx quorum-dojo --version')).toBe('9.9.9\n');
+    const output = await operator.start('--port', port).printed(started);
+    expect(output).toContain('Setting up this release');
+    expect(output).not.toContain('set-up?token');
+    await page.goto('/attempts');
+    await expect(page.getByRole('button', { name: 'account menu for Barbara Operator' })).toBeVisible();
+    await expect(page.getByRole('main')).toContainText('Passed');
+  });
+  await page.close();
+});

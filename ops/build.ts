@@ -1,0 +1,8 @@
+/** Makes everything that a first start would, and starts nothing: for an image that is built once and run many times. */
+import { runCommand } from './failure.ts';
+import { ensure, ensureGenerated, site } from './products.ts';
+
+await runCommand(async () => {
+  await ensureGenerated(console.log);
+  await ensure(site(), console.log);
+});

@@ -1,0 +1,43 @@
+#!/usr/bin/env node
+/**
+ * `npx quorum-dojo`. Like everything in this folder it runs on whatever Node the machine has, from 18 on, and imports no library.
+ * It readies a working copy of the package (copies.cjs) and hands over to the bootstrap there, as an npm script does in a checkout.
+ */
+'use strict';
+const { homedir } = require('node:os');
+const { join, resolve } = require('node:path');
+const { version } = require('../../package.json');
+const { help, readCommand } = require('./commands.cjs');
+const { readyCopy } = require('./copies.cjs');
+
+const home = resolve(process.env.QUORUM_DOJO_HOME || join(homedir(), '.quorum-dojo'));
+
+async function main() {
+  const command = readCommand(process.argv.slice(2), { env: process.env, cwd: process.cwd(), home });
+  switch (command.kind) {
+    case 'help':
+      return console.log(help(version, home));
+    case 'version':
+      return console.log(version);
+    case 'mistake':
+      console.error(`quorum-dojo: ${command.message}`);
+      return void (process.exitCode = 2);
+    case 'run': {
+      const parent = process.ppid;
+      const copy = await readyCopy(resolve(__dirname, '../..'), join(home, 'programs'), command.needs);
+      // npx leaves a shell between itself and us, which passes no signal on. From here on the bootstrap watches for its end.
+      if (process.env.npm_lifecycle_event && process.ppid !== parent) return void (process.exitCode = 143);
+      Object.assign(process.env, command.env);
+      const bootstrap = join(copy, 'ops/bootstrap.cjs');
+      process.argv.splice(1, Infinity, bootstrap, ...command.args);
+      require(bootstrap);
+    }
+  }
+}
+
+main().catch((error) => {
+  const advice = error.syscall ? `; check ${home}, or set QUORUM_DOJO_HOME to a folder that you can write to.` : '';
+  if (error.message) console.error(`quorum-dojo: ${error.message}${advice}`);
+  // To a caller of grade, 1 would mean that the solution is wrong.
+  process.exitCode = error.exitCode > 128 ? error.exitCode : process.argv[2] === 'grade' ? 70 : 1;
+});
