@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 // Several builds can stand side by side, such as that of the browser tests. Next rewrites the tsconfig.json that it is given, to
@@ -6,7 +6,10 @@ import { join } from 'node:path';
 const distDir = process.env.NEXT_DIST_DIR ?? '.next';
 const tsconfigPath = `${distDir}.tsconfig.json`;
 const include = ['**/*.ts', '**/*.tsx', `${distDir}/types/**/*.ts`, `${distDir}/dev/types/**/*.ts`];
-writeFileSync(join(import.meta.dirname, tsconfigPath), JSON.stringify({ extends: './tsconfig.json', include }));
+const tsconfigFile = join(import.meta.dirname, tsconfigPath);
+const tsconfig = JSON.stringify({ extends: './tsconfig.json', include });
+// A running site reads this file, too, and may have no right to write here.
+if (!existsSync(tsconfigFile) || readFileSync(tsconfigFile, 'utf8') !== tsconfig) writeFileSync(tsconfigFile, tsconfig);
 
 /** @type {import('next').NextConfig} */
 export default {

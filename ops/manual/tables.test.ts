@@ -72,7 +72,7 @@ test('the quotas and the grace period are those that the site enforces', () => {
 test('nginx lets through the largest report that the site accepts', () => {
   const size = fileLimitBytes / 2 ** 20;
   expect(textOf('docs/reviewing.md')).toContain(`up to ${size} MB`);
-  for (const page of ['docs/operating.md', 'docs/troubleshooting.md'])
+  for (const page of ['ops/deploy/nginx.conf', 'docs/troubleshooting.md'])
     expect(captures(textOf(page), /client_max_body_size (\w+)/g)).toEqual([`${size}m`]);
 });
 

@@ -1,0 +1,20 @@
+# One image for the site and for workers. docs/operating.md explains it; compose.yaml runs it.
+FROM node:24-bookworm-slim
+WORKDIR /opt/quorum-dojo
+
+# The libraries get a layer of their own, which stays cached until the lockfile changes.
+COPY package.json package-lock.json ./
+COPY ops/bootstrap.cjs ops/
+RUN node ops/bootstrap.cjs && npm cache clean --force
+
+COPY . .
+RUN node ops/bootstrap.cjs ops/build.ts && rm -rf .next/cache && install -d -o node -g node -m 700 /data
+
+ENV HOST=0.0.0.0 DATA_DIR=/data
+VOLUME /data
+EXPOSE 3000
+# The programs belong to root, so the site cannot change them.
+USER node
+HEALTHCHECK --start-period=60s CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT || 3000}/api/health`).then((answer) => process.exit(answer.ok ? 0 : 1))"]
+# Without arguments: the site, a worker and the built-in PostgreSQL. Or one of: web, worker.
+ENTRYPOINT ["node", "ops/bootstrap.cjs", "ops/start.ts"]

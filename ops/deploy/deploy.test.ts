@@ -1,0 +1,35 @@
+/** The files for service managers and proxies, compared with what they run. No test here has their engines. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { captures, root } from '../manual/testing/pages.ts';
+import { environment, readSettings } from '../settings.ts';
+
+const read = (file: string) => readFileSync(join(root, file), 'utf8');
+
+test('the image builds and starts modules that exist', () => {
+  const modules = captures(read('Dockerfile'), /\b(ops\/[\w-]+\.\w+)/g);
+  expect(modules).toContain('ops/start.ts');
+  expect(modules.filter((module) => !existsSync(join(root, module)))).toEqual([]);
+});
+
+test('the compose file passes on every setting but those that the image fixes, and no unknown one', () => {
+  const passed = captures(read('compose.yaml'), /^ +([A-Z_]+): /gm).filter((name) => !name.startsWith('POSTGRES_'));
+  expect([...passed, 'HOST', 'PORT', 'DATA_DIR'].toSorted()).toEqual(Object.keys(environment.shape).toSorted());
+});
+
+test('neither data nor secrets get into an image', () => {
+  expect(read('.dockerignore').split('\n')).toEqual(expect.arrayContaining(['.data*', '.env*', '.git']));
+});
+
+test('the unit starts the package’s command', () => {
+  const [command] = Object.keys(JSON.parse(read('package.json')).bin);
+  expect(read('ops/deploy/quorum-dojo.service')).toMatch(new RegExp(`^ExecStart=.*/\\.bin/${command} start$`, 'm'));
+});
+
+test('nginx passes requests to where the site listens by default', () => {
+  const { host, port } = readSettings({});
+  expect(new Set(captures(read('ops/deploy/nginx.conf'), /proxy_pass (\S+);/g))).toEqual(
+    new Set([`http://${host}:${port}`]),
+  );
+});
