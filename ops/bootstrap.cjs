@@ -286,7 +286,24 @@ function install(locked, done) {
   });
 }
 
+/** Puts the Node that was fetched first where its package's install script would put the same file, after fetching it again. */
+function adoptEarlyNode() {
+  if (!nodeRuns(earlyNode, pinned)) return;
+  var link = path.join(modules, '.bin', 'node');
+  try {
+    fs.mkdirSync(path.dirname(pinnedNode), { recursive: true });
+    fs.mkdirSync(path.dirname(link), { recursive: true });
+    fs.rmSync(link, { force: true });
+    fs.symlinkSync(path.relative(path.dirname(link), pinnedNode), link);
+    fs.renameSync(earlyNode, pinnedNode);
+    fs.rmSync(early, { recursive: true, force: true });
+  } catch (error) {
+    // node_modules is on another file system: the script does it.
+  }
+}
+
 function completeInstall(done) {
+  adoptEarlyNode();
   var names = incompletePackages();
   if (names.length === 0) return done();
   var withNode = names[0] === 'node';
