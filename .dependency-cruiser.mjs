@@ -216,6 +216,9 @@ export default {
 
     // Operations.
     may(prisma, '^ops/failure[.]ts$', '^grader/contract/queue[.]ts$'),
+    may('^prisma/embedded-version[.]ts$', '^grader/contract/command-line[.]ts$'),
+    // Migrating by hand backs up to the same folder as a start.
+    may('^prisma/migrate[.]ts$', '^ops/settings[.]ts$'),
     may(ops, prisma, contract),
     // The start refuses a machine on which the judge cannot load.
     may('^ops/installation[.]ts$', '^grader/sandbox/why-no-judge[.]ts$'),

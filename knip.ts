@@ -20,7 +20,7 @@ export default {
     'content/testing/print-mutant.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{build,katas,package}.ts',
+    'ops/{backup,build,katas,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',

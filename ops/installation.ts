@@ -2,6 +2,8 @@
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { tryPort } from '../prisma/free-port.ts';
 import { applyMigrations, requireDatabase } from '../prisma/migrate.ts';
+import { startDailyBackups } from './backup/daily.ts';
+import { precautions } from './backup/precautions.ts';
 import { writeNote } from './data-directory.ts';
 import { openDatabase } from './database.ts';
 import { OperatorError } from './failure.ts';
@@ -37,12 +39,13 @@ export async function startInstallation({
   const database = await openDatabase(settings, log);
   log(`Database: ${database.description}.`);
   const running: Partial<Record<'web' | 'worker', Supervised>> = {};
+  let backups: { stop(): Promise<void> } | undefined;
   const stop = async () => {
-    await Promise.all([running.web?.stop(), running.worker?.stop()]);
+    await Promise.all([running.web?.stop(), running.worker?.stop(), backups?.stop()]);
     await database.close();
   };
   try {
-    const applied = await applyMigrations(database.url);
+    const applied = await applyMigrations(database.url, precautions(settings, log));
     if (applied.length > 0) log(`Applied ${applied.length} ${applied.length === 1 ? 'migration' : 'migrations'}.`);
     const ours = processEnvironment(settings, {
       databaseUrl: database.url,
@@ -69,6 +72,7 @@ export async function startInstallation({
     if (parts.includes('web')) await begin('web', 'The site', 'ops/web.ts', env).ready;
     // For commands that print links to the site (operator.ts). With a database of the operator's there may be no data directory.
     if (parts.includes('web') && database.builtIn) writeNote(settings.dataDir, 'site-address', settings.publicUrl);
+    if (parts.includes('web')) backups = startDailyBackups({ settings, databaseUrl: database.url, log });
     const { url: databaseUrl, authSecret, ended: failed } = database;
     return { databaseUrl, authSecret, failed, stop };
   } catch (error) {

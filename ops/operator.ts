@@ -17,7 +17,7 @@ import { closeAddresses } from './close-addresses.ts';
 import { readNote } from './data-directory.ts';
 import { OperatorError, runCommand } from './failure.ts';
 import { ensure, prismaClient } from './products.ts';
-import { withDatabase } from './reach-database.ts';
+import { withExistingDatabase } from './reach-database.ts';
 import { readSettings, type Settings } from './settings.ts';
 import { stopSignal } from './stop-signal.ts';
 
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
   // Imported late: it needs the generated client.
   const { createPrisma } = await import('../prisma/client.ts');
-  await withDatabase(settings, async (databaseUrl) => {
+  await withExistingDatabase(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);
     try {
       if (deed === undefined) await list(database);

@@ -14,7 +14,7 @@ import { commandLine } from '../grader/contract/command-line.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { exitWith, OperatorError, runCommand } from './failure.ts';
 import { ensure, prismaClient } from './products.ts';
-import { withDatabase } from './reach-database.ts';
+import { withExistingDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';
 import { stopSignal } from './stop-signal.ts';
 
@@ -35,7 +35,7 @@ async function main(): Promise<void> {
   await ensure(prismaClient, log, signal);
   // Imported late: it needs the generated client.
   const { createPrisma } = await import('../prisma/client.ts');
-  await withDatabase(settings, async (databaseUrl) => {
+  await withExistingDatabase(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);
     try {
       await requireTable(database);

@@ -11,7 +11,7 @@ import type { PrismaClient } from '../prisma/generated/client.ts';
 import { instructorEmail } from './demo/names.ts';
 import { OperatorError, runCommand } from './failure.ts';
 import { ensure, prismaClient } from './products.ts';
-import { withDatabase } from './reach-database.ts';
+import { withDatabase, withExistingDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';
 import { stopSignal } from './stop-signal.ts';
 
@@ -28,7 +28,7 @@ async function main(): Promise<void> {
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
   // Imported late: it needs the generated client.
   const { createPrisma } = await import('../prisma/client.ts');
-  await withDatabase(settings, async (databaseUrl) => {
+  await (flags.remove ? withExistingDatabase : withDatabase)(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);
     try {
       await (flags.remove ? remove(database) : seed(database, flags, settings.publicUrl));

@@ -13,6 +13,7 @@ import {
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { OperatorError } from '../ops/failure.ts';
+import { programsOfOtherMajor } from './embedded-version.ts';
 
 interface User {
   uid: number;
@@ -36,6 +37,7 @@ const sharedFolder = '/var/lib/quorum-dojo';
 /** Finds the server's programs for this machine and whom to run them as on this data directory, which need not exist yet. */
 export function findPrograms(directory: string): Programs {
   const package_ = findPackage();
+  const other = programsOfOtherMajor(directory, package_.version);
   const user = process.getuid?.() === 0 ? serverUser(directory) : undefined;
   const environment = {
     PATH: process.env.PATH ?? '/usr/bin:/bin',
@@ -58,8 +60,12 @@ export function findPrograms(directory: string): Programs {
         `the built-in PostgreSQL does not run on this machine (${complaint.trim()}); set DATABASE_URL to use your own server.`,
       );
   };
-  let native = package_.native;
-  if (user && works(native) !== undefined) native = copyForEveryone(package_, requireWorking);
+  let native = other === undefined ? package_.native : dirname(other);
+  if (user && works(native) !== undefined) {
+    if (other !== undefined)
+      throw new OperatorError(`the database’s user (uid ${user.uid}) cannot run ${other}/postgres; install it where every user can.`);
+    native = copyForEveryone(package_, requireWorking);
+  }
   requireWorking(native);
   return {
     postgres: join(native, 'bin/postgres'),

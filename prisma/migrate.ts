@@ -6,31 +6,31 @@
  *     node prisma/migrate.ts check         exits 1 where schema.prisma and the migrations disagree
  */
 import { readFile } from 'node:fs/promises';
-import pg from 'pg';
 import { OperatorError, runCommand } from '../ops/failure.ts';
+import { readSettings } from '../ops/settings.ts';
+import { beforeMigrating, type Precautions } from './before-migrating.ts';
+import { withConnection } from './connect.ts';
 import { withScratchPostgres } from './embedded.ts';
 import { installQueues } from './install-queues.ts';
 import { readMigrations, schemaFile, writeMigration } from './migration-files.ts';
 import { differenceSql, noFilter, withSchemaEngine } from './schema-engine.ts';
+import { migrationLock } from './schema-version.ts';
 
-/** Any constant: two starters that share a database take turns on it. */
-const migrationLock = 7_243_119;
-
-/** Applies the missing migrations, installs the queues, and returns the names of what was applied. Safe to call from many machines at once. */
-export async function applyMigrations(databaseUrl: string): Promise<string[]> {
-  const lock = await connect(databaseUrl);
-  try {
+/**
+ * Backs up if there is anything to lose, applies the missing migrations, installs the queues, and returns the names of what was applied.
+ * Safe to call from many machines at once. `precautions` is `null` only for a database that was made a moment ago.
+ */
+export const applyMigrations = (databaseUrl: string, precautions: Precautions | null): Promise<string[]> =>
+  withConnection(databaseUrl, async (lock) => {
     await lock.query('select pg_advisory_lock($1)', [migrationLock]);
+    if (precautions) await beforeMigrating(lock, databaseUrl, precautions);
     const migrationsList = await readMigrations();
     const applied = await withSchemaEngine(databaseUrl, (engine) =>
       engine.applyMigrations({ migrationsList, filters: noFilter }),
     );
     await installQueues(databaseUrl);
     return applied.appliedMigrationNames;
-  } finally {
-    await lock.end();
-  }
-}
+  });
 
 /** SQL that a schema, schema.prisma unless given, has and the migrations have not; `''` where they agree. Compared in a database made for the purpose. */
 export const pendingSql = (given?: string): Promise<string> =>
@@ -41,21 +41,7 @@ export const pendingSql = (given?: string): Promise<string> =>
   });
 
 /** Throws an OperatorError, which names neither user nor password, where the database cannot be reached. */
-export async function requireDatabase(databaseUrl: string): Promise<void> {
-  await (await connect(databaseUrl)).end();
-}
-
-async function connect(databaseUrl: string): Promise<pg.Client> {
-  const client = new pg.Client({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
-  try {
-    await client.connect();
-    return client;
-  } catch (error) {
-    const { host, pathname } = new URL(databaseUrl);
-    const reason = String(error instanceof AggregateError ? error.errors[0] : error).replace(/^\w*Error: /, '');
-    throw new OperatorError(`cannot connect to the database at ${host}${pathname}: ${reason}.`);
-  }
-}
+export const requireDatabase = (databaseUrl: string): Promise<void> => withConnection(databaseUrl, async () => {});
 
 async function main(): Promise<void> {
   const [command, label] = process.argv.slice(2);
@@ -66,7 +52,9 @@ async function main(): Promise<void> {
         throw new OperatorError(
           'DATABASE_URL must be set to migrate a database; `npm start` migrates the built-in one.',
         );
-      const applied = await applyMigrations(databaseUrl);
+      // Not all settings: migrating needs no AUTH_SECRET.
+      const { backupDir } = readSettings({ DATA_DIR: process.env.DATA_DIR, BACKUP_DIR: process.env.BACKUP_DIR });
+      const applied = await applyMigrations(databaseUrl, { backupDir, authSecret: null, log: console.log });
       console.log(applied.length > 0 ? `Applied ${applied.join(', ')}.` : 'No migrations to apply.');
       return;
     }
@@ -76,7 +64,7 @@ async function main(): Promise<void> {
       if (sql === '') console.log('schema.prisma and the migrations are in sync; nothing to write.');
       else
         console.log(
-          `Wrote prisma/migrations/${await writeMigration(label, sql, new Date())}. Review it before applying it.`,
+          `Wrote prisma/migrations/${await writeMigration(label, sql, new Date())}. Review it, and say what it does in prisma/migration-purposes.ts.`,
         );
       return;
     }

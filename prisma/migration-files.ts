@@ -5,20 +5,27 @@ import type { MigrationList } from '@prisma/schema-engine-wasm';
 export const schemaFile = join(import.meta.dirname, 'schema.prisma');
 const folder = join(import.meta.dirname, 'migrations');
 
-/** The migrations in the order of their names, which begin with a time stamp. */
-export async function readMigrations(): Promise<MigrationList> {
+/** In order: each begins with a time stamp. */
+export async function migrationNames(): Promise<string[]> {
   const entries = await readdir(folder, { withFileTypes: true });
-  const names = entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
+  return entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : [])).sort();
+}
+
+export const readMigrationSql = (name: string): Promise<string> => readFile(join(folder, name, 'migration.sql'), 'utf8');
+
+/** The migrations as Prisma's engine takes them. */
+export async function readMigrations(): Promise<MigrationList> {
+  const names = await migrationNames();
   return {
     baseDir: folder,
     lockfile: { path: './migration_lock.toml', content: 'provider = "postgresql"\n' },
     shadowDbInitScript: '',
     migrationDirectories: await Promise.all(
-      names.sort().map(async (name) => ({
+      names.map(async (name) => ({
         path: name,
         migrationFile: {
           path: 'migration.sql',
-          content: { tag: 'ok' as const, value: await readFile(join(folder, name, 'migration.sql'), 'utf8') },
+          content: { tag: 'ok' as const, value: await readMigrationSql(name) },
         },
       })),
     ),

@@ -8,7 +8,7 @@ import { withScratchPostgres } from '../embedded.ts';
 import { applyMigrations } from '../migrate.ts';
 
 await withScratchPostgres(async (databaseUrl) => {
-  await applyMigrations(databaseUrl);
+  await applyMigrations(databaseUrl, null);
   console.log(databaseUrl);
   await once(process.stdin.resume(), 'end');
 });

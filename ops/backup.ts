@@ -1,0 +1,75 @@
+/**
+ * Backups by hand, whether the site runs or not. docs/backups-and-upgrades.md describes them.
+ *
+ *     node ops/backup.ts backup FILE     writes the whole installation to a new file
+ *     node ops/backup.ts verify FILE     checks a file, without a database
+ *     node ops/backup.ts restore FILE    fills an empty DATA_DIR or DATABASE_URL from it
+ */
+import { resolve } from 'node:path';
+import { commandLine } from '../grader/contract/command-line.ts';
+import { verifyBackup } from '../prisma/backup/read.ts';
+import { refuseNewerBackup, restoreBackup } from '../prisma/backup/restore.ts';
+import { requireFreeName, writeBackup } from '../prisma/backup/write.ts';
+import { ownSchemaVersion } from '../prisma/schema-version.ts';
+import { contentsOf, momentOf } from './backup/describe.ts';
+import { secretToKeep } from './backup/precautions.ts';
+import { restoreBuiltIn } from './backup/restore-built-in.ts';
+import { exitWith, OperatorError, runCommand } from './failure.ts';
+import { withUnchangedDatabase } from './reach-database.ts';
+import { readSettings } from './settings.ts';
+import { stopSignal } from './stop-signal.ts';
+
+async function backup(file: string, signal: AbortSignal): Promise<void> {
+  const settings = readSettings();
+  requireFreeName(file);
+  const summary = await withUnchangedDatabase(settings, (databaseUrl) =>
+    writeBackup({ databaseUrl, file, authSecret: secretToKeep(settings), now: new Date(), signal }),
+  );
+  console.log(`Backed up to ${file}: ${contentsOf(summary)}.`);
+  console.log('Keep it private, and copy it to another machine.');
+}
+
+async function verify(file: string, signal: AbortSignal): Promise<void> {
+  const summary = await verifyBackup(file, signal);
+  await refuseNewerBackup(file, summary.manifest);
+  console.log(`${file} is an intact backup from ${momentOf(summary)}: ${contentsOf(summary)}.`);
+}
+
+async function restore(file: string, signal: AbortSignal): Promise<void> {
+  const settings = readSettings();
+  const summary = await verifyBackup(file, signal);
+  const { authSecret, migrations } = summary.manifest;
+  await refuseNewerBackup(file, summary.manifest);
+  const { databaseUrl, dataDir } = settings;
+  const foreign = await (databaseUrl === undefined
+    ? restoreBuiltIn({ dataDir, file, authSecret, signal })
+    : restoreBackup(databaseUrl, file, signal));
+  const place = databaseUrl === undefined ? dataDir : new URL(databaseUrl).host + new URL(databaseUrl).pathname;
+  console.log(`Restored the backup from ${momentOf(summary)} into ${place}: ${contentsOf(summary)}.`);
+  if (foreign.length > 0) console.log(`These are not Quorum Dojo’s, and came back as text: ${foreign.join(', ')}.`);
+  if (authSecret === null || (settings.authSecret ?? authSecret) !== authSecret)
+    console.log('People stay signed in only if AUTH_SECRET is the old installation’s secret.');
+  const isOlder = migrations.length < (await ownSchemaVersion()).migrations.length;
+  console.log(`Start the site with ${commandLine('start')}${isOlder ? ', which will migrate this older data' : ''}.`);
+}
+
+const verbs = new Map([
+  ['backup', { run: backup, does: 'Writes the whole installation to a new FILE, whether or not the site is running.' }],
+  ['verify', { run: verify, does: 'Checks that FILE is an intact backup that this version can restore.' }],
+  ['restore', { run: restore, does: 'Fills an empty DATA_DIR, or an empty database at DATABASE_URL, from FILE.' }],
+]);
+
+async function main(): Promise<void> {
+  const [name = '', ...given] = process.argv.slice(2);
+  const verb = verbs.get(name);
+  if (!verb) throw new OperatorError('use backup, verify or restore, followed by a file.');
+  const usage = commandLine(name, 'FILE');
+  if (given.includes('--help') || given.includes('-h')) return console.log(`${usage}\n\n${verb.does}`);
+  const option = given.find((argument) => argument.startsWith('-'));
+  if (option !== undefined) throw new OperatorError(`unknown option ${option}; use ${usage}`);
+  if (given.length !== 1 || given[0] === '') throw new OperatorError(`name one file: ${usage}`);
+  await verb.run(resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!), stopSignal());
+}
+
+await runCommand(main);
+await exitWith(0);

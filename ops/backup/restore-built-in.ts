@@ -1,0 +1,62 @@
+/** Restores into a data directory. The database grows beside its place and moves there when whole, so even kill -9 leaves no half. */
+import { existsSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { restoreBackup } from '../../prisma/backup/restore.ts';
+import { syncFolder } from '../../prisma/backup/write.ts';
+import { stopOrphan } from '../../prisma/embedded-orphan.ts';
+import { startEmbedded } from '../../prisma/embedded.ts';
+import { keepSecret, openDataDirectory } from '../data-directory.ts';
+import { OperatorError } from '../failure.ts';
+import { lockDataDirectory } from '../lock.ts';
+
+interface Restoring {
+  dataDir: string;
+  file: string;
+  authSecret: string | null;
+  signal: AbortSignal;
+}
+
+/** The data directory may hold other things, such as the backups, but no database. Returns what `restoreBackup` does. */
+export async function restoreBuiltIn(restoring: Restoring): Promise<string[]> {
+  const { dataDir } = restoring;
+  requireNoDatabase(dataDir);
+  const existed = existsSync(dataDir);
+  openDataDirectory(dataDir);
+  const unlock = lockDataDirectory(dataDir);
+  try {
+    requireNoDatabase(dataDir); // A start may have come and gone before we had the lock.
+    return await growDatabase(restoring);
+  } finally {
+    unlock();
+    if (!existed && readdirSync(dataDir).length === 0) rmdirSync(dataDir);
+  }
+}
+
+function requireNoDatabase(dataDir: string): void {
+  const cluster = join(dataDir, 'postgres');
+  if (existsSync(cluster))
+    throw new OperatorError(
+      `${dataDir} already holds a database; stop the site and move ${cluster} aside, or set DATA_DIR to an empty folder.`,
+    );
+}
+
+async function growDatabase({ dataDir, file, authSecret, signal }: Restoring): Promise<string[]> {
+  const growing = join(dataDir, 'postgres.restoring');
+  const passwordFile = join(dataDir, 'postgres-password');
+  const hadPassword = existsSync(passwordFile);
+  await stopOrphan(growing);
+  rmSync(growing, { recursive: true, force: true });
+  try {
+    const postgres = await startEmbedded({ directory: growing, password: keepSecret(dataDir, 'postgres-password') });
+    const foreign = await restoreBackup(postgres.databaseUrl, file, signal).finally(() => postgres.stop());
+    if (authSecret !== null)
+      writeFileSync(join(dataDir, 'auth-secret'), `${authSecret}\n`, { mode: 0o600, flush: true });
+    renameSync(growing, join(dataDir, 'postgres'));
+    await syncFolder(dataDir);
+    return foreign;
+  } catch (error) {
+    for (const folder of [growing, `${growing}.new`]) rmSync(folder, { recursive: true, force: true });
+    if (!hadPassword && !existsSync(join(dataDir, 'postgres'))) rmSync(passwordFile, { force: true });
+    throw error;
+  }
+}

@@ -1,0 +1,90 @@
+/** Writes a backup so that a file with its name is always whole. */
+import { createHash, randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { link, open, rename, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { OperatorError } from '../../ops/failure.ts';
+import { withConnection } from '../connect.ts';
+import { sealOf } from './format.ts';
+import { type BackupSummary, verifyBackup } from './read.ts';
+import { reasonOf } from './reason.ts';
+import { snapshotText } from './snapshot.ts';
+
+export interface BackupOptions {
+  databaseUrl: string;
+  /** Absolute, in a folder that exists. */
+  file: string;
+  authSecret: string | null;
+  now: Date;
+  /** Whether the caller holds the migration lock. */
+  locked?: boolean;
+  signal?: AbortSignal | undefined;
+}
+
+/** Ends the name of a backup while it is written. */
+export const partialSuffix = '.partial';
+
+/** Never replaces a file. Unless it was aborted, it fails with an OperatorError; either way it leaves nothing behind. */
+export async function writeBackup(options: BackupOptions): Promise<BackupSummary> {
+  const { databaseUrl, file, authSecret, now, locked = false, signal } = options;
+  requireFreeName(file);
+  const partial = `${file}.${randomBytes(4).toString('hex')}${partialSuffix}`;
+  try {
+    await withConnection(
+      databaseUrl,
+      (client) => writeSealed(partial, snapshotText(client, { authSecret, now, locked }), signal),
+      signal,
+    );
+    // Older backups are deleted on the strength of this one.
+    const summary = await verifyBackup(partial, signal);
+    await giveName(partial, file);
+    await syncFolder(dirname(file));
+    return summary;
+  } catch (error) {
+    signal?.throwIfAborted();
+    throw error instanceof OperatorError ? error : new OperatorError(`cannot write ${file}: ${reasonOf(error)}.`);
+  } finally {
+    await rm(partial, { force: true }).catch(() => {});
+  }
+}
+
+export function requireFreeName(file: string): void {
+  if (existsSync(file)) throw new OperatorError(`${file} already exists; choose another name, or remove it first.`);
+}
+
+/** Compresses `text` into a new file that only its owner can read, seals it and flushes it to disk. */
+export async function writeSealed(file: string, text: AsyncIterable<Buffer>, signal?: AbortSignal): Promise<void> {
+  await using handle = await open(file, 'wx', 0o600);
+  const hash = createHash('sha256');
+  const keep = async (compressed: AsyncIterable<Buffer>): Promise<void> => {
+    for await (const chunk of compressed) {
+      hash.update(chunk);
+      await handle.appendFile(chunk);
+    }
+  };
+  await pipeline(text, createGzip({ chunkSize: 256 * 1024 }), keep, { signal });
+  await handle.appendFile(sealOf(hash.digest('hex')));
+  await handle.sync();
+}
+
+/** A link fails if the name was taken meanwhile, where a rename would replace the file. Some shares and sticks have no links, though. */
+async function giveName(partial: string, file: string): Promise<void> {
+  try {
+    await link(partial, file);
+  } catch {
+    requireFreeName(file);
+    await rename(partial, file);
+  }
+}
+
+/** Makes a new name outlive a power cut, where the file system can flush a folder. */
+export async function syncFolder(folder: string): Promise<void> {
+  try {
+    await using handle = await open(folder, 'r');
+    await handle.sync();
+  } catch (error) {
+    if (!['EINVAL', 'ENOTSUP', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+  }
+}

@@ -1,0 +1,38 @@
+/** One connection for a command, as against the pools of the site and the workers. */
+import pg from 'pg';
+import { OperatorError } from '../ops/failure.ts';
+
+/** Throws an OperatorError, which names neither user nor password, where the database cannot be reached. */
+async function connect(databaseUrl: string): Promise<pg.Client> {
+  const client = new pg.Client({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
+  client.on('error', () => {}); // A lost connection also fails the query that it concerns.
+  try {
+    await client.connect();
+    return client;
+  } catch (error) {
+    const { host, pathname } = new URL(databaseUrl);
+    const reason = String(error instanceof AggregateError ? error.errors[0] : error).replace(/^\w*Error: /, '');
+    throw new OperatorError(`cannot connect to the database at ${host}${pathname}: ${reason}.`);
+  }
+}
+
+/** The connection ends with `work`, and with it its locks and any open transaction. `signal` cuts it at once, even while it waits. */
+export async function withConnection<T>(
+  databaseUrl: string,
+  work: (client: pg.Client) => Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> {
+  const client = await connect(databaseUrl);
+  const cut = () => void client.connection.stream.destroy();
+  signal?.addEventListener('abort', cut);
+  try {
+    signal?.throwIfAborted();
+    return await work(client);
+  } catch (error) {
+    signal?.throwIfAborted();
+    throw error;
+  } finally {
+    await client.end();
+    signal?.removeEventListener('abort', cut);
+  }
+}

@@ -1,0 +1,18 @@
+/** What an operator reads during an upgrade: one sentence per migration. They are here because a merged migration.sql never changes. */
+export const migrationPurposes: Readonly<Record<string, string>> = {
+  '20261123062913_records': 'Creates the tables for accounts, submissions, runs and workers.',
+  '20261123091829_sittings_and_prose':
+    'Adds attempts, drafts, written work, reviews and cohorts, and puts earlier submissions into practice attempts.',
+  '20261125230028_leisure_drafts': 'Adds a table for drafts outside an attempt.',
+  '20261125230426_secrets': 'Adds a table for the key that goes into seeds.',
+  '20261218060123_ended_sessions': 'Adds a table of sessions that were signed out.',
+  '20261218222322_instructors':
+    'Adds sharing consent and demo marks, and rewrites every submission to derive its outcome and broken rules.',
+  '20261218223511_draft_unsaved': 'Lets a draft note how long its text had been unsaved.',
+  '20261219015630_people':
+    'Adds signed-in browsers, password links, invitations, assignments, extra time and the list of changes.',
+  '20261222181029_judging_share': 'Adds a table for each learner’s share of the judge.',
+  '20261222190056_regrades': 'Adds a table for regrades and the verdicts that they replace.',
+  '20261222190834_quota_use': 'Adds a table that counts each account’s use of its quotas.',
+  '20261225125838_publication_undo': 'Adds titles, word counts and undo steps to imported outage reports.',
+};
