@@ -40,7 +40,7 @@ test('a learner signs up and submits through a plain proxy that sends each form 
   const proxy = await startPlainProxy(ports);
   const { databaseUrl: DATABASE_URL, authSecret: AUTH_SECRET } = installation;
   const sites = ports.map((port) =>
-    runNpm('start:web', { PORT: String(port), PUBLIC_URL: proxy.url, DATABASE_URL, AUTH_SECRET }),
+    runNpm('start:web', { PORT: String(port), PUBLIC_URL: proxy.url, DATABASE_URL, AUTH_SECRET, DAILY_BACKUPS: '0' }),
   );
   const context = await browser.newContext({ baseURL: proxy.url });
   const email = `grace.${testId.slice(-8)}@example.test`;

@@ -21,7 +21,12 @@ for (const [signal, how] of [
 ] as const)
   test(`npm start, ${how}, leaves no process behind and the database shut down`, async () => {
     const dataDir = mkdtempSync(join(tmpdir(), 'quorum-dojo-stopping-'));
-    const command = runNpm('start', { PORT: String(await choosePort()), DATA_DIR: dataDir, DATABASE_URL: '' });
+    const command = runNpm('start', {
+      PORT: String(await choosePort()),
+      DATA_DIR: dataDir,
+      DATABASE_URL: '',
+      BACKUP_DIR: '',
+    });
     try {
       await command.printed(started);
       await expect.poll(() => command.processes(), { timeout: 60_000 }).toEqual(sandboxed);
@@ -35,7 +40,7 @@ for (const [signal, how] of [
   });
 
 test('a site and a worker on machines of their own stop when npm is interrupted', async ({ installation }) => {
-  const env = { DATABASE_URL: installation.databaseUrl, AUTH_SECRET: installation.authSecret };
+  const env = { DATABASE_URL: installation.databaseUrl, AUTH_SECRET: installation.authSecret, DAILY_BACKUPS: '0' };
   const site = runNpm('start:web', { ...env, PORT: String(await choosePort()) });
   const worker = runNpm('start:worker', { ...env, AUTH_SECRET: '' });
   const both = [site, worker];

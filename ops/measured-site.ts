@@ -27,7 +27,7 @@ export async function withMeasuredSite<T>(
     const url = `http://127.0.0.1:${port}`;
     const own = { PORT: String(port), PUBLIC_URL: url, DATABASE_URL: databaseUrl, AUTH_SECRET: authSecret };
     const installation = await startInstallation({
-      settings: readSettings(own),
+      settings: readSettings({ ...own, DAILY_BACKUPS: '0' }),
       mode: 'production',
       parts: ['web'],
       log,

@@ -7,7 +7,7 @@ import type { Programs } from './embedded-programs.ts';
 export const role = 'quorum_dojo';
 
 /** Sorts as bytes and knows letters beyond ASCII, on every machine alike, whatever locales it has installed. */
-const locale = ['--encoding=UTF8', '--locale=C', '--locale-provider=builtin', '--builtin-locale=C.UTF-8'];
+const ownLocale = ['--encoding=UTF8', '--locale=C', '--locale-provider=builtin', '--builtin-locale=C.UTF-8'];
 
 /** The superuser cannot come in by network at all; whoever owns the files can always use `postgres --single`. */
 const hostBasedAccess = `host all ${role} 127.0.0.1/32 scram-sha-256\n`;
@@ -19,6 +19,7 @@ const hostBasedAccess = `host all ${role} 127.0.0.1/32 scram-sha-256\n`;
 export async function initialiseCluster(
   programs: Programs,
   options: { directory: string; password: string },
+  locale: readonly string[] = ownLocale,
 ): Promise<void> {
   const growing = `${options.directory}.new`;
   rmSync(growing, { recursive: true, force: true });

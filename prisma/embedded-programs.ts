@@ -63,7 +63,9 @@ export function findPrograms(directory: string): Programs {
   let native = other === undefined ? package_.native : dirname(other);
   if (user && works(native) !== undefined) {
     if (other !== undefined)
-      throw new OperatorError(`the database’s user (uid ${user.uid}) cannot run ${other}/postgres; install it where every user can.`);
+      throw new OperatorError(
+        `the database’s user (uid ${user.uid}) cannot run ${other}/postgres; install it where every user can.`,
+      );
     native = copyForEveryone(package_, requireWorking);
   }
   requireWorking(native);

@@ -11,7 +11,8 @@ export async function migrationNames(): Promise<string[]> {
   return entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : [])).sort();
 }
 
-export const readMigrationSql = (name: string): Promise<string> => readFile(join(folder, name, 'migration.sql'), 'utf8');
+export const readMigrationSql = (name: string): Promise<string> =>
+  readFile(join(folder, name, 'migration.sql'), 'utf8');
 
 /** The migrations as Prisma's engine takes them. */
 export async function readMigrations(): Promise<MigrationList> {

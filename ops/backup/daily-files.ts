@@ -18,7 +18,8 @@ export const surplus = (names: readonly string[], today: string, keep: number): 
     .slice(keep - 1);
 
 export async function removeSurplus(folder: string, now: Date, keep: number): Promise<void> {
-  for (const name of surplus(await readdir(folder), dailyName(now), keep)) await rm(join(folder, name), { force: true });
+  for (const name of surplus(await readdir(folder), dailyName(now), keep))
+    await rm(join(folder, name), { force: true });
 }
 
 /** Removes what a killed process left half-written. Another machine may still be writing a recent file. */

@@ -95,4 +95,8 @@ async function noteExisting(backupDir: string, file: string): Promise<'not-due'>
 }
 
 const hasAccounts = (databaseUrl: string, signal?: AbortSignal): Promise<boolean> =>
-  withConnection(databaseUrl, async (client) => (await client.query('select from "Account" limit 1')).rowCount === 1, signal);
+  withConnection(
+    databaseUrl,
+    async (client) => (await client.query('select from "Account" limit 1')).rowCount === 1,
+    signal,
+  );

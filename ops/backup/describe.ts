@@ -10,4 +10,5 @@ const size = (bytes: number): string =>
 export const contentsOf = ({ accounts, submissions, rows, manifest, bytes }: BackupSummary): string =>
   `${counted(accounts, 'account')}, ${counted(submissions, 'submission')}, ${counted(rows, 'row')} in ${counted(manifest.tables.length, 'table')}, ${size(bytes)}`;
 
-export const momentOf = ({ manifest }: BackupSummary): string => `${manifest.madeAt.slice(0, 16).replace('T', ' ')} UTC`;
+export const momentOf = ({ manifest }: BackupSummary): string =>
+  `${manifest.madeAt.slice(0, 16).replace('T', ' ')} UTC`;

@@ -15,7 +15,9 @@ export class LineReader {
 
   async line(): Promise<string> {
     await this.#fill();
-    return this.#take(this.#unread.indexOf(newline) + 1).toString().slice(0, -1);
+    return this.#take(this.#unread.indexOf(newline) + 1)
+      .toString()
+      .slice(0, -1);
   }
 
   /** Batches of whole rows, up to the end of the table. */

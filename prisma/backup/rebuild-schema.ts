@@ -30,7 +30,12 @@ export async function rebuildSchema(client: pg.Client, manifest: Manifest): Prom
   // pg-boss makes only today's schema. Older jobs fit into it: new columns get their defaults, and old ones are dropped below.
   await client.query(queueSchema());
   const made = await listTables(client);
-  await client.query(`truncate ${made.filter(({ schema }) => schema === 'public').map(qualified).join(', ')}`);
+  await client.query(
+    `truncate ${made
+      .filter(({ schema }) => schema === 'public')
+      .map(qualified)
+      .join(', ')}`,
+  );
 
   const rebuilt: RebuiltSchema = { foreign: [], finish: await dropForeignKeys(client) };
   for (const table of manifest.tables) {
@@ -41,7 +46,8 @@ export async function rebuildSchema(client: pg.Client, manifest: Manifest): Prom
     }
     for (const column of table.columns.filter((name) => !known?.columns.includes(name))) {
       await client.query(`alter table ${qualified(table)} add column ${quoted(column)} text`);
-      if (table.schema === 'pgboss') rebuilt.finish.push(`alter table ${qualified(table)} drop column ${quoted(column)}`);
+      if (table.schema === 'pgboss')
+        rebuilt.finish.push(`alter table ${qualified(table)} drop column ${quoted(column)}`);
       else if (known) rebuilt.foreign.push(`${table.name}.${column}`);
     }
   }

@@ -1,0 +1,152 @@
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { gunzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { withConnection } from '../connect.ts';
+import { eventually } from '../testing/eventually.ts';
+import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
+import { allRows, definitions, query, releasedBackup } from '../testing/tables.ts';
+import { restoreBackup } from './restore.ts';
+import { writeBackup, writeSealed } from './write.ts';
+
+const newFile = () => join(scratchFolder(), 'backup');
+const backUp = (databaseUrl: string, file: string, signal?: AbortSignal) =>
+  writeBackup({ databaseUrl, file, authSecret: null, now: new Date(0), signal });
+
+const addWork = (email: string) => String.raw`
+  with account as (
+    insert into "Account" (id, email, name, "passwordHash") values (gen_random_uuid(), '${email}', E'Åda 🥋\t\r\n\\.\n\\N', '') returning id),
+  attempt as (
+    insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "contentHash")
+    select gen_random_uuid(), id, 'raft-election', 'from-memory', 1, '2026-02-03 04:05:06.789Z', '' from account returning *)
+  insert into "Submission" (id, "accountId", "attemptId", kata, language, source, verdict)
+  select gen_random_uuid(), "accountId", id, kata, 'typescript', decode(repeat('00ff0a5c2e0a', 100000), 'hex'), '{"kind": "passed"}' from attempt;
+  insert into pgboss.job (name, data) values ('judging', '{"kind": "submission"}')`;
+
+/** The released backup, edited and sealed again. */
+async function edited(edit: (text: string) => string): Promise<string> {
+  const file = newFile();
+  await writeSealed(file, Readable.from([Buffer.from(edit(gunzipSync(readFileSync(releasedBackup)).toString()))]));
+  return file;
+}
+
+/** Calls `meanwhile` when a backup has read the accounts and waits to read the submissions. */
+const duringBackup = <T>(
+  url: string,
+  begin: () => Promise<T>,
+  meanwhile: (sql: (text: string) => Promise<unknown>) => Promise<unknown>,
+) =>
+  withConnection(url, async (client) => {
+    await client.query('begin; lock table "Submission"');
+    const backup = begin().catch((error: unknown) => error);
+    const waiting = `select from pg_locks where not granted and database = (select oid from pg_database where datname = current_database())`;
+    await eventually(async () => expect(await query(url, waiting)).toHaveLength(1));
+    await meanwhile((text) => client.query(text));
+    return backup;
+  });
+
+test('a restored database equals the original, row by row and constraint by constraint, whatever the server’s date style', async () => {
+  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  await query(original, addWork('ada@example.org'));
+  const undoStep = `insert into "PublisherTextUndo" (incident) values ('outage') returning id`;
+  await query(original, undoStep);
+  const before = await allRows(original);
+  await backUp(`${original}?options=${encodeURIComponent('-c datestyle=SQL,DMY -c timezone=Asia/Kolkata')}`, file);
+  expect(await restoreBackup(copy, file)).toEqual([]);
+  expect(await allRows(copy)).toEqual(before);
+  expect(await allRows(original)).toEqual(before);
+  expect(await definitions(copy)).toEqual(await definitions(original));
+  expect(await query(copy, undoStep)).toEqual([{ id: 2 }]);
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+  expect(readdirSync(dirname(file))).toEqual(['backup']);
+});
+
+test('work that arrives during a backup is left out whole', async () => {
+  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  await query(original, addWork('ada@example.org'));
+  const before = await allRows(original);
+  await duringBackup(
+    original,
+    () => backUp(original, file),
+    (sql) => sql(`${addWork('bob@example.org')}; commit`),
+  );
+  await restoreBackup(copy, file);
+  expect(await allRows(copy)).toEqual(before);
+  expect(await query(original, 'select from "Submission"')).toHaveLength(2);
+});
+
+test('a backup that is stopped, or loses its database, leaves no file', async () => {
+  const [url, file, stop] = [await scratchDatabase('migrated'), newFile(), new AbortController()];
+  const cut = `select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`;
+  expect(
+    await duringBackup(
+      url,
+      () => backUp(url, file),
+      () => query(url, cut),
+    ),
+  ).toMatchObject({ name: 'OperatorError' });
+  expect(
+    await duringBackup(
+      url,
+      () => backUp(url, file, stop.signal),
+      async () => stop.abort(),
+    ),
+  ).toMatchObject({ name: 'AbortError' });
+  expect(readdirSync(dirname(file))).toEqual([]);
+});
+
+test('a backup replaces no file, not even one that appears while it runs', async () => {
+  const [url, file] = [await scratchDatabase('migrated'), newFile()];
+  const outcome = await duringBackup(
+    url,
+    () => backUp(url, file),
+    (sql) => (writeFileSync(file, 'mine'), sql('commit')),
+  );
+  expect(String(outcome)).toContain('already exists');
+  await expect(backUp(url, file)).rejects.toThrow('already exists');
+  expect(readFileSync(file, 'utf8')).toBe('mine');
+  await expect(backUp(url, join(file, 'below'))).rejects.toThrow('part of the path is not a folder');
+});
+
+test('a database that is not empty is refused and keeps its rows', async () => {
+  const url = await scratchDatabase('migrated');
+  const before = await allRows(url);
+  await expect(restoreBackup(url, releasedBackup)).rejects.toThrow('is not empty');
+  expect(await allRows(url)).toEqual(before);
+});
+
+test('a restore that fails at its last rows, or is of a newer version, leaves the database empty for another', async () => {
+  const url = await scratchDatabase('empty');
+  const broken = await edited((text) => text.replace(/\\\.\n$/, 'not a job\n\\.\n'));
+  await expect(restoreBackup(url, broken)).rejects.toThrow('Nothing was restored.');
+  const newer = await edited((text) => text.replace('"],"queue"', '","29990101000000_later"],"queue"'));
+  await expect(restoreBackup(url, newer)).rejects.toThrow('a newer version of Quorum Dojo made it');
+  await expect(restoreBackup(url, await edited((text) => text.replace('"queue":46', '"queue":9999')))).rejects.toThrow(
+    'job queue',
+  );
+  expect(await allRows(url)).toEqual({});
+  await expect(backUp(url, newFile())).rejects.toThrow('nothing to back up');
+  await restoreBackup(url, releasedBackup);
+});
+
+test('jobs of an older pg-boss come back, though a column has changed since', async () => {
+  const url = await scratchDatabase('empty');
+  await restoreBackup(
+    url,
+    await edited((text) => text.replace('"queue":46', '"queue":45').replace('"trace_context"', '"gone"')),
+  );
+  expect(await query(url, `select from pgboss.job where state = 'created'`)).toHaveLength(9);
+  expect(await query(url, `select from information_schema.columns where column_name = 'gone'`)).toEqual([]);
+});
+
+test('a table or column that the operator added comes back as text', async () => {
+  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  await query(
+    original,
+    `create table "my ""notes" (n serial); insert into "my ""notes" default values; alter table "Account" add room int`,
+  );
+  await backUp(original, file);
+  expect(await restoreBackup(copy, file)).toEqual(['Account.room', 'my "notes']);
+  expect(await allRows(copy)).toEqual(await allRows(original));
+});

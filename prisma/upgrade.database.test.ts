@@ -1,0 +1,113 @@
+/** Today's code on the data of the released version. */
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { restoreBackup } from './backup/restore.ts';
+import { beforeMigrating } from './before-migrating.ts';
+import { withConnection } from './connect.ts';
+import { migrationNames, readMigrationSql } from './migration-files.ts';
+import { migrationPurposes } from './migration-purposes.ts';
+import released from './testing/released/db15bef.json' with { type: 'json' };
+import { runModule, scratchDatabase, scratchFolder } from './testing/scratch.ts';
+import { allRows, definitions, query, releasedBackup } from './testing/tables.ts';
+
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+async function releasedDatabase(): Promise<string> {
+  const url = await scratchDatabase('empty');
+  await restoreBackup(url, releasedBackup);
+  return url;
+}
+
+/** In the form of released/db15bef.json: by the columns of that time, so that added columns change nothing. */
+const fingerprints = (url: string) =>
+  withConnection(url, async (client) => {
+    const found: Record<string, object> = {};
+    for (const [table, { columns }] of Object.entries(released)) {
+      const first = table === '_prisma_migrations' ? `order by migration_name limit ${released[table].rows}` : '';
+      const text = `select ${columns.map((column) => `"${column}"::text`).join(', ')} from "${table}" ${first}`;
+      const { rows } = await client.query({ text, rowMode: 'array' });
+      const hash = sha256(
+        rows
+          .map((row) => JSON.stringify(row))
+          .sort()
+          .join('\n'),
+      );
+      found[table] = { rows: rows.length, sha256: hash.slice(0, 16), columns };
+    }
+    return found;
+  });
+
+const prepare = (url: string, backupDir: string, log: (line: string) => void = () => {}) =>
+  withConnection(url, (lock) => beforeMigrating(lock, url, { backupDir, authSecret: null, log }));
+
+test('three machines upgrade the released data at once: one backs up, explains and migrates, and every table keeps its rows', async () => {
+  const [url, folder] = [await releasedDatabase(), scratchFolder()];
+  const before = await allRows(url);
+  const waitingJobs = `select id, name, data, start_after from pgboss.job where state = 'created' order by id`;
+  const waiting = await query(url, waitingJobs);
+  const ended = await Promise.all(
+    [1, 2, 3].map(() => runModule(['prisma/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: folder })),
+  );
+  expect(ended).toMatchObject(Array(3).fill({ code: 0, stderr: '' }));
+
+  const migrating = ended.filter(({ stdout }) => stdout !== 'No migrations to apply.\n');
+  expect(migrating).toHaveLength(1);
+  for (const name of (await migrationNames()).slice(released._prisma_migrations.rows))
+    expect(migrating[0]!.stdout).toContain(`${name}: ${migrationPurposes[name]}`);
+
+  // The worker took its row along when it stopped, after the hashes were taken.
+  expect(await fingerprints(url)).toEqual({ ...released, Worker: expect.objectContaining({ rows: 0 }) });
+  expect(waiting).toHaveLength(9);
+  expect(await query(url, waitingJobs)).toEqual(waiting);
+  expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
+
+  expect(readdirSync(folder)).toEqual([expect.stringMatching(/^before-upgrade-.*\.dojo\.gz$/)]);
+  const wayBack = await scratchDatabase('empty');
+  await restoreBackup(wayBack, join(folder, readdirSync(folder)[0]!));
+  expect(await allRows(wayBack)).toEqual(before);
+});
+
+test('nothing is migrated if the backup fails, and no released migration has been edited', async () => {
+  const [url, file] = [await releasedDatabase(), join(scratchFolder(), 'file')];
+  writeFileSync(file, '');
+  const { code, stderr } = await runModule(['prisma/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
+  expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-dojo: the backup .* nothing was migrated;.*\n$/)]);
+  const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
+  expect(applied).toHaveLength(released._prisma_migrations.rows);
+  for (const { migration_name, checksum } of applied)
+    expect(sha256(await readMigrationSql(migration_name))).toBe(checksum);
+});
+
+test('no backup is made of a new database, of one without rows, or of one that is up to date', async () => {
+  const [url, folder] = [await scratchDatabase('migrated'), join(scratchFolder(), 'backups')];
+  await prepare(await scratchDatabase('empty'), folder);
+  await query(url, 'update pgboss.version set version = version - 1');
+  const lines: string[] = [];
+  await prepare(url, folder, (line) => lines.push(line));
+  expect(lines.join('\n')).toContain('Brings the job queue');
+  await query(
+    url,
+    `update pgboss.version set version = version + 1;
+    insert into "Account" (id, email, name, "passwordHash") values (gen_random_uuid(), 'ada@example.org', 'Ada', '')`,
+  );
+  await prepare(url, folder);
+  expect(existsSync(folder)).toBe(false);
+});
+
+test('a database that a newer version migrated, or whose migration was cut off, is refused', async () => {
+  const [url, folder] = [await scratchDatabase('migrated'), scratchFolder()];
+  await query(
+    url,
+    `insert into _prisma_migrations (id, checksum, migration_name) values ('x', '', '29990101000000_later')`,
+  );
+  await expect(prepare(url, folder)).rejects.toThrow('migration 29990101000000_later failed or was interrupted');
+  await query(url, 'update _prisma_migrations set finished_at = now()');
+  await expect(prepare(url, folder)).rejects.toThrow('a newer version of Quorum Dojo has migrated this database');
+});
+
+test('every migration says what it does in one sentence, in migration-purposes.ts', async () => {
+  expect(Object.keys(migrationPurposes)).toEqual(await migrationNames());
+  for (const purpose of Object.values(migrationPurposes)) expect(purpose).toMatch(/^[A-Z][^.]+\.$/);
+});
