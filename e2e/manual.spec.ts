@@ -1,5 +1,5 @@
 /** Runs the manual's commands and queries as they are written. */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandsToRun } from '../ops/manual/testing/commands.ts';
 import { blocksOf, pages } from '../ops/manual/testing/pages.ts';
@@ -53,7 +53,8 @@ test('an operator restores an account, imports a report and finds both again in 
     expect(await follow(terminal, accounts, reviewing)).toContain('/password/');
   });
 
-  await follow(terminal, backups);
+  expect(await follow(terminal, backups)).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
+  expect(existsSync(join(terminal.dataDir, 'postgres-before-restore'))).toBe(true);
 
   await inDatabase(terminal, async (database) => {
     expect(await database.account.findMany()).toMatchObject([{ email, operator: true, removedAt: null }]);

@@ -23,7 +23,13 @@ export function openTerminal(): Terminal {
   for (const name of readdirSync(root)) if (!name.startsWith('.')) symlinkSync(join(root, name), join(checkout, name));
 
   async function run({ line, exitCode }: Command): Promise<string> {
-    const env = { ...process.env, DATA_DIR: dataDir, DATABASE_URL: '', PORT: String(await choosePort()) };
+    const env = {
+      ...process.env,
+      DATA_DIR: dataDir,
+      DATABASE_URL: '',
+      BACKUP_DIR: '',
+      PORT: String(await choosePort()),
+    };
     // Without a shell in between, the signal reaches npm.
     const script = line.endsWith('npm start') ? `exec env ${line}` : line;
     const child = spawn('sh', ['-c', script], { cwd: checkout, env, stdio: ['ignore', 'pipe', 'pipe'] });

@@ -14,7 +14,7 @@ export const excused: readonly { command: RegExp; because: string }[] = [
   { command: /^npm run unit (?!.*[.]test[.]ts$)/, because: 'npm test runs those folders anyway' },
   { command: /\bSLUG\b/, because: 'it is a template' },
   { command: /^sudo /, because: 'it would change the machine' },
-  { command: /\bpg_(dump|restore) |^DOJO_DB=/, because: 'it needs client tools that the built-in PostgreSQL lacks' },
+  { command: /^OLD_POSTGRES=/, because: 'it needs an older cluster; ops/backup/commands.database.test.ts makes one' },
 ];
 
 /** The commands of a page's `sh` blocks, one per line. A comment such as `# exits 1` gives the exit code to expect. */
