@@ -13,6 +13,8 @@ export default {
     'grader/sandbox/{child,watch-parent}.ts',
     'grader/sandbox/testing/endless-judging.ts',
     'grader/sandbox/static-child.ts',
+    'grader/sandbox/trials/trial-child.ts',
+    'ops/doctor.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
     'content/{katas,examples}/*/suite/{index,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',

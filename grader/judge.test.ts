@@ -3,6 +3,7 @@ import type { GradeRequest } from './contract/request.ts';
 import { runReportSchema } from './contract/run-report.ts';
 import { verdictSchema } from './contract/verdict.ts';
 import { billed, createJudge } from './judge.ts';
+import { chooseStep } from './sandbox/confine/choose-step.ts';
 import { createParser } from './sandbox/parser.ts';
 import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 import { troubledParsers } from './sandbox/testing/troubled.ts';
@@ -232,7 +233,7 @@ describe('a run', () => {
   });
 });
 
-test('the judge knows its six walls, and those that this machine allows hold', async () => {
+test('the judge knows its walls, and those that this machine allows hold', async () => {
   const walls = await judge.walls();
   expect(walls.map(({ name }) => name)).toEqual([
     'Hardened realm',
@@ -241,6 +242,16 @@ test('the judge knows its six walls, and those that this machine allows hold', a
     'Network namespace',
     'Memory limit',
     'CPU time limit',
+    'No native code',
+    'Ordinary user',
+    'No privileges',
+    'No signals',
+    'Data out of reach',
+    'Read-only files',
+    'Parser cut off',
   ]);
-  expect(walls.filter(({ name, holds }) => !holds && name !== 'Network namespace')).toEqual([]);
+  const everywhere = ['Hardened realm', 'No credentials', 'Permission model', 'Memory limit', 'CPU time limit'];
+  const { step } = await chooseStep();
+  const allAllowed = step.apart === 'files' && (step.drops === 'user' || process.getuid?.() !== 0);
+  expect(walls.filter(({ name, holds }) => !holds && (allAllowed || everywhere.includes(name)))).toEqual([]);
 });

@@ -20,7 +20,9 @@ import { createPool, type PoolOutcome, type SuiteDescription } from './sandbox/p
 import { wellFormedJson } from './sandbox/printable.ts';
 import type { SandboxProcess } from './sandbox/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checker.ts';
-import { inspectWalls, type Wall } from './sandbox/walls.ts';
+import { withTargets } from './sandbox/trials/targets.ts';
+import { tryWalls } from './sandbox/trials/try-walls.ts';
+import { describeWalls, type Wall } from './sandbox/walls.ts';
 
 export { billed } from './sandbox/processor-time.ts';
 export type { Wall } from './sandbox/walls.ts';
@@ -32,8 +34,8 @@ export interface Judge {
   grade(request: GradeRequest, onProgress?: (schedules: number, of: number) => void): Promise<Verdict>;
   /** Executes the visible scenario once. */
   run(request: RunRequest): Promise<RunReport>;
-  /** What stands between a submission and this machine, as found just now. */
-  walls(): Promise<Wall[]>;
+  /** What stands between a submission and this machine, as tried just now. The file that a child tries to reach is made in `folder`. */
+  walls(folder?: string): Promise<Wall[]>;
   /** Ends the sandbox processes. */
   close(): Promise<void>;
 }
@@ -227,9 +229,14 @@ export function createJudge(options: JudgeOptions): Judge {
       }
     },
 
-    async walls() {
+    async walls(folder) {
       const [first] = katas;
-      return first ? inspectWalls(await pool.probe(await bundleJudge(first.suiteFile))) : [];
+      if (!first) return [];
+      const script = await bundleJudge(first.suiteFile);
+      // Nothing can be made below /dev/null, so it stands in where we could make no folder.
+      return withTargets(folder, async (targets) =>
+        describeWalls(await pool.probe(script, targets.folder ?? '/dev/null'), await tryWalls(targets)),
+      );
     },
 
     async close() {

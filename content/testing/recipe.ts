@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, '../..');
 const sources = ['app', 'content', 'grader', 'ops', 'prisma'];
 const configs = ['package.json', 'prisma.config.ts', 'tsconfig.json', 'vitest.config.ts'];
 
-/** The sandbox process cannot read its packages through links: see `readable` in grader/sandbox/start-child.ts. */
+/** The sandbox process cannot read its packages through links: see `sandboxCode` in grader/sandbox/confine/code-paths.ts. */
 const sandboxPackages = ['acorn', 'acorn-walk', 'isolated-vm', 'node-gyp-build'];
 
 /** The real bootstrap may install packages, which must never happen to the shared node_modules. */

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { readUsage } from '../sandbox/process-usage.ts';
 
-/** A warm sandbox process: a child of this one that runs node. */
+/** A warm sandbox process: a child of this one that runs node, or of a keeper that is one. */
 export interface SandboxChild {
   pid: number;
   residentMib: number;
@@ -11,11 +11,14 @@ export interface SandboxChild {
 
 export async function sandboxChildren(): Promise<SandboxChild[]> {
   const { stdout } = await promisify(execFile)('ps', ['-A', '-o', 'ppid=,pid=,rss=,args=']);
-  return stdout.split('\n').flatMap((line) => {
-    const [parent, pid, kilobytes, command] = line.trim().split(/\s+/, 4);
-    if (Number(parent) !== process.pid || !command?.endsWith('node')) return [];
-    return [{ pid: Number(pid), residentMib: Number(kilobytes) / 1024 }];
-  });
+  const all = stdout.split('\n').map((line) => line.trim().split(/\s+/, 4));
+  const ours = String(process.pid);
+  const parents = new Set([ours, ...all.filter(([parent]) => parent === ours).map(([, pid]) => pid)]);
+  return all.flatMap(([parent, pid, kilobytes, command]) =>
+    parents.has(parent) && command?.endsWith('node')
+      ? [{ pid: Number(pid), residentMib: Number(kilobytes) / 1024 }]
+      : [],
+  );
 }
 
 /**

@@ -86,8 +86,8 @@ describe('a submission at the door', () => {
 });
 
 test('the parser survives a source that kills its service', async () => {
-  // 250 kB never come past the door; here they stand for whatever smaller source does the same one day. In a process of its own, as
-  // the dying service prints a hundred lines of its own stack.
+  // 250 kB never come past the door; here they stand for whatever smaller source does the same one day. In a process of its own, which
+  // has to end by itself afterwards.
   const script = `import { sharedParser } from ${JSON.stringify(new URL('./parser.ts', import.meta.url).href)};
     const kinds = [
       await sharedParser.parse('!'.repeat(3_000_000), { loader: 'js' }),

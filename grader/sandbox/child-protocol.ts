@@ -17,7 +17,8 @@ export type JudgeRequest = {
 export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
 /** Tries the same work in the warm isolate, which retires after `submissionsMax` submissions. */
 export type WarmRequest = Omit<JudgeRequest, 'kind'> & { kind: 'judge-warm'; submissionsMax: number };
-export type ProbeRequest = { kind: 'probe'; hash: string };
+/** `folder`: made by the parent, for the process to try writing in. */
+export type ProbeRequest = { kind: 'probe'; hash: string; folder: string };
 export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessRequest | ProbeRequest;
 
 export type ChildReply =
@@ -68,7 +69,7 @@ export interface ProbeFacts {
   environment: string[];
   mayWrite: boolean;
   mayStartProcesses: boolean;
-  networkInterfaces: number;
+  mayLoadNativeCode: boolean;
   /** Things that should not be there in a hardened realm; empty where it holds. */
   realmHoles: string[];
 }

@@ -2,13 +2,14 @@
  * The sandbox process: takes judge scripts and submissions on stdin, answers on stdout. It has no credentials, no network and nothing to
  * write to, and it does not watch itself: deadline and memory are its parent's to enforce, by killing it.
  */
-import { networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
 import type { ChildReply, ChildRequest } from './child-protocol.ts';
+import { closeNativeCode } from './close-native-code.ts';
 import { findEndless } from './find-endless.ts';
 import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
 import { probeRealm } from './probe-realm.ts';
+import { tryPermissions } from './trials/try-permissions.ts';
 import { createWarmJudge, type WarmJudge } from './warm/warm-judge.ts';
 
 type Script = LoadedScript & { judgeWarm: WarmJudge };
@@ -34,9 +35,7 @@ async function handle(request: ChildRequest): Promise<ChildReply> {
         kind: 'probed',
         facts: {
           environment: Object.keys(process.env),
-          mayWrite: process.permission?.has('fs.write') ?? true,
-          mayStartProcesses: process.permission?.has('child') ?? true,
-          networkInterfaces: Object.keys(networkInterfaces()).length,
+          ...tryPermissions(request.folder),
           realmHoles: await probeRealm(scriptOf(request.hash)),
         },
       };
@@ -49,7 +48,9 @@ function scriptOf(hash: string): Script {
   return script;
 }
 
-new Worker(new URL('./watch-parent.ts', import.meta.url));
+closeNativeCode();
+// Threads are allowed only where the kernel does not end this process with its parent.
+if (process.permission?.has('worker') ?? true) new Worker(new URL('./watch-parent.ts', import.meta.url));
 
 const lines = createInterface({ input: process.stdin, crlfDelay: Infinity });
 lines.on('line', (line) => {
@@ -61,4 +62,8 @@ lines.on('line', (line) => {
     .then(reply);
 });
 // An isolate in an endless loop would keep a polite exit waiting.
-lines.on('close', () => process.kill(process.pid, 'SIGKILL'));
+lines.on('close', () => {
+  process.kill(process.pid, 'SIGKILL');
+  // The first process of a PID namespace is deaf to its own signals.
+  process.exit();
+});

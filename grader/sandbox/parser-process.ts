@@ -1,5 +1,7 @@
 /** One process of esbuild's service, for submissions alone, and what it may use for one source. */
 import { Worker } from 'node:worker_threads';
+import { chooseStep } from './confine/choose-step.ts';
+import { ownParser } from './confine/code-paths.ts';
 import type { Attempt, HelperProcess } from './helper.ts';
 import { createInbox } from './inbox.ts';
 import type { Parsed, ParserText, ThreadMessage } from './parser-thread.ts';
@@ -13,11 +15,6 @@ const spentMib = 128;
 
 /** Nothing of ours. One thread at work: a source takes one core at most, and no more processor time where there are many. */
 const environment = { TZ: 'UTC', GOMAXPROCS: '1' };
-/** Where an operator has put another esbuild. */
-const ownBinary = (): Record<string, string> => {
-  const { ESBUILD_BINARY_PATH: path } = process.env;
-  return path === undefined ? {} : { ESBUILD_BINARY_PATH: path };
-};
 
 export interface ParserProcess extends HelperProcess<ParserText, Parsed> {
   /** Of esbuild's service, once it is ready. */
@@ -25,8 +22,10 @@ export interface ParserProcess extends HelperProcess<ParserText, Parsed> {
 }
 
 export function openParserProcess(allowance = parserAllowance): ParserProcess {
-  const env = { ...environment, ...ownBinary() } as unknown as NodeJS.ProcessEnv;
+  // esbuild hands a large source over in a temporary file, which the service could not see. Where it can write none, it uses the pipe.
+  const env = { TMPDIR: '/dev/null', ...ownParser() } as unknown as NodeJS.ProcessEnv;
   const thread = new Worker(new URL('./parser-thread.ts', import.meta.url), { env, execArgv: [] });
+  void chooseStep().then(({ step }) => thread.postMessage({ step, environment }));
   const inbox = createInbox<Exclude<ThreadMessage, { kind: 'started' }>>();
   let servicePid: number | undefined;
   const ended = (note: string) => inbox.close({ kind: 'ended', code: null, signal: null, note });

@@ -1,11 +1,15 @@
 /**
- * The thread in which esbuild's service is started for submissions. A service inherits the environment of whoever starts it, and esbuild
- * keeps one for all its callers: a thread has an environment and an esbuild of its own. It ends when the service does.
+ * The thread in which esbuild's service is started for submissions. esbuild keeps one service for all its callers, and starts it itself: a
+ * thread has an esbuild of its own, and a `spawn` of its own that can be made to confine it. It ends when the service does.
  */
-import type { ChildProcess } from 'node:child_process';
-import { subscribe } from 'node:diagnostics_channel';
+import childProcess from 'node:child_process';
+import { once } from 'node:events';
+import { resolve as absolute } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import * as esbuild from 'esbuild';
+import { startConfined, type Confined } from './confine/start-confined.ts';
+import type { Step } from './confine/steps.ts';
+import { keepLastWords } from './last-words.ts';
 
 export type Parsed =
   | { kind: 'parsed'; code: string; map: string }
@@ -33,9 +37,20 @@ const port = parentPort!;
 const tell = (message: ThreadMessage): void => port.postMessage(message);
 
 let note = '';
-const started = Promise.withResolvers<ChildProcess>();
-// esbuild keeps the process to itself; Node tells of each that is started.
-subscribe('child_process', (message) => started.resolve((message as { process: ChildProcess }).process));
+const [{ step, environment }] = (await once(port, 'message')) as [{ step: Step; environment: Record<string, string> }];
+
+/** esbuild has no setting for how its service is started, so its one call of `spawn` is answered here. */
+function confineNextSpawn(): Promise<Confined> {
+  const { spawn } = childProcess;
+  return new Promise((resolve) => {
+    childProcess.spawn = ((binary: string, args: string[]) => {
+      childProcess.spawn = spawn;
+      const confined = startConfined(step, { command: [absolute(binary), ...args], env: environment, reads: [] });
+      resolve(confined);
+      return confined.child;
+    }) as typeof spawn;
+  });
+}
 
 const parsed = ({ code, map }: esbuild.TransformResult): Parsed =>
   code.length > printedUnitsMax ? { kind: 'unparsable' } : { kind: 'parsed', code, map };
@@ -52,13 +67,15 @@ function malformed({ errors: [first] }: esbuild.TransformFailure): Parsed {
 const isTransformFailure = (error: unknown): error is esbuild.TransformFailure =>
   error instanceof Error && Array.isArray((error as Partial<esbuild.TransformFailure>).errors);
 
+const started = confineNextSpawn();
 const harmless = esbuild.transform('export {}');
-const service = await started.promise;
-service.once('exit', (code, signal) => {
-  tell({ kind: 'ended', code, signal, note });
+const service = await started;
+const lastWords = keepLastWords(service.child.stderr);
+void service.ended.then(({ code, signal }) => {
+  tell({ kind: 'ended', code, signal, note: `${note} ${lastWords()}`.trim() });
   port.close();
 });
-tell({ kind: 'started', pid: service.pid! });
+tell({ kind: 'started', pid: await service.pid });
 await harmless;
 port.on('message', ({ source, options }: ParserText) => {
   esbuild.transform(source, options).then(
@@ -67,7 +84,7 @@ port.on('message', ({ source, options }: ParserText) => {
       if (isTransformFailure(error)) return tell({ kind: 'answered', answer: malformed(error) });
       // The service is dying, or of no more use. How it ends is told above.
       note = String(error);
-      service.kill('SIGKILL');
+      service.kill();
     },
   );
 });

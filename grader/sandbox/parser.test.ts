@@ -1,5 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
 import { afterEach, describe, expect, test } from 'vitest';
+import { chooseStep } from './confine/choose-step.ts';
 import { openParserProcess, parserAllowance, type ParserProcess } from './parser-process.ts';
 import { createParser, type Parser } from './parser.ts';
 import { troubledParsers } from './testing/troubled.ts';
@@ -72,7 +74,12 @@ describe('one process of the parser', () => {
     process.env.DATABASE_URL = 'postgresql://secret';
     const parser = await openReady();
     delete process.env.DATABASE_URL;
-    const environment = readFileSync(`/proc/${parser.pid()}/environ`, 'utf8').split('\0').filter(Boolean);
+    // In a container, root may read that only as the parser's own user.
+    const { uid, gid } = statSync(`/proc/${parser.pid()}`);
+    const user = process.getuid?.() === 0 && !(await chooseStep()).step.userNamespace ? { uid, gid } : {};
+    const environment = execFileSync('cat', [`/proc/${parser.pid()}/environ`], { ...user, encoding: 'utf8' })
+      .split('\0')
+      .filter(Boolean);
     expect(environment.sort()).toEqual(['GOMAXPROCS=1', 'TZ=UTC']);
   });
 });

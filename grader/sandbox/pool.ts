@@ -24,7 +24,7 @@ export interface Pool {
     request: Omit<JudgeRequest, 'kind' | 'hash'>,
     onProgress?: (schedules: number, of: number) => void,
   ): Promise<PoolOutcome>;
-  probe(script: JudgeScript): Promise<ProbeFacts>;
+  probe(script: JudgeScript, folder: string): Promise<ProbeFacts>;
   /** Kills every process; what is being judged ends as `broken`. */
   close(): Promise<void>;
 }
@@ -203,9 +203,9 @@ export function createPool(
         }
         return { kind: 'broken', notes };
       }),
-    probe: (script) =>
+    probe: (script, folder) =>
       inSlot(async (slot) => {
-        const exchanged = await attempt(slot, script, { kind: 'probe', hash: script.hash }, defaultLimits);
+        const exchanged = await attempt(slot, script, { kind: 'probe', hash: script.hash, folder }, defaultLimits);
         if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'probed')
           throw new Error(`The sandbox cannot be probed: ${JSON.stringify(exchanged)}`);
         return exchanged.reply.facts;

@@ -37,16 +37,14 @@ const swellingMibMax = 96;
 
 /** Starts a process. Rejects where none can be started. */
 export async function openSandboxProcess(): Promise<SandboxProcess> {
-  const child = await startChild();
-  await new Promise<void>((resolve, reject) => child.once('spawn', resolve).once('error', reject));
-  const gone = new Promise<string>((resolve) => {
-    child.once('close', (code, signal) => resolve(signal ?? `exit ${code}`));
-  });
+  const confined = await startChild();
+  const { child } = confined;
+  const gone = confined.ended.then(({ code, signal }) => signal ?? `exit ${code}`);
+  const pid = await confined.pid;
   const complaints = keepLastWords(child.stderr);
   const replies = createInterface({ input: child.stdout, crlfDelay: Infinity });
   // A process that is gone cannot be written to; its close tells more than the broken pipe.
   child.stdin.on('error', () => undefined);
-  child.on('error', () => undefined);
 
   const exchange: SandboxProcess['exchange'] = async (request, limits, onProgress) => {
     const end = Promise.withResolvers<Exchange>();
@@ -62,28 +60,28 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     };
     replies.on('line', onLine);
     void gone.then((how) => end.resolve(deathOf(how, complaints(), limits)));
-    const before = await readUsage(child.pid!);
-    const exchanged = await within(child.pid!, limits, (gotOn) => {
+    const before = await readUsage(pid);
+    const exchanged = await within(pid, limits, (gotOn) => {
       getsOn = gotOn;
       child.stdin.write(`${JSON.stringify(request)}\n`);
       return end.promise;
     });
     replies.off('line', onLine);
     if (exchanged.kind !== 'replied') {
-      child.kill('SIGKILL');
+      confined.kill();
       return exchanged;
     }
-    const after = await readUsage(child.pid!);
+    const after = await readUsage(pid);
     return before && after && after.residentMib - before.residentMib > swellingMibMax
       ? { ...exchanged, swollen: true }
       : exchanged;
   };
 
   const kill = async () => {
-    child.kill('SIGKILL');
+    confined.kill();
     await gone;
   };
-  return { exchange, pid: child.pid!, kill };
+  return { exchange, pid, kill };
 }
 
 function deathOf(how: string, complaints: string, limits: Limits): Exchange {

@@ -1,22 +1,11 @@
 /** How a sandbox process is started: which walls the operating system and Node can put around it. */
-import { execFile, spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
+import { chooseStep } from './confine/choose-step.ts';
+import { sandboxCode } from './confine/code-paths.ts';
+import { startConfined, type Confined } from './confine/start-confined.ts';
+import { endsWithParent } from './confine/steps.ts';
 
-const require = createRequire(import.meta.url);
 const childFile = fileURLToPath(new URL('./child.ts', import.meta.url));
-
-/** What the process may read: its own code, acorn, isolated-vm, and what isolated-vm's loader looks at to choose a binary. */
-const readable = (): string[] => {
-  const isolatedVm = dirname(require.resolve('isolated-vm'));
-  const loader = dirname(createRequire(join(isolatedVm, 'package.json')).resolve('node-gyp-build'));
-  const acorn = ['acorn', 'acorn-walk'].map((name) => dirname(require.resolve(`${name}/package.json`)));
-  const root = join(dirname(childFile), '..', '..');
-  return [dirname(childFile), ...acorn, isolatedVm, loader, join(root, 'package.json'), '/etc/alpine-release'];
-};
 
 /** A verdict is over in less than a second, and V8's defaults suit programs that run for much longer. */
 const engine = [
@@ -31,43 +20,18 @@ const engine = [
 ];
 
 /** Starts a process. Only the time zone is in its environment. */
-export async function startChild(): Promise<ChildProcessWithoutNullStreams> {
-  const node = [
-    process.execPath,
+export async function startChild(): Promise<Confined> {
+  const { step } = await chooseStep();
+  const reads = sandboxCode();
+  const flags = [
     '--no-node-snapshot',
     '--no-warnings',
     ...engine,
     '--permission',
     '--allow-addons',
-    '--allow-worker',
-    ...readable().map((path) => `--allow-fs-read=${path}`),
-    childFile,
+    // A new thread could load native code again, so there are threads only where one has to watch the parent.
+    ...(endsWithParent(step) ? [] : ['--allow-worker']),
+    ...reads.map((path) => `--allow-fs-read=${path}`),
   ];
-  const [command, ...rest] = [...(await networkWall()), ...node] as [string, ...string[]];
-  const env = { TZ: 'UTC' } as unknown as NodeJS.ProcessEnv;
-  return spawn(command, rest, { env, stdio: 'pipe', cwd: '/', windowsHide: true });
-}
-
-let wall: Promise<string[]> | undefined;
-
-/** The command that gives what follows an empty network namespace; empty itself where the system allows none. Tried once. */
-export const networkWall = (): Promise<string[]> => (wall ??= findNetworkWall());
-
-async function findNetworkWall(): Promise<string[]> {
-  const unshare = (process.env.PATH ?? '')
-    .split(delimiter)
-    .concat('/usr/bin', '/bin')
-    .map((folder) => join(folder, 'unshare'))
-    .find((file) => existsSync(file));
-  if (!unshare) return [];
-  const truth = ['/usr/bin/true', '/bin/true'].find((file) => existsSync(file));
-  if (!truth) return [];
-  for (const flags of [['-n'], ['-r', '-n']]) {
-    const works = await promisify(execFile)(unshare, [...flags, truth]).then(
-      () => true,
-      () => false,
-    );
-    if (works) return [unshare, ...flags];
-  }
-  return [];
+  return startConfined(step, { command: [process.execPath, ...flags, childFile], env: { TZ: 'UTC' }, reads });
 }

@@ -1,8 +1,11 @@
 /** One process that runs a kata's static checks, and what it may use for one submission. */
-import { fork } from 'node:child_process';
 import type { Socket } from 'node:net';
+import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { StaticFinding, StaticRule, Submitted } from '../contract/static-checks.ts';
+import { chooseStep } from './confine/choose-step.ts';
+import { packageFolders, staticSources } from './confine/code-paths.ts';
+import { startConfined, type Confined } from './confine/start-confined.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import type { Attempt, HelperProcess } from './helper.ts';
 import { createInbox } from './inbox.ts';
@@ -28,34 +31,53 @@ export interface StaticProcess extends HelperProcess<Submitted, StaticFinding[]>
   pid(): number;
 }
 
+/** The process may read code, and nothing else: it cannot write, start a process or load native code. */
+async function startStaticChild(file: string): Promise<Confined> {
+  const { step } = await chooseStep();
+  const shared = [...staticSources(), ...packageFolders()];
+  const reads = shared.some((folder) => file.startsWith(`${folder}/`)) ? shared : [...shared, dirname(file)];
+  const flags = ['--no-warnings', `--max-old-space-size=${heapMib}`, '--permission'];
+  const allowed = reads.map((path) => `--allow-fs-read=${path}`);
+  const command = [process.execPath, ...flags, ...allowed, childFile, pathToFileURL(file).href] as const;
+  return startConfined(step, { command, env: { TZ: 'UTC' }, reads, ipc: true });
+}
+
+/** The handles by which a process keeps ours waiting. */
+const handlesOf = ({ child }: Confined) => [
+  child,
+  child.channel,
+  ...([child.stdin, child.stdout, child.stderr] as Socket[]),
+];
+
 /** `file` is the absolute path of a module that default-exports `StaticChecks`. */
 export function openStaticProcess(file: string, allowance = staticAllowance): StaticProcess {
-  const child = fork(childFile, [pathToFileURL(file).href], {
-    env: { TZ: 'UTC' } as unknown as NodeJS.ProcessEnv,
-    execArgv: ['--no-warnings', `--max-old-space-size=${heapMib}`],
-    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-  });
-  const lastWords = keepLastWords(child.stderr!);
   const inbox = createInbox<StaticMessage | { kind: 'ended'; how: string }>();
-  child.on('message', (message) => inbox.put(message as StaticMessage));
-  child.on('error', (error) => inbox.close({ kind: 'ended', how: String(error.stack) }));
-  const gone = new Promise<void>((resolve) => {
-    child.once('close', (code, signal) => {
-      inbox.close({ kind: 'ended', how: signal ?? `exit ${code}` });
-      resolve();
-    });
+  let lastWords = (): string => '';
+  let pid: number | undefined;
+  const started = startStaticChild(file).then((confined) => {
+    lastWords = keepLastWords(confined.child.stderr);
+    confined.child.stdout.resume();
+    confined.child.on('message', (message) => inbox.put(message as StaticMessage));
+    return confined;
   });
+  const gone = started
+    .then(({ ended }) => ended)
+    .then(({ code, signal }) => signal ?? `exit ${code}`, String)
+    .then((how) => inbox.close({ kind: 'ended', how }));
 
   const ready = async () => {
     const message = await inbox.next();
     if (message.kind !== 'ready')
       throw new Error(`The static checks did not load: ${JSON.stringify(message)} ${lastWords()}`);
+    const confined = await started;
+    pid = await confined.pid;
     // While nothing is asked, the process keeps nobody waiting.
-    for (const handle of [child, child.channel, child.stderr as Socket]) handle?.unref();
+    for (const handle of handlesOf(confined)) handle?.unref();
     return message.invariants;
   };
   const attempt = async (submitted: Submitted): Promise<Attempt<StaticFinding[]>> => {
-    const reached = await within(child.pid!, allowance, () => {
+    const { child } = await started;
+    const reached = await within(pid!, allowance, () => {
       child.send(submitted, () => undefined);
       return inbox.next();
     });
@@ -77,9 +99,10 @@ export function openStaticProcess(file: string, allowance = staticAllowance): St
     }
   };
   const kill = async () => {
-    for (const handle of [child, child.stderr as Socket]) handle.ref();
-    child.kill('SIGKILL');
+    const confined = await started.catch(() => undefined);
+    if (confined) for (const handle of handlesOf(confined)) handle?.ref();
+    confined?.kill();
     await gone;
   };
-  return { ready: ready(), attempt, gone, kill, pid: () => child.pid! };
+  return { ready: ready(), attempt, gone, kill, pid: () => pid! };
 }

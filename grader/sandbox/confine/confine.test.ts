@@ -1,0 +1,86 @@
+import { once } from 'node:events';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { defaultLimits } from '../limits.ts';
+import { openParserProcess } from '../parser-process.ts';
+import { readUsage } from '../process-usage.ts';
+import { openSandboxProcess } from '../sandbox-process.ts';
+import { openStaticProcess } from '../static-process.ts';
+import { privilegesOf, seesListener } from '../trials/look-at.ts';
+import { withTargets } from '../trials/targets.ts';
+import { tryFrom } from '../trials/try-walls.ts';
+import { chooseStep } from './choose-step.ts';
+import { startConfined } from './start-confined.ts';
+import { childId, stepsFor, unconfined } from './steps.ts';
+
+const { step } = await chooseStep();
+const inEmptyRoot = step.apart === 'files';
+
+const startNode = (script: string, ...reads: string[]) =>
+  startConfined(step, { command: [process.execPath, '--eval', script, ...reads], env: {}, reads });
+
+test('the trials find every way open where nothing confines a process', async () => {
+  const found = await withTargets(undefined, (targets) => tryFrom(unconfined, targets));
+  expect(found).toMatchObject({ connected: true, read: true, wrote: true, signalled: true });
+});
+
+test('an ordinary user is offered no step that needs root', () => {
+  const steps = stepsFor({ root: false, mayChangeUser: false });
+  expect(steps.filter(({ apart, userNamespace }) => apart !== 'nothing' && !userNamespace)).toEqual([]);
+  expect(steps.at(-1)).toEqual({ apart: 'nothing', userNamespace: false, drops: 'gains' });
+});
+
+describe('a confined process', () => {
+  test('is known by its own id, and gone once it is killed', async () => {
+    const { child, pid, ended, kill } = startNode('console.log("up"); process.stdin.resume()');
+    await once(child.stdout, 'data');
+    expect((await readUsage(await pid))!.residentMib).toBeGreaterThan(10);
+    kill();
+    expect(await ended).toEqual({ code: null, signal: 'SIGKILL' });
+    expect(await readUsage(await pid)).toBeUndefined();
+  });
+
+  test('passes its exit code on', async () => {
+    expect(await startNode('process.exit(2)').ended).toEqual({ code: 2, signal: null });
+  });
+});
+
+describe.runIf(inEmptyRoot)('where the machine allows namespaces', () => {
+  test('even native code reaches no listener, no private file and no other process', async () => {
+    const found = await withTargets(undefined, (targets) => tryFrom(step, targets));
+    expect(found).toMatchObject({ connected: false, read: false, wrote: false, signalled: false });
+  });
+
+  test('a child reads its code below a closed folder with an odd name, and nothing beside it', async () => {
+    const closed = mkdtempSync(join(tmpdir(), `quorum dojo's $HOME \\ #`));
+    onTestFinished(() => rmSync(closed, { recursive: true }));
+    const code = join(closed, 'code');
+    mkdirSync(code);
+    chmodSync(code, 0o755);
+    writeFileSync(join(closed, 'secret'), '');
+    const script =
+      'console.log(fs.readdirSync(process.argv[1] + "/..").join(), fs.readdirSync(process.argv[1]).length)';
+    expect(await text(startNode(script, code).child.stdout)).toBe('code 0\n');
+  });
+
+  test('sandbox process, parser and static checker all lack privileges and network', async () => {
+    const sandbox = await openSandboxProcess();
+    const parser = openParserProcess();
+    const checker = openStaticProcess(join(import.meta.dirname, '../testing/static-toy.ts'));
+    onTestFinished(async () => void (await Promise.all([sandbox, parser, checker].map((one) => one.kill()))));
+    const answered = sandbox.exchange({ kind: 'probe', hash: 'unknown', folder: '/dev/null' }, defaultLimits);
+    await Promise.all([answered, parser.ready, checker.ready]);
+    const uid = step.drops === 'user' ? childId : process.getuid!();
+    await withTargets(undefined, ({ port }) => {
+      for (const pid of [sandbox.pid, parser.pid(), checker.pid()]) {
+        expect(privilegesOf(pid)).toEqual({ uid, hasCapabilities: false, mayGainPrivileges: false });
+        expect(seesListener(pid, port!)).toBe(false);
+      }
+      expect(seesListener(process.pid, port!)).toBe(true);
+      return Promise.resolve();
+    });
+  });
+});

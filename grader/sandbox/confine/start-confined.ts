@@ -1,0 +1,97 @@
+/** Starts a confined process, and hides from its owner whether a keeper stands between them. */
+import { spawn, type ChildProcessWithoutNullStreams, type StdioOptions } from 'node:child_process';
+import { existsSync, statSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { constants } from 'node:os';
+import { delimiter, isAbsolute, join } from 'node:path';
+import { confinedCommand, pidDescriptor, type FindTool } from './command.ts';
+import type { Visible } from './empty-root.ts';
+import { hasKeeper, type Step } from './steps.ts';
+
+export interface Program {
+  /** The absolute path of the executable, then its arguments. */
+  command: readonly [string, ...string[]];
+  /** All of its environment. */
+  env: Readonly<Record<string, string>>;
+  /** The files and folders that it reads, besides its executable and the system's libraries. */
+  reads: readonly string[];
+  /** It is a Node.js that talks by `process.send`. */
+  ipc?: true;
+}
+
+export interface Confined {
+  /** For its streams. Its `pid` and `kill` may be the keeper's. */
+  child: ChildProcessWithoutNullStreams;
+  /** The program's own id. Rejects where nothing could be started. */
+  pid: Promise<number>;
+  /** Resolves once it has ended and its streams are closed. */
+  ended: Promise<{ code: number | null; signal: string | null }>;
+  /** Ends the program, and whatever it started in its namespace. */
+  kill(): void;
+}
+
+const libraries = ['/lib', '/lib64', '/usr/lib', '/usr/lib64', '/usr/local/lib', '/usr/share/nodejs'];
+
+const findTool: FindTool = (name) => {
+  const folders = [...(process.env.PATH ?? '').split(delimiter).filter(isAbsolute), '/usr/bin', '/bin'];
+  const found = folders.map((folder) => join(folder, name)).find((file) => existsSync(file));
+  if (found === undefined) throw new Error(`${name} is not installed`);
+  return found;
+};
+
+/** Throws where the step needs a tool that the machine lacks. */
+export function startConfined(step: Step, program: Program): Confined {
+  const [command, ...rest] = confinedCommand(step, program.command, visibleTo(program), findTool);
+  const kept = hasKeeper(step);
+  const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', program.ipc ? 'ipc' : 'ignore', kept ? 'pipe' : 'ignore'];
+  const child = spawn(command!, rest, {
+    env: program.env as unknown as NodeJS.ProcessEnv,
+    stdio,
+    cwd: '/',
+    // A signal to one's own process group crosses PID namespaces.
+    detached: kept,
+    windowsHide: true,
+  }) as ChildProcessWithoutNullStreams;
+
+  const pid = new Promise<number>((resolve, reject) => {
+    child.on('error', reject);
+    if (!kept) return void child.once('spawn', () => resolve(child.pid!));
+    const told = child.stdio?.[pidDescriptor] as Socket | undefined;
+    told?.on('error', reject).once('data', (line: Buffer) => {
+      resolve(Number(line.toString()));
+      told.destroy();
+    });
+    child.once('close', () => reject(new Error('The process ended before it was confined')));
+  });
+  pid.catch(() => undefined);
+  const ended: Confined['ended'] = new Promise((resolve) => {
+    child.once('close', (code, signal) => {
+      const passedOn = kept && code !== null ? signalOf(code) : undefined;
+      resolve(passedOn ? { code: null, signal: passedOn } : { code, signal });
+    });
+  });
+
+  // The program dies first, so that the keeper reaps it: in a container, perhaps nobody else would.
+  const killKept = (id: number): void => {
+    if (child.exitCode !== null || child.signalCode !== null) return;
+    try {
+      process.kill(id, 'SIGKILL');
+      child.kill('SIGCONT');
+    } catch {
+      child.kill('SIGKILL');
+    }
+  };
+  const kill = (): void => void (kept ? pid.then(killKept, () => undefined) : child.kill('SIGKILL'));
+  return { child, pid, ended, kill };
+}
+
+/** A shell reports a signal as 128 plus its number. */
+const signalOf = (code: number): string | undefined =>
+  Object.entries(constants.signals).find(([, number]) => number === code - 128)?.[0];
+
+const visibleTo = ({ command, reads }: Program): Visible[] =>
+  [...libraries, '/etc/ld.so.cache', command[0], ...reads].flatMap((path): Visible[] => {
+    if (!existsSync(path)) return [];
+    if (libraries.includes(path)) return [{ path, kind: 'library' }];
+    return [{ path, kind: statSync(path).isDirectory() ? 'folder' : 'file' }];
+  });
