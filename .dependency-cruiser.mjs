@@ -224,6 +224,8 @@ export default {
     may('^ops/installation[.]ts$', '^grader/sandbox/why-no-judge[.]ts$'),
     may('^ops/package/bin[.]cjs$', '^package[.]json$'),
     may('^ops/(write-rules|katas)[.]ts$', '^content/(catalogue|read-rules)[.]ts$'),
+    // The doctor tries the walls of a real judge, and says why the machine refuses one.
+    may('^ops/doctor(/|[.]ts$)', judge, '^grader/sandbox/(why-no-judge|confine/choose-step)[.]ts$'),
     // A publisher's text comes by a page or by a command, and is read and kept by the same functions.
     may(
       '^ops/import-text/',

@@ -1,0 +1,66 @@
+/**
+ * Tries each wall around the judge's processes, and says which holds on this machine, for this user.
+ *
+ *     npm run doctor              one line per wall, then what to do about those that do not hold
+ *     npm run doctor -- --json    the same for a program
+ *
+ * Exit codes: 0 if every wall holds; 2 if the judge works, but a wall does not hold; 1 if nothing could be tried.
+ */
+import { accessSync, constants } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { commandLine } from '../grader/contract/command-line.ts';
+import { createJudge, type Wall } from '../grader/judge.ts';
+import { chooseStep } from '../grader/sandbox/confine/choose-step.ts';
+import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
+import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
+import { exitWith, OperatorError, runCommand } from './failure.ts';
+import { readSettings } from './settings.ts';
+
+const usage = `Usage: ${commandLine('doctor', '[--json]')}
+Tries each wall around the judge's processes, and says which holds here.
+Exit codes: 0 every wall holds; 2 a wall does not hold; 1 nothing could be tried.`;
+
+async function main(): Promise<void> {
+  const { json, help } = readFlags();
+  if (help) return console.log(usage);
+  const { dataDir } = readSettings();
+  const broken = whyNoJudge();
+  if (broken !== undefined) throw new OperatorError(broken);
+
+  const walls = await tryWalls(isWritable(dataDir) ? dataDir : undefined);
+  const { refusal } = await chooseStep();
+  const diagnosis = diagnose(walls, { platform: process.platform, root: process.getuid?.() === 0, refusal });
+  console.log(json ? JSON.stringify(diagnosis, null, 2) : inWords(diagnosis));
+  await exitWith(exitCodeOf(diagnosis));
+}
+
+function readFlags(): { json?: boolean; help?: boolean } {
+  try {
+    return parseArgs({ options: { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } }).values;
+  } catch {
+    throw new OperatorError(`doctor takes only --json and --help, but got: ${process.argv.slice(2).join(' ')}`);
+  }
+}
+
+async function tryWalls(folder: string | undefined): Promise<Wall[]> {
+  const judge = createJudge({ children: 1 });
+  try {
+    return await judge.walls(folder);
+  } catch (error) {
+    throw new OperatorError(`the walls could not be tried: ${String(error).split('\n')[0]}`);
+  } finally {
+    await judge.close();
+  }
+}
+
+/** Before the first start there is no data directory, and the doctor makes none. */
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(`${folder}/.`, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+await runCommand(main);
