@@ -1,4 +1,4 @@
-/** The package, from an empty folder to its second release. It installs its libraries from the registry, as it does for an operator. */
+/** The package, from an empty folder to its second release. The judge’s libraries come from the registry, as they do for an operator. */
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -42,6 +42,7 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
   const page = await browser.newPage({ baseURL: `http://localhost:${port}` });
   const workbench = new Workbench(page);
   await test.step('start runs the site that the package brought', async () => {
+    operator.lendLibraries(root);
     const site = operator.start('--port', port);
     const output = await site.printed(started);
     expect(output).not.toContain('Building the site');
@@ -53,6 +54,7 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     await page.getByRole('link', { name: 'Lamport and vector clocks', exact: true }).click();
     await workbench.begin('practice');
     await workbench.judge(correct, 'passed');
+    await succeed('npx quorum-dojo backup class.dojo.gz');
     await page.goto('about:blank');
     site.signal('SIGTERM');
     await expect.poll(() => site.processes(), { timeout: 60_000 }).toEqual([]);
@@ -69,7 +71,12 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     expect(output).not.toContain('set-up?token');
     await page.goto('/attempts');
     await expect(page.getByRole('button', { name: 'account menu for Barbara Operator' })).toBeVisible();
-    await expect(page.getByRole('main')).toContainText('Passed');
+    await expect(page.getByRole('main')).toContainText('Practice, TypeScript, passed');
   });
   await page.close();
+
+  await test.step('a backup of the first release restores into another folder', async () => {
+    await succeed('npx quorum-dojo restore class.dojo.gz --data restored');
+    expect(await succeed('npx quorum-dojo operator list --data restored')).toContain('barbara@example.test');
+  });
 });

@@ -14,6 +14,8 @@ export interface OperatorFolder extends Disposable {
   home: string;
   run(line: string): Promise<{ code: number | null; stdout: string; stderr: string }>;
   start(...args: string[]): NpmCommand;
+  /** Lets the checkout’s libraries pass for an earlier release’s, which saves the site a download of minutes. Every fresh clone makes it. */
+  lendLibraries(checkout: string): void;
 }
 
 const nobody = { uid: 65_534, gid: 65_534 };
@@ -51,6 +53,13 @@ export function openOperatorFolder(): OperatorFolder {
     start(...args) {
       started.push(runProgram('npx', ['quorum-dojo', 'start', ...args], options));
       return started.at(-1)!;
+    },
+    lendLibraries(checkout) {
+      const earlier = join(top, '.quorum-dojo/programs/site-000000000000');
+      mkdirSync(earlier);
+      // Owned by the user, as the next copy can only link to the user’s own files.
+      execFileSync('cp', ['-RP', 'package-lock.json', 'node_modules', earlier], { cwd: checkout });
+      if (user) execFileSync('chown', ['-hR', `${user.uid}:${user.gid}`, earlier]);
     },
     [Symbol.dispose]() {
       for (const command of started) command.clear();
