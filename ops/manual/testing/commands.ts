@@ -14,6 +14,8 @@ export const excused: readonly { command: RegExp; because: string }[] = [
   { command: /^npm run unit (?!.*[.]test[.]ts$)/, because: 'npm test runs those folders anyway' },
   { command: /\bSLUG\b/, because: 'it is a template' },
   { command: /^sudo /, because: 'it would change the machine' },
+  { command: /^npx quorum-dojo|npm install /, because: 'e2e/package.spec.ts installs and runs the package' },
+  { command: /^docker | > [.]env[)]$/, because: 'it needs a container engine' },
   { command: /^OLD_POSTGRES=/, because: 'it needs an older cluster; ops/backup/commands.database.test.ts makes one' },
 ];
 
