@@ -20,7 +20,7 @@ import { readSettings } from './settings.ts';
 import { stopSignal } from './stop-signal.ts';
 
 async function backup(file: string, signal: AbortSignal): Promise<void> {
-  const settings = readSettings();
+  const settings = readSettings(process.env, { signs: false });
   requireFreeName(file);
   const summary = await withUnchangedDatabase(settings, (databaseUrl) =>
     writeBackup({ databaseUrl, file, authSecret: secretToKeep(settings), now: new Date(), signal }),
@@ -36,7 +36,7 @@ async function verify(file: string, signal: AbortSignal): Promise<void> {
 }
 
 async function restore(file: string, signal: AbortSignal): Promise<void> {
-  const settings = readSettings();
+  const settings = readSettings(process.env, { signs: false });
   const summary = await verifyBackup(file, signal);
   const { authSecret, migrations } = summary.manifest;
   await refuseNewerBackup(file, summary.manifest);

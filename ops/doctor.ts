@@ -23,7 +23,7 @@ Exit codes: 0 every wall holds; 2 a wall does not hold; 1 nothing could be tried
 async function main(): Promise<void> {
   const { json, help } = readFlags();
   if (help) return console.log(usage);
-  const { dataDir } = readSettings();
+  const { dataDir } = readSettings(process.env, { signs: false });
   const broken = whyNoJudge();
   if (broken !== undefined) throw new OperatorError(broken);
 
