@@ -121,6 +121,8 @@ export default {
     // The judge: contract ← sim, check ← kit ← suites; contract ← sandbox.
     may(contract),
     packages(contract, 'zod'),
+    packages('^grader/contract/log[.]ts$', 'pino'),
+    core('^grader/contract/log[.]ts$'),
     may(sim, contract),
     may(check, contract),
     may(kit, contract, sim, check),
@@ -175,6 +177,7 @@ export default {
       'pg-boss',
       'rate-limiter-flexible',
       '@node-rs/argon2',
+      'prom-client',
       'papaparse',
       '@types/papaparse',
     ),
@@ -226,6 +229,9 @@ export default {
     may('^ops/(write-rules|katas)[.]ts$', '^content/(catalogue|read-rules)[.]ts$'),
     // The doctor tries the walls of a real judge, and says why the machine refuses one.
     may('^ops/doctor(/|[.]ts$)', judge, '^grader/sandbox/(why-no-judge|confine/choose-step)[.]ts$'),
+    // The log and the metrics name a request by its row in the table of addresses.
+    may('^ops/web/route-of[.]ts$', '^app/_server/access/addresses[.]ts$'),
+    packages('^ops/web/', 'prom-client'),
     // A publisher's text comes by a page or by a command, and is read and kept by the same functions.
     may(
       '^ops/import-text/',

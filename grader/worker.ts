@@ -12,6 +12,8 @@ import { PgBoss } from 'pg-boss';
 import { z } from 'zod';
 import { createPrisma } from '../prisma/client.ts';
 import { poolOptions } from '../prisma/connection.ts';
+import { describeError } from './contract/log-text.ts';
+import { createLog } from './contract/log.ts';
 import { judgingChannel, judgingKinds } from './contract/queue.ts';
 import { createJudge } from './judge.ts';
 import { bury } from './worker/bury.ts';
@@ -49,7 +51,11 @@ const sweepMs = 600_000;
 
 const { DATABASE_URL: databaseUrl, JUDGE_CHILDREN: children } = environment.parse(process.env);
 const workerId = randomUUID();
-const log = createCalmLog(console.log);
+const logger = createLog('worker');
+const tell = (line: string): void => logger.info(line);
+const alert = (line: string): void => logger.error(line);
+/** For trouble that the worker gets over by itself. */
+const log = createCalmLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
 const records = createRecords(database, workerId);
@@ -57,7 +63,7 @@ const presence = createPresence(databaseUrl, workerId, log);
 const heartbeat = createHeartbeat(database, workerId);
 /** Read at the start, before there is anything to judge. */
 const seedKey = Promise.withResolvers<Uint8Array>();
-const judge = createJudge({ children, spares: 1, log, seedKey: () => seedKey.promise });
+const judge = createJudge({ children, spares: 1, log: createCalmLog(alert), seedKey: () => seedKey.promise });
 const boss = new PgBoss({
   ...poolOptions(databaseUrl, 'worker'),
   max: children + 3,
@@ -115,13 +121,13 @@ async function start(): Promise<void> {
   await patiently(() => takeOver(boss, records, presence));
   await patiently(findLost);
   await startWorking(boss, {
-    bury: (job) => bury(job, records, console.error),
+    bury: (job) => bury(job, records, alert),
     expire: (job) => expire(job, expiring),
   });
   const { lookNow } = (judging = startJudging(children, {
     database,
     boss,
-    judge: (job) => judgeJob(job, { judge, records, workerId, log }),
+    judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
     log,
   }));
   await patiently(() => boss.getDb().listen!(judgingChannel, (news) => void (isOfJob(news) && lookNow()), lookNow));
@@ -133,13 +139,13 @@ async function start(): Promise<void> {
   every(netMs, findLost);
   every(sweepMs, () => records.sweep());
   await records.sweep();
-  log(`worker ${workerId}: ready, ${children} sandbox ${children === 1 ? 'child' : 'children'} warm`);
+  tell(`worker ${workerId}: ready, ${children} sandbox ${children === 1 ? 'child' : 'children'} warm`);
   process.send?.('ready');
 }
 
 async function stop(why: string): Promise<void> {
   stopping.abort();
-  log(`worker ${workerId}: stopping (${why})`);
+  tell(`worker ${workerId}: stopping (${why})`);
   // Should the database be away, there is nobody to hand anything back to, and whoever is alive takes over.
   setTimeout(() => process.exit(1), graceMs + 2000).unref();
   timers.forEach(clearInterval);
@@ -150,7 +156,7 @@ async function stop(why: string): Promise<void> {
   await heartbeat.end();
   await presence.end();
   await database.$disconnect();
-  log(`worker ${workerId}: stopped`);
+  tell(`worker ${workerId}: stopped`);
   process.exit(0);
 }
 
@@ -165,8 +171,13 @@ process.on('SIGINT', stopOn('SIGINT'));
 process.on('SIGTERM', stopOn('SIGTERM'));
 process.once('disconnect', stopOn('its parent process exited'));
 
-start().catch((error: unknown) => {
-  if (stopping.signal.aborted) return;
-  console.error(`worker ${workerId}: cannot start:`, error);
+function die(what: string, error: unknown): never {
+  const { message, stack } = describeError(error instanceof Error ? error : new Error(String(error)));
+  logger.error({ stack }, `worker ${workerId}: ${what}: ${message}`);
   process.exit(1);
+}
+process.on('uncaughtException', (error) => die('crashed', error));
+
+start().catch((error: unknown) => {
+  if (!stopping.signal.aborted) die('cannot start', error);
 });

@@ -1,4 +1,5 @@
 /** What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up and down in order. */
+import { createLog } from '../grader/contract/log.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { tryPort } from '../prisma/free-port.ts';
 import { applyMigrations, requireDatabase } from '../prisma/migrate.ts';
@@ -65,7 +66,7 @@ export async function startInstallation({
         name,
         arguments: [module],
         env: environment,
-        log,
+        log: (line) => createLog('start', { level: settings.logLevel }).error(line),
         onStart: (pid) => onProcess?.(part, pid),
       }));
     if (parts.includes('worker')) begin('worker', 'The worker', 'grader/worker.ts', workerEnv);

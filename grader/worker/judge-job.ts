@@ -15,7 +15,10 @@ export interface Bench {
   judge: Pick<Judge, 'grade' | 'run'>;
   records: Records;
   workerId: string;
+  /** For trouble. */
   log: (line: string) => void;
+  /** For each job that is done. */
+  tell?: (line: string) => void;
 }
 
 /** How long an outcome is kept in hand while the database is away. Afterwards the job is judged again. */
@@ -25,7 +28,7 @@ const databaseAwayMs = 60_000;
  * Judges and writes the outcome down. Throws where the judge itself failed, which is not an outcome: the job is then tried
  * again, and becomes a dead letter once that has failed often enough.
  */
-export async function judgeJob(job: JudgingJob, { judge, records, workerId, log }: Bench): Promise<void> {
+export async function judgeJob(job: JudgingJob, { judge, records, workerId, log, tell = log }: Bench): Promise<void> {
   const task = await records.take(job);
   if (task === null) return;
   const startedAt = performance.now();
@@ -37,7 +40,7 @@ export async function judgeJob(job: JudgingJob, { judge, records, workerId, log 
       onFailure: (error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`),
     });
     const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
-    log(
+    tell(
       written
         ? `worker: ${nameOf(job)} ${task.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
         : `worker: ${nameOf(job)} already has a result`,
