@@ -6,12 +6,19 @@
  * rewrites the forwarding headers before Next reads them (ops/request-headers.ts).
  */
 import { randomBytes } from 'node:crypto';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import next from 'next';
+import { collectDefaultMetrics, Registry } from 'prom-client';
+import { createLog } from '../grader/contract/log.ts';
+import { fromThisMachineHeader, siteProcess } from '../grader/contract/site-process.ts';
 import { OperatorError, runCommand } from './failure.ts';
-import { contentSecurityPolicy, isWellFormed, keepEventStreamPlain, normaliseForwarding } from './request-headers.ts';
+import { contentSecurityPolicy, keepEventStreamPlain, normaliseForwarding } from './request-headers.ts';
 import { readSettings } from './settings.ts';
+import { sendConsoleTo } from './web/console-to-log.ts';
+import { isFromThisMachine } from './web/from-this-machine.ts';
+import { refusalOf } from './web/refusal.ts';
+import { requestContext, watchRequests } from './web/watch-requests.ts';
 
 /** How long open requests may still take once the site is told to stop; event streams do not end by themselves. */
 const graceMs = 1500;
@@ -26,23 +33,36 @@ async function main(): Promise<void> {
   const settings = readSettings();
   const { host, port } = settings;
   const development = process.env.NODE_ENV !== 'production';
+  const log = createLog('site', { level: settings.logLevel, context: requestContext });
+  // In development Next's own output, with its excerpts of code, is the more useful.
+  if (!development) sendConsoleTo(log);
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  siteProcess.quorumDojoProcessMetrics = () => registry.metrics();
+  const watch = watchRequests(log, registry);
+
   const site = next({ dev: development, dir: join(import.meta.dirname, '..'), hostname: host, port, turbopack: true });
   await site.prepare();
   const handle = site.getRequestHandler();
 
-  const server = createServer((request, response) => {
-    if (!isWellFormed(request.url)) {
-      // Next answers 500 to a path that no text is encoded as.
-      response.writeHead(400, { 'Content-Type': 'text/plain; charset=utf-8' }).end('Bad request.');
+  const answer = (request: IncomingMessage, response: ServerResponse): void => {
+    // For this host alone: the operator's other hosts are not ours to bind.
+    if (settings.publicUrl.startsWith('https:')) response.setHeader('Strict-Transport-Security', 'max-age=31536000');
+    request.headers[fromThisMachineHeader] = isFromThisMachine(request, settings) ? '1' : '0';
+    normaliseForwarding(request, settings);
+    const refusal = refusalOf(request);
+    if (refusal !== null) {
+      response.writeHead(refusal.status, { 'Content-Type': 'text/plain; charset=utf-8', ...refusal.headers });
+      response.end(refusal.text);
       return;
     }
-    normaliseForwarding(request, settings);
     keepEventStreamPlain(request);
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), development);
     request.headers['content-security-policy'] = policy; // Where Next looks for the nonce.
     response.setHeader('Content-Security-Policy', policy);
     void handle(request, response);
-  });
+  };
+  const server = createServer((request, response) => watch(request, response, () => answer(request, response)));
   server.keepAliveTimeout = keepAliveMs;
   const upgrade = site.getUpgradeHandler();
   server.on('upgrade', (request, socket, head) => void upgrade(request, socket, head));

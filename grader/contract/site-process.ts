@@ -1,0 +1,10 @@
+/** What the site's server (ops/web.ts) knows and hands to the routes, which Next bundles apart from it. */
+
+/** `1` or `0`. The server sets it on every request, whatever the client sent. */
+export const fromThisMachineHeader = 'x-from-this-machine';
+
+/** Bundles share no modules with the server, only the global object. */
+export const siteProcess = globalThis as typeof globalThis & {
+  /** Request durations, memory and the like, in Prometheus' text format. */
+  quorumDojoProcessMetrics?: () => Promise<string>;
+};
