@@ -156,6 +156,9 @@ test.describe('with somebody in every role', () => {
     };
     const asking = { owner, classmate, instructor, stranger, operator, unagreed: instructor, 'signed out': null };
 
+    // The site answers before its worker is ready.
+    await expect.poll(async () => (await fetch(`${installation.url}/api/ready`)).status, { timeout: 60_000 }).toBe(200);
+
     const found: Record<string, string[]> = {};
     for (const role of roles) {
       if (role === 'unagreed')

@@ -8,6 +8,13 @@ export const isDatabaseBuiltIn = (): boolean => process.env['DATABASE_BUILT_IN']
 /** Where the built-in database is, and its secrets. */
 export const dataDirectory = (): string => process.env['DATA_DIR'] ?? '.data';
 
+export const backupDirectory = (): string => process.env['BACKUP_DIR'] || `${dataDirectory()}/backups`;
+
+export const makesDailyBackups = (): boolean => process.env['DAILY_BACKUPS'] !== '0';
+
+/** Null: only this machine may read /metrics. */
+export const metricsToken = (): string | null => process.env['METRICS_TOKEN'] || null;
+
 /** Where browsers reach the site, without a trailing slash. */
 export const publicUrl = (): string => process.env['PUBLIC_URL'] ?? '';
 

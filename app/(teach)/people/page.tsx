@@ -2,9 +2,6 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { listPeople } from '../../_server/account/people.ts';
 import { requireOperator } from '../../_server/account/session.ts';
-import { databaseBytes, readDisk } from '../../_server/installation/disk.ts';
-import { DiskNotice } from '../../_ui/disk/disk-notice.tsx';
-import { roomWords } from '../../_ui/disk/disk-words.ts';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 import { AccountTable } from './_people/account-table.tsx';
 import { FindField } from './_people/find-field.tsx';
@@ -18,7 +15,7 @@ type Props = { searchParams: Promise<Record<string, string | string[] | undefine
 export default async function PeoplePage({ searchParams }: Props) {
   const actor = await requireOperator();
   const view = readView(await searchParams);
-  const [people, bytes, disk] = await Promise.all([listPeople(actor, view), databaseBytes(), readDisk()]);
+  const people = await listPeople(actor, view);
   const left = people.found - people.rows.length;
   return (
     <>
@@ -36,7 +33,6 @@ export default async function PeoplePage({ searchParams }: Props) {
             Create a link and pass it on yourself. This site doesn’t send email.
           </p>
         )}
-        <DiskNotice disk={disk} />
         <FindField find={view.find} found={people.found} />
         {people.rows.length > 0 && <AccountTable rows={people.rows} own={actor.id} />}
         {left > 0 && (
@@ -47,7 +43,6 @@ export default async function PeoplePage({ searchParams }: Props) {
             <span className="text-ink-3">of {left}</span>
           </p>
         )}
-        <p className="mt-4 text-13 text-ink-3">{roomWords(bytes, disk)}</p>
       </main>
     </>
   );

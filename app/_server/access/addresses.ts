@@ -28,6 +28,10 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/auth/[...nextauth]':             [opens,     opens,     opens,     opens,     opens,     opens,     opens],
   'POST /api/auth/[...nextauth]':            [opens,     opens,     opens,     opens,     opens,     opens,     opens],
   'GET /api/health':                         [opens,     opens,     opens,     opens,     opens,     opens,     opens],
+  'GET /api/ready':                          [opens,     opens,     opens,     opens,     opens,     opens,     opens],
+
+  // For this machine, or whoever has the token; an account makes no difference: metricsAccess (installation/metrics-access.ts).
+  'GET /metrics':                            [opens,     opens,     opens,     opens,     opens,     opens,     opens],
 
   // For everybody with an account, about their own work alone.
   '/':                                       [signIn,    opens,     opens,     opens,     opens,     opens,     opens],
@@ -90,6 +94,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/cohorts/[id]/events':            [refused,   unknown,   unknown,   opens,     unknown,   opens,     opens],
 
   // For the operator: mayManageAccounts (account/policy.ts) and mayManagePublications (publication/policy.ts).
+  '/installation':                           [signIn,    unknown,   unknown,   unknown,   unknown,   opens,     unknown],
   '/people':                                 [signIn,    unknown,   unknown,   unknown,   unknown,   opens,     unknown],
   '/changes':                                [signIn,    unknown,   unknown,   unknown,   unknown,   opens,     unknown],
   '/publications':                           [signIn,    unknown,   unknown,   unknown,   unknown,   opens,     unknown],

@@ -3,7 +3,7 @@ import { statfs } from 'node:fs/promises';
 import { database } from '../database.ts';
 import { dataDirectory, isDatabaseBuiltIn } from '../settings.ts';
 
-interface Disk {
+export interface Disk {
   freeBytes: number;
   totalBytes: number;
   /** There is little room left, and time to do something about it. */

@@ -14,7 +14,7 @@ const probeMs = 10_000;
 let probed: { at: number; writable: Promise<boolean> } | null = null;
 
 /** Less than the 5 s that load balancers commonly wait for a health check. */
-const patienceMs = 3000;
+export const patienceMs = 3000;
 
 export async function selectHealth(): Promise<Health> {
   try {
@@ -62,5 +62,5 @@ function codeOf(error: unknown): string | null {
 }
 
 /** Prisma writes the reason on the last line. */
-const messageOf = (error: unknown): string =>
+export const messageOf = (error: unknown): string =>
   (error instanceof Error ? error.message : String(error)).trimEnd().split('\n').at(-1)!;

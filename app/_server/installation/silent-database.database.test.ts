@@ -3,6 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { withTestDatabase } from '../../../prisma/testing/database.ts';
 import { type SilentNetwork, startSilentNetwork } from '../../../prisma/testing/silent-network.ts';
 import { GET } from '../../api/health/route.ts';
+import { GET as getReady } from '../../api/ready/route.ts';
 import { database } from '../database.ts';
 
 let network: SilentNetwork;
@@ -33,4 +34,17 @@ it('a monitor learns within 3 s that the database is silent, and that it is back
 
   network.restore();
   expect((await GET()).status).toBe(200);
+});
+
+it('the readiness check gives up as soon, and says no more than which check failed', async () => {
+  vi.spyOn(console, 'error').mockReturnValue();
+  vi.spyOn(performance, 'eventLoopUtilization').mockReturnValue({ active: 0, idle: 0, utilization: 0 });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const sent = network.silence();
+  const asking = getReady();
+  await sent;
+  await vi.advanceTimersByTimeAsync(3000);
+  const answer = await asking;
+  const checks = { database: 'failing', migrations: 'unknown', worker: 'unknown', queue: 'unknown', disk: 'unknown' };
+  expect([answer.status, await answer.json()]).toEqual([503, { status: 'not-ready', checks }]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isFilling } from '../../_server/installation/disk.ts';
-import { fillingWords, roomWords } from './disk-words.ts';
+import { fillingWords, freeWords, sizeWords } from './disk-words.ts';
 
 const gigabyte = 1e9;
 const disk = (free: number, total: number) => ({
@@ -10,9 +10,9 @@ const disk = (free: number, total: number) => ({
 });
 
 test('an operator reads how much room there is', () => {
-  expect(roomWords(20_400_000, disk(70, 252))).toBe('Database: 20 MB, on a disk with 70 GB of 252 GB free.');
-  expect(roomWords(1_240_000_000, null)).toBe('Database: 1.2 GB.');
-  expect(roomWords(20_400_000, disk(1200, 4000))).toContain('1,200 GB of 4,000 GB free');
+  expect(sizeWords(20_400_000)).toBe('20 MB');
+  expect(sizeWords(1_240_000_000)).toBe('1.2 GB');
+  expect(freeWords(disk(1200, 4000))).toBe('1,200 GB of 4,000 GB free');
   expect(fillingWords(disk(1.24, 50))).toBe('The disk is filling up: 1.2 GB of 50 GB free.');
   expect(fillingWords(disk(0, 50))).toBe('The disk is full.');
 });

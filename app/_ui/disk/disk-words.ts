@@ -8,19 +8,15 @@ export interface Disk {
 }
 
 /** Counted as disks are sold: 950 MB, 1.2 GB, 70 GB. */
-function sizeWords(bytes: number): string {
+export function sizeWords(bytes: number): string {
   const megabytes = bytes / 1e6;
   if (megabytes < 999.5) return `${Math.round(megabytes)} MB`;
   const gigabytes = megabytes / 1000;
   return `${gigabytes < 9.95 ? gigabytes.toFixed(1) : Math.round(gigabytes).toLocaleString('en-GB')} GB`;
 }
 
-const freeWords = ({ freeBytes, totalBytes }: Disk): string =>
+export const freeWords = ({ freeBytes, totalBytes }: Disk): string =>
   `${sizeWords(freeBytes)} of ${sizeWords(totalBytes)} free`;
 
 export const fillingWords = (disk: Disk): string =>
   disk.freeBytes < 1e6 ? 'The disk is full.' : `The disk is filling up: ${freeWords(disk)}.`;
-
-/** `disk` null: it is that of another server. */
-export const roomWords = (databaseBytes: number, disk: Disk | null): string =>
-  `Database: ${sizeWords(databaseBytes)}${disk === null ? '' : `, on a disk with ${freeWords(disk)}`}.`;

@@ -1,6 +1,6 @@
 'use client';
 /** Whose account this is, and what they can do with it. */
-import { FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
+import { Activity, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
 import Link from 'next/link';
 import { signOut } from '../auth-client.ts';
 import { icon } from '../icon.ts';
@@ -33,6 +33,9 @@ export function AccountMenu({ person }: { person: Person }) {
       </Link>
       {person.operator && (
         <>
+          <Link href="/installation" className={panelItem}>
+            <Activity {...icon} /> Installation
+          </Link>
           <Link href="/people" className={panelItem}>
             <Users {...icon} /> People
           </Link>

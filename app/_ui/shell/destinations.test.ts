@@ -26,7 +26,7 @@ test('reviews and cohorts are for whoever instructs, cohorts also for an operato
 });
 
 test('an empty query lists everything, in order', () => {
-  expect(titles('  ')).toEqual(['Katas', 'Standing', 'History', 'Concepts', 'Lamport and vector clocks', 'Raft leader election', 'Spotting', 'Settings', 'Cohorts', 'People', 'Publications', 'Changes']); // prettier-ignore
+  expect(titles('  ')).toEqual(['Katas', 'Standing', 'History', 'Concepts', 'Lamport and vector clocks', 'Raft leader election', 'Spotting', 'Settings', 'Cohorts', 'Installation', 'People', 'Publications', 'Changes']); // prettier-ignore
 });
 
 test('words match anywhere and in any order, whatever their case', () => {

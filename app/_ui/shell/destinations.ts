@@ -54,6 +54,7 @@ export function destinationsFor(katas: readonly Open[], operator: boolean, teach
     ...(operator
       ? [
           ...(taught.length === 0 ? [{ title: 'Cohorts', kind: 'Page', href: '/cohorts' }] : []),
+          { title: 'Installation', kind: 'Page', href: '/installation' },
           { title: 'People', kind: 'Page', href: '/people' },
           { title: 'Publications', kind: 'Page', href: '/publications' },
           { title: 'Changes', kind: 'Page', href: '/changes' },

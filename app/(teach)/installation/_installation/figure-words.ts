@@ -1,0 +1,17 @@
+/** Numbers as the operator's page writes them. */
+
+export const counted = (count: number, one: string, many = `${one}s`): string =>
+  `${count.toLocaleString('en-GB')} ${count === 1 ? one : many}`;
+
+/** 0.4 s, 45 s, 3 min, 5 h, 9 days: the number and its unit. */
+export function spanParts(seconds: number): [string, string] {
+  if (seconds < 9.95) return [seconds === 0 ? '0' : seconds.toFixed(1), 's'];
+  if (seconds < 120) return [String(Math.round(seconds)), 's'];
+  if (seconds < 7200) return [String(Math.floor(seconds / 60)), 'min'];
+  if (seconds < 172_800) return [String(Math.floor(seconds / 3600)), 'h'];
+  return [String(Math.floor(seconds / 86_400)), 'days'];
+}
+
+export const spanWords = (seconds: number): string => spanParts(seconds).join('\u00a0');
+
+export const percent = (share: number): string => `${Math.round(share * 100)}%`;

@@ -1,0 +1,54 @@
+/** How the installation is doing and what needs its operator. */
+import type { Metadata } from 'next';
+import { requireOperator } from '../../_server/account/session.ts';
+import { readFigures } from '../../_server/installation/figures.ts';
+import { warningsOf } from '../../_server/installation/warnings.ts';
+import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { spanWords } from './_installation/figure-words.ts';
+import { JudgeNow } from './_installation/judge-now.tsx';
+import { Live } from './_installation/live.tsx';
+import { Needs } from './_installation/needs.tsx';
+import { QueueSection } from './_installation/queue-section.tsx';
+import { Storage } from './_installation/storage.tsx';
+import { summaryWords } from './_installation/warning-words.ts';
+import { Walls } from './_installation/walls.tsx';
+
+export const metadata: Metadata = { title: 'Installation' };
+
+export default async function InstallationPage() {
+  const actor = await requireOperator();
+  const figures = await readFigures();
+  const warnings = figures ? warningsOf(figures) : [];
+  return (
+    <>
+      <TopBar person={actor} />
+      <main id="main" tabIndex={-1} className="page installation outline-none">
+        <header className="col-span-full flex flex-wrap items-end justify-between gap-x-6 gap-y-1">
+          <div>
+            <h1>Installation</h1>
+            <p className="mt-1 text-ink-2">
+              {figures ? summaryWords(warnings) : 'Couldn’t read the figures from the database. The log says why.'}
+            </p>
+          </div>
+          <p className="flex flex-wrap items-center gap-x-2 text-13 text-ink-3">
+            {figures && `Version ${figures.site.version}, up ${spanWords(figures.site.upSeconds)}`}
+            <Live />
+          </p>
+        </header>
+        {figures && (
+          <>
+            <div className="installation-column">
+              <Needs warnings={warnings} />
+              <QueueSection figures={figures} />
+            </div>
+            <div className="installation-column">
+              <JudgeNow figures={figures} />
+              <Walls workers={figures.workers} />
+              <Storage figures={figures} warnings={warnings} />
+            </div>
+          </>
+        )}
+      </main>
+    </>
+  );
+}

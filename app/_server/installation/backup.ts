@@ -1,0 +1,27 @@
+/** What the daily backups of this machine last reported. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { backupStatusFile, backupStatusSchema, type BackupStatus } from '../../../grader/contract/backup-status.ts';
+import { withPatience } from '../../../prisma/patience.ts';
+import { backupDirectory, makesDailyBackups } from '../settings.ts';
+
+export interface Backup extends BackupStatus {
+  daily: boolean;
+  /** The status file is there, but is damaged or out of reach. */
+  unreadable: boolean;
+}
+
+/** BACKUP_DIR is often a network share. If it hangs, further reads would each take one of Node's four file threads for good. */
+let reading: Promise<string> | null = null;
+
+export async function readBackup(): Promise<Backup> {
+  const daily = makesDailyBackups();
+  const file = join(/* turbopackIgnore: true */ backupDirectory(), backupStatusFile);
+  try {
+    reading ??= readFile(/* turbopackIgnore: true */ file, 'utf8').finally(() => (reading = null));
+    const text = await withPatience(reading, 1000, 'the backup folder does not answer');
+    return { ...backupStatusSchema.parse(JSON.parse(text)), daily, unreadable: false };
+  } catch (error) {
+    return { last: null, failure: null, daily, unreadable: (error as NodeJS.ErrnoException).code !== 'ENOENT' };
+  }
+}

@@ -1,0 +1,87 @@
+/** One reading of how the installation is doing. The operator's page, /api/ready and /metrics all show this one, so they cannot disagree. */
+import { readFile } from 'node:fs/promises';
+import { availableParallelism, loadavg } from 'node:os';
+import { join } from 'node:path';
+import { withPatience } from '../../../prisma/patience.ts';
+import { now } from '../clock.ts';
+import { database } from '../database.ts';
+import { isDatabaseBuiltIn } from '../settings.ts';
+import { readBackup, type Backup } from './backup.ts';
+import { databaseBytes, readDisk, type Disk } from './disk.ts';
+import { messageOf, patienceMs, selectHealth } from './health.ts';
+import { readMigrationGap, type MigrationGap } from './migrations.ts';
+import { installationStatus, type Wall } from './queries.ts';
+import { readQueue, readRecentJobs, type Queue, type RecentJobs } from './queue-figures.ts';
+import { readVerdicts, type Verdicts } from './verdict-figures.ts';
+
+export interface Figures {
+  atMs: number;
+  /** Of the process that answers, and of its machine. `load`: processes that wanted a core, averaged over a minute. */
+  site: { version: string; upSeconds: number; cores: number; load: number };
+  database: { version: string; builtIn: boolean; bytes: number; writable: boolean };
+  migrations: MigrationGap & { applied: number };
+  /** The living ones, longest running first. */
+  workers: { id: string; warm: boolean; walls: Wall[] }[];
+  /** Workers that fell silent within the last hour without saying goodbye. */
+  lostWorkers: number;
+  queue: Queue;
+  recent: RecentJobs;
+  verdicts: Verdicts;
+  disk: Disk | null;
+  backup: Backup;
+  /** `lockedOut`: people who asked for a new password and have no link yet. `firstAtMs`: since when there is something to lose. */
+  accounts: { lockedOut: number; firstAtMs: number | null };
+}
+
+/** Null if the database does not answer within 3 s; the log says why. */
+export async function readFigures(): Promise<Figures | null> {
+  try {
+    return await withPatience(gather(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);
+  } catch (error) {
+    console.error(`figures: ${messageOf(error)}`);
+    return null;
+  }
+}
+
+async function gather(): Promise<Figures | null> {
+  const health = await selectHealth();
+  if (health === 'unavailable') return null;
+  const status = await installationStatus();
+  // In threes, to leave most of the pool's ten connections to learners.
+  const [queue, recent, verdicts] = await Promise.all([readQueue(), readRecentJobs(), readVerdicts()]);
+  const [bytes, gap, counts] = await Promise.all([databaseBytes(), readMigrationGap(), readCounts()]);
+  const [disk, backup, version] = await Promise.all([readDisk(), readBackup(), readVersion()]);
+  return {
+    atMs: now().getTime(),
+    site: { version, upSeconds: process.uptime(), cores: availableParallelism(), load: loadavg()[0]! },
+    database: { version: status.database.version, builtIn: isDatabaseBuiltIn(), bytes, writable: health === 'ok' },
+    migrations: { ...gap, applied: status.database.migrations },
+    workers: status.workers.map(({ id, warm, walls }) => ({ id, warm, walls })),
+    lostWorkers: Math.max(0, counts.workers - status.workers.length),
+    queue,
+    recent,
+    verdicts,
+    disk,
+    backup,
+    accounts: { lockedOut: counts.lockedOut, firstAtMs: counts.firstAt?.getTime() ?? null },
+  };
+}
+
+type Counts = { workers: number; lockedOut: number; firstAt: Date | null };
+
+async function readCounts(): Promise<Counts> {
+  const [counts] = await database().$queryRaw<Counts[]>`
+    select
+      (select count(*)::int from "Worker" where "seenAt" > now() - interval '1 hour') as workers,
+      count(*) filter (where "passwordAskedAt" is not null and not exists (
+        select from "PasswordLink" link where link."accountId" = account.id and link."createdAt" >= account."passwordAskedAt"
+      ))::int as "lockedOut",
+      min("createdAt") filter (where not demo) as "firstAt"
+    from "Account" account`;
+  return counts!;
+}
+
+async function readVersion(): Promise<string> {
+  const text = await readFile(join(/* turbopackIgnore: true */ process.cwd(), 'package.json'), 'utf8');
+  return (JSON.parse(text) as { version: string }).version;
+}

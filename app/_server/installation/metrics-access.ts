@@ -1,0 +1,11 @@
+/** Who may read /metrics: whoever has the token if one is set, and otherwise this machine. */
+import { createHash, timingSafeEqual } from 'node:crypto';
+import { fromThisMachineHeader } from '../../../grader/contract/site-process.ts';
+
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+
+export function metricsAccess(headers: Headers, token: string | null): 'granted' | 'wrong-token' | 'not-local' {
+  if (token === null) return headers.get(fromThisMachineHeader) === '1' ? 'granted' : 'not-local';
+  const given = /^Bearer +(.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? '';
+  return timingSafeEqual(digest(given), digest(token)) ? 'granted' : 'wrong-token';
+}

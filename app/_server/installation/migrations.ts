@@ -1,0 +1,25 @@
+/** Whether this site and its database are of the same version. */
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { database } from '../database.ts';
+
+export interface MigrationGap {
+  /** This site has them and the database does not: an older database was put in its place, say. */
+  missing: number;
+  /** The database has them and this site does not: another machine was upgraded. */
+  unknown: number;
+}
+
+export async function readMigrationGap(): Promise<MigrationGap> {
+  // The site always runs from the root of its sources (ops/supervise.ts).
+  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'prisma/migrations');
+  const entries = await readdir(folder, { withFileTypes: true });
+  const ours = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  const rows = await database().$queryRaw<{ name: string }[]>`
+    select migration_name as name from _prisma_migrations where finished_at is not null and rolled_back_at is null`;
+  const applied = rows.map(({ name }) => name);
+  return {
+    missing: ours.filter((name) => !applied.includes(name)).length,
+    unknown: applied.filter((name) => !ours.includes(name)).length,
+  };
+}

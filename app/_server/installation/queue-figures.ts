@@ -1,0 +1,102 @@
+/** What waits for the judge, and what it has spent its time on. Ages are by the database's clock, the same for all machines. */
+import { judgingQueue } from '../../../grader/contract/queue.ts';
+import { budgetMs } from '../../../grader/contract/turns.ts';
+import { database } from '../database.ts';
+
+export interface Queue {
+  waiting: { submissions: number; runs: number };
+  /** How many people the waiting jobs belong to. */
+  people: number;
+  oldestWaitSeconds: number;
+  /** The longest that somebody has gone unserved. Leaves out waits by design: behind one's own jobs, or over budget. */
+  oldestTurnSeconds: number;
+  /** How many jobs each worker is judging, by its id. */
+  inHand: Record<string, number>;
+}
+
+type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
+
+/** From the records and not from pg-boss: a submission whose job was lost waits all the same. */
+export async function readQueue(): Promise<Queue> {
+  const [row] = await database().$queryRaw<QueueRow[]>`
+    with unfinished as (
+      select 'submission' as kind, "accountId", state, "workerId", "createdAt" from "Submission" where state in ('queued', 'running')
+      union all
+      select 'run', "accountId", state, "workerId", "createdAt" from "Run" where state in ('queued', 'running')
+    ), line as (
+      select unfinished.*, extract(epoch from now() - "createdAt")::float8 as waited,
+        row_number() over (partition by "accountId" order by state desc, "createdAt") = 1
+          and not coalesce("usedMs" > ${budgetMs} and "minuteFrom" > now() - interval '1 minute', false) as "hasTurn",
+        extract(epoch from now() - "begunAt")::float8 as "sinceServed"
+      from unfinished left join "JudgingShare" using ("accountId")
+    )
+    select count(*) filter (where kind = 'submission')::int as submissions, count(*) filter (where kind = 'run')::int as runs,
+      count(distinct "accountId")::int as people,
+      greatest(max(waited), 0) as "oldestWaitSeconds",
+      greatest(max(least(waited, "sinceServed")) filter (where "hasTurn"), 0) as "oldestTurnSeconds",
+      (select coalesce(jsonb_object_agg("workerId", jobs), '{}') from (
+        select "workerId", count(*) as jobs from unfinished where state = 'running' and "workerId" is not null group by 1
+      ) busy) as "inHand"
+    from line where state = 'queued'`;
+  const { submissions, runs, ...rest } = row!;
+  return { waiting: { submissions, runs }, ...rest };
+}
+
+export const recentMinutes = 15;
+
+export interface KataWork {
+  kata: string;
+  jobs: number;
+  seconds: number;
+  /** Jobs that ran until a limit stopped them, as endless loops do, and the time that they took. */
+  overLimit: number;
+  overLimitSeconds: number;
+  /** Jobs that had to be tried again, because the judge failed or a worker died. */
+  retried: number;
+}
+
+/** Submissions and runs that were finished in the last `recentMinutes`. */
+export interface RecentJobs {
+  /** The kata that took the most time first. */
+  katas: KataWork[];
+  /** From sending to the start of judging; null without jobs. */
+  waitSeconds: { median: number; p95: number } | null;
+  /** Since the last one was finished. */
+  lastDoneSeconds: number | null;
+}
+
+type RecentRow = Omit<KataWork, 'kata'> & {
+  kata: string | null;
+  waits: [number, number] | null;
+  lastDone: number | null;
+};
+
+export async function readRecentJobs(): Promise<RecentJobs> {
+  const rows = await database().$queryRaw<RecentRow[]>`
+    with recent as materialized (
+      select coalesce(submission.kata, run.kata) as kata, job.retry_count > 0 as retried,
+        coalesce(submission.outcome, run.report ->> 'kind') = 'exhausted' as exhausted,
+        extract(epoch from job.completed_on - job.started_on)::float8 as took,
+        extract(epoch from now() - job.completed_on)::float8 as ago,
+        extract(epoch from job.started_on - job.created_on)::float8 as waited
+      from pgboss.job
+      left join "Submission" submission on submission.id = job.id
+      left join "Run" run on run.id = job.id
+      where job.name = ${judgingQueue} and job.completed_on > now() - make_interval(mins => ${recentMinutes})
+        and coalesce(submission.id, run.id) is not null
+    )
+    select kata, count(*)::int as jobs, coalesce(sum(took), 0) as seconds,
+      count(*) filter (where exhausted)::int as "overLimit", coalesce(sum(took) filter (where exhausted), 0) as "overLimitSeconds",
+      count(*) filter (where retried)::int as retried, min(ago) as "lastDone",
+      percentile_cont(array[0.5, 0.95]) within group (order by waited) as waits
+    from recent group by rollup (kata) order by seconds desc, kata`;
+  // The rollup's own row is there even without jobs.
+  const { waits, lastDone } = rows.find(({ kata }) => kata === null)!;
+  return {
+    katas: rows.flatMap(({ kata, jobs, seconds, overLimit, overLimitSeconds, retried }) =>
+      kata === null ? [] : [{ kata, jobs, seconds, overLimit, overLimitSeconds, retried }],
+    ),
+    waitSeconds: waits ? { median: waits[0], p95: waits[1] } : null,
+    lastDoneSeconds: lastDone,
+  };
+}

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { hoursAgo, waitingFor, well } from '../testing/figures.ts';
+import type { Figures } from './figures.ts';
+import type { KataWork } from './queue-figures.ts';
+import { readinessOf } from './readiness.ts';
+import { warningsOf } from './warnings.ts';
+import { whySlow } from './why-slow.ts';
+
+type Spoilt = Partial<Figures>;
+const kindsOf = (over: Spoilt): string[] => warningsOf({ ...well, ...over }).map(({ kind }) => kind);
+const backup = (over: Partial<Figures['backup']>): Spoilt => ({ backup: { ...well.backup, ...over } });
+const disk = (freeBytes: number): Spoilt => ({ disk: { freeBytes, totalBytes: 250e9, filling: true } });
+
+test('warnings come worst first: work that could be lost, an open wall, people held up, what runs out', () => {
+  expect(kindsOf({})).toEqual([]);
+  expect(
+    kindsOf({
+      ...disk(3e9),
+      ...backup({ last: { at: hoursAgo(37), file: '', bytes: 1 } }),
+      accounts: { ...well.accounts, lockedOut: 1 },
+      queue: waitingFor(20),
+      workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: false, note: '' }] }],
+      database: { ...well.database, writable: false },
+    }),
+  ).toEqual(['cannot-write', 'backup-old', 'walls-missing', 'queue-slow', 'locked-out', 'disk-filling']);
+});
+
+test('a missing backup is a warning once there is more than a day to lose, unless daily backups are off', () => {
+  const young = { accounts: { lockedOut: 0, firstAtMs: Date.parse(hoursAgo(2)) } };
+  expect(kindsOf(backup({ last: null }))).toEqual(['backup-old']);
+  expect(kindsOf({ ...backup({ last: null }), ...young })).toEqual([]);
+  expect(kindsOf(backup({ last: null, daily: false }))).toEqual([]);
+  expect(kindsOf(backup({ failure: { at: hoursAgo(1), message: 'no space' } }))).toEqual(['backup-failed']);
+  expect(kindsOf(backup({ last: null, unreadable: true }))).toEqual(['backup-unreadable']);
+});
+
+test.each<[string, Spoilt, string[]]>([
+  ['no worker', { workers: [] }, ['worker']],
+  ['a worker that is still starting', { workers: [{ id: 'one', warm: false, walls: [] }] }, ['worker']],
+  ['a wait of two minutes', { queue: waitingFor(120) }, ['queue']],
+  ['a full disk', disk(5e7), ['disk']],
+  ['a missing migration', { migrations: { applied: 11, missing: 1, unknown: 0 } }, ['migrations']],
+  ['a database that cannot write', { database: { ...well.database, writable: false } }, ['database']],
+  ['a slow queue', { queue: waitingFor(119) }, []],
+  ['one learner behind their own jobs', { queue: { ...waitingFor(900), oldestTurnSeconds: 1 } }, []],
+  ['a newer site beside it', { migrations: { applied: 13, missing: 0, unknown: 1 } }, []],
+  ['a disk that it cannot see', { disk: null }, []],
+])('with %s, the right checks fail', (_, over, failing) => {
+  const { status, checks } = readinessOf({ ...well, ...over });
+  expect(Object.entries(checks).flatMap(([name, result]) => (result === 'failing' ? name : []))).toEqual(failing);
+  expect(status).toBe(failing.length === 0 ? 'ready' : 'not-ready');
+});
+
+const judged = (over: Partial<KataWork>): Spoilt => {
+  const work = { kata: 'raft-election', jobs: 10, seconds: 20, overLimit: 0, overLimitSeconds: 0, retried: 0 };
+  return { recent: { katas: [{ ...work, ...over }], waitSeconds: null, lastDoneSeconds: 1 } };
+};
+const nothingInHand = { queue: { ...waitingFor(30), inHand: {} } };
+
+test.each<[string, Spoilt]>([
+  ['idle', nothingInHand],
+  ['retries', judged({ retried: 4 })],
+  ['over-limit', judged({ overLimit: 3, overLimitSeconds: 15 })],
+  ['worker-lost', { lostWorkers: 1 }],
+  ['machine-busy', { site: { ...well.site, load: 7 } }],
+  ['too-few-slots', { ...judged({}), ...nothingInHand }],
+])('an operator is told when the queue is slow because of: %s', (kind, over) => {
+  expect(whySlow({ ...well, queue: waitingFor(30), ...over }).kind).toBe(kind);
+});

@@ -1,0 +1,97 @@
+/** What needs the operator, given the figures. Pure; the words are the page's. */
+import type { Disk } from './disk.ts';
+import type { Figures } from './figures.ts';
+import type { Wall } from './queries.ts';
+import { whySlow, type SlowCause } from './why-slow.ts';
+
+export type Warning =
+  | { kind: 'cannot-write' }
+  | { kind: 'disk-full'; disk: Disk }
+  | { kind: 'migrations-missing'; count: number }
+  | { kind: 'no-worker'; starting: boolean; waiting: number }
+  | { kind: 'queue-stuck'; seconds: number; cause: SlowCause }
+  | { kind: 'backup-failed'; message: string; ageSeconds: number | null }
+  | { kind: 'backup-unreadable' }
+  | { kind: 'backup-old'; ageSeconds: number | null }
+  /** `workers`: their numbers, from 1, in the order of the figures. */
+  | { kind: 'walls-missing'; walls: Wall[]; workers: number[] }
+  | { kind: 'internal-errors'; count: number }
+  | { kind: 'queue-slow'; seconds: number; cause: SlowCause }
+  | { kind: 'locked-out'; count: number }
+  | { kind: 'site-outdated' }
+  | { kind: 'disk-filling'; disk: Disk };
+
+/** By what is at stake: nobody can work; work could be lost; a wall is open; somebody is held up; something runs out. */
+export const worstFirst = [
+  'cannot-write',
+  'disk-full',
+  'migrations-missing',
+  'no-worker',
+  'queue-stuck',
+  'backup-failed',
+  'backup-unreadable',
+  'backup-old',
+  'walls-missing',
+  'internal-errors',
+  'queue-slow',
+  'locked-out',
+  'site-outdated',
+  'disk-filling',
+] as const satisfies readonly Warning['kind'][];
+
+const slowSeconds = 15;
+const stuckSeconds = 120;
+/** PostgreSQL's log grows by 16 MB at a time, and it stops when it cannot. */
+const fullBytes = 100e6;
+/** A day, and half a day for a backup that is late. */
+const backupOldSeconds = 36 * 3600;
+
+export function warningsOf(figures: Figures): Warning[] {
+  const { database, migrations, disk, verdicts, accounts } = figures;
+  const found: (Warning | false | null)[] = [
+    !database.writable && { kind: 'cannot-write' },
+    disk && (disk.freeBytes < fullBytes ? { kind: 'disk-full', disk } : disk.filling && { kind: 'disk-filling', disk }),
+    migrations.missing > 0 && { kind: 'migrations-missing', count: migrations.missing },
+    migrations.unknown > 0 && { kind: 'site-outdated' },
+    verdicts.internalErrors > 0 && { kind: 'internal-errors', count: verdicts.internalErrors },
+    accounts.lockedOut > 0 && { kind: 'locked-out', count: accounts.lockedOut },
+    ofJudging(figures),
+    ofBackup(figures),
+    ofWalls(figures),
+  ];
+  return found
+    .flatMap((warning) => warning || [])
+    .sort((one, other) => worstFirst.indexOf(one.kind) - worstFirst.indexOf(other.kind));
+}
+
+function ofJudging(figures: Figures): Warning | null {
+  const { workers, queue } = figures;
+  const waiting = queue.waiting.submissions + queue.waiting.runs;
+  if (!workers.some(({ warm }) => warm)) return { kind: 'no-worker', starting: workers.length > 0, waiting };
+  // Somebody who floods the queue waits long by design, and must not be able to raise an alarm.
+  const seconds = queue.oldestTurnSeconds;
+  if (seconds < slowSeconds) return null;
+  return { kind: seconds < stuckSeconds ? 'queue-slow' : 'queue-stuck', seconds, cause: whySlow(figures) };
+}
+
+/** Null if there is no backup. */
+export const backupAgeSeconds = ({ backup, atMs }: Figures): number | null =>
+  backup.last && Math.max(0, (atMs - Date.parse(backup.last.at)) / 1000);
+
+function ofBackup(figures: Figures): Warning | null {
+  const { backup, accounts, atMs } = figures;
+  // Whoever turns them off makes backups in another way.
+  if (!backup.daily) return null;
+  if (backup.unreadable) return { kind: 'backup-unreadable' };
+  const ageSeconds = backupAgeSeconds(figures);
+  if (backup.failure) return { kind: 'backup-failed', message: backup.failure.message, ageSeconds };
+  const unsavedSeconds = ageSeconds ?? (atMs - (accounts.firstAtMs ?? atMs)) / 1000;
+  return unsavedSeconds > backupOldSeconds ? { kind: 'backup-old', ageSeconds } : null;
+}
+
+function ofWalls({ workers }: Figures): Warning | null {
+  const missing = workers.map(({ walls }) => walls.filter(({ holds }) => !holds));
+  const walls = [...new Map(missing.flat().map((wall) => [wall.name, wall])).values()];
+  if (walls.length === 0) return null;
+  return { kind: 'walls-missing', walls, workers: missing.flatMap((own, index) => (own.length > 0 ? index + 1 : [])) };
+}

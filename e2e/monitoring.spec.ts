@@ -1,0 +1,92 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expect, test } from './harness/test.ts';
+
+test.use({ operator: true });
+
+test.beforeEach(async ({ request }) => {
+  await expect.poll(async () => (await request.get('/api/ready')).status(), { timeout: 60_000 }).toBe(200);
+});
+
+test('an operator, a monitor and Prometheus all learn that the queue is stuck', async ({
+  signedIn: page,
+  request,
+  database,
+  installation,
+  account,
+  other,
+}) => {
+  const backups = join(installation.dataDir, 'backups');
+  const failure = { at: new Date().toISOString(), message: 'no space left on the device.' };
+  mkdirSync(backups, { recursive: true });
+  writeFileSync(join(backups, 'status.json'), JSON.stringify({ last: null, failure }));
+  await database.account.update({ where: { id: other.id }, data: { passwordAskedAt: new Date() } });
+  // Its job is held back, so that no worker takes it, or sends it anew as a lost one.
+  await database.$executeRaw`
+    with run as (
+      insert into "Run" (id, "accountId", kata, language, source, "createdAt")
+      values (gen_random_uuid(), ${account.id}::uuid, 'logical-clocks', 'typescript', '', now() - interval '5 minutes')
+      returning id
+    )
+    insert into pgboss.job (id, name, start_after) select id, 'judging', now() + interval '1 day' from run`;
+
+  try {
+    await page.goto('/installation');
+    await page.getByRole('button', { name: 'Pause updates' }).press('Enter');
+    const needs = page.getByRole('region', { name: 'Needs you' });
+    await expect(needs.getByRole('heading', { level: 3 })).toContainText([
+      'Learners wait up to 5 min for the judge',
+      'The last backup failed',
+      '1 person can’t sign in',
+    ]);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(needs.getByText('npm run backup -- FILE')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Sandbox walls' })).toContainText('holds');
+    await takeScreenshots(page, 'installation', expectAccessible);
+
+    await expect
+      .poll(async () => (await request.get('/api/ready')).json())
+      .toMatchObject({ status: 'not-ready', checks: { worker: 'ok', queue: 'failing' } });
+    const metrics = await (await request.get('/metrics')).text();
+    expect(metrics).toContain('dojo_warning{kind="queue-stuck"} 1');
+    expect(metrics).toContain('_seconds_count{method="GET",route="/installation",status="2xx"}');
+  } finally {
+    rmSync(join(backups, 'status.json'));
+    await database.$executeRaw`
+      with run as (delete from "Run" where "accountId" = ${account.id}::uuid returning id)
+      delete from pgboss.job where id in (select id from run)`;
+  }
+});
+
+test('the operator’s page keeps itself up to date, and says when it cannot', async ({
+  signedIn: page,
+  database,
+  account,
+}) => {
+  await page.clock.install();
+  await page.goto('/installation');
+  await expect(page.getByRole('button', { name: 'Pause updates' })).toBeVisible();
+  await page.route('/api/health', (route) => route.abort());
+  await page.clock.fastForward(5000);
+  await expect(page.getByRole('main').getByRole('status')).toContainText('out of date');
+
+  await database.account.update({ where: { id: account.id }, data: { passwordAskedAt: new Date() } });
+  await page.unroute('/api/health');
+  await page.clock.fastForward(5000);
+  await expect(page.getByRole('heading', { name: 'can’t sign in' })).toBeVisible();
+  await expect(page.getByRole('main').getByRole('status')).toBeEmpty();
+});
+
+test('a request that the site will not take gets its reason and an id', async ({ request }) => {
+  const answers = [
+    await request.get('/metrics', { headers: { 'x-forwarded-for': '192.0.2.7', 'x-from-this-machine': '1' } }),
+    await request.post('/sign-in', { headers: { origin: 'https://elsewhere.example' } }),
+    await request.post('/sign-in', { data: Buffer.alloc(7_000_000) }),
+    await request.fetch('/', { method: 'TRACE' }),
+  ];
+  expect(answers.map((answer) => answer.status())).toEqual([403, 403, 413, 405]);
+  for (const answer of answers) expect(answer.headers()['x-request-id']).toMatch(/^[\w-]{36}$/);
+});
