@@ -176,7 +176,11 @@ function die(what: string, error: unknown): never {
   logger.error({ stack }, `worker ${workerId}: ${what}: ${message}`);
   process.exit(1);
 }
-process.on('uncaughtException', (error) => die('crashed', error));
+process.on('uncaughtException', (error) => {
+  if (!stopping.signal.aborted) die('crashed', error);
+  // pg-boss takes the listeners off a connection before it closes it, and a database that stops with us says goodbye on it.
+  log(`worker ${workerId}: while stopping: ${error.message}`);
+});
 
 start().catch((error: unknown) => {
   if (!stopping.signal.aborted) die('cannot start', error);
