@@ -27,7 +27,8 @@ export async function withMeasuredSite<T>(
     const url = `http://127.0.0.1:${port}`;
     const own = { PORT: String(port), PUBLIC_URL: url, DATABASE_URL: databaseUrl, AUTH_SECRET: authSecret };
     const installation = await startInstallation({
-      settings: readSettings({ ...own, DAILY_BACKUPS: '0' }),
+      // The site logs to standard output, where the figures go.
+      settings: readSettings({ ...own, DAILY_BACKUPS: '0', LOG_LEVEL: 'error' }),
       mode: 'production',
       parts: ['web'],
       log,
