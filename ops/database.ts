@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { startEmbedded } from '../prisma/embedded.ts';
 import { keepSecret, openDataDirectory, readNote, writeNote } from './data-directory.ts';
-import { keepPostgres } from './keep-postgres.ts';
+import { keepPostgres, type Note } from './keep-postgres.ts';
 import { lockDataDirectory } from './lock.ts';
 import type { Settings } from './settings.ts';
 
@@ -20,7 +20,7 @@ export interface OpenDatabase {
 /** The database that the settings name, or the built-in one, started on the locked data directory. */
 export async function openDatabase(
   settings: Settings,
-  log: (line: string) => void = console.error,
+  log: Note = (line) => console.error(line),
 ): Promise<OpenDatabase> {
   if (settings.databaseUrl !== undefined) {
     const { host, pathname } = new URL(settings.databaseUrl);

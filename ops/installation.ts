@@ -37,7 +37,10 @@ export async function startInstallation({
   log,
   onProcess,
 }: InstallationOptions): Promise<Installation> {
-  const database = await openDatabase(settings, log);
+  // What happens later goes to the log proper; `log` is for the person who watches the start.
+  const later = createLog('start', { level: settings.logLevel });
+  const note = (line: string, level: 'info' | 'error' = 'error'): void => later[level](line);
+  const database = await openDatabase(settings, note);
   log(`Database: ${database.description}.`);
   const running: Partial<Record<'web' | 'worker', Supervised>> = {};
   let backups: { stop(): Promise<void> } | undefined;
@@ -57,6 +60,7 @@ export async function startInstallation({
     // The worker signs nothing, so it is told neither the secret nor the key derived from it.
     const secrets = {
       AUTH_SECRET: undefined,
+      METRICS_TOKEN: undefined,
       NEXTAUTH_SECRET: undefined,
       NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: undefined,
     };
@@ -66,14 +70,14 @@ export async function startInstallation({
         name,
         arguments: [module],
         env: environment,
-        log: (line) => createLog('start', { level: settings.logLevel }).error(line),
+        log: note,
         onStart: (pid) => onProcess?.(part, pid),
       }));
     if (parts.includes('worker')) begin('worker', 'The worker', 'grader/worker.ts', workerEnv);
     if (parts.includes('web')) await begin('web', 'The site', 'ops/web.ts', env).ready;
     // For commands that print links to the site (operator.ts). With a database of the operator's there may be no data directory.
     if (parts.includes('web') && database.builtIn) writeNote(settings.dataDir, 'site-address', settings.publicUrl);
-    if (parts.includes('web')) backups = startDailyBackups({ settings, databaseUrl: database.url, log });
+    if (parts.includes('web')) backups = startDailyBackups({ settings, databaseUrl: database.url, log: note });
     const { url: databaseUrl, authSecret, ended: failed } = database;
     return { databaseUrl, authSecret, failed, stop };
   } catch (error) {

@@ -5,6 +5,8 @@ import { backoffMs } from './supervise.ts';
 
 type Server = Pick<EmbeddedPostgres, 'ended' | 'stop'> & { startAgain(): Promise<Server> };
 
+export type Note = (line: string, level: 'info' | 'error') => void;
+
 export interface KeptPostgres {
   /** Resolves with the reason once the server cannot be started again. */
   failed: Promise<string>;
@@ -15,7 +17,7 @@ export interface KeptPostgres {
 const triesAllowed = 9;
 const longLifeMs = 60_000;
 
-export function keepPostgres(first: Server, log: (line: string) => void, pauseMs = backoffMs): KeptPostgres {
+export function keepPostgres(first: Server, log: Note, pauseMs = backoffMs): KeptPostgres {
   const stopping = new AbortController();
   const failed = Promise.withResolvers<string>();
   let server = first;
@@ -30,7 +32,7 @@ export function keepPostgres(first: Server, log: (line: string) => void, pauseMs
       while (reason !== undefined) {
         if (stopping.signal.aborted) return;
         if (tries === triesAllowed) return failed.resolve(reason);
-        log(`${reason}; restarting in ${pauseMs(tries) / 1000} s.`);
+        log(`${reason}; restarting in ${pauseMs(tries) / 1000} s.`, 'error');
         await sleep(pauseMs(tries++), undefined, { signal: stopping.signal }).catch(() => {});
         if (stopping.signal.aborted) return;
         reason = await (starting = server.startAgain().then(
@@ -38,7 +40,7 @@ export function keepPostgres(first: Server, log: (line: string) => void, pauseMs
           (error: Error) => error.message,
         ));
       }
-      log('PostgreSQL is running again.');
+      log('PostgreSQL is running again.', 'info');
     }
   }
   void keep();

@@ -14,7 +14,7 @@ import { secretToKeep } from './precautions.ts';
 export interface DailyOptions {
   settings: Settings;
   databaseUrl: string;
-  log(line: string): void;
+  log(line: string, level: 'info' | 'error'): void;
 }
 
 export interface Clock {
@@ -69,14 +69,14 @@ export async function backUpIfDue(
     );
     // Another machine that shares the folder was faster.
     if (!summary) return 'not-due';
-    log(`Backed up to ${file}: ${contentsOf(summary)}.`);
+    log(`Backed up to ${file}: ${contentsOf(summary)}.`, 'info');
     await writeStatus(backupDir, { last: { at: now.toISOString(), file, bytes: summary.bytes }, failure: null });
     await removeSurplus(backupDir, now, dailyBackups);
     return 'made';
   } catch (error) {
     if (signal?.aborted) return 'not-due';
     const message = reasonOf(error);
-    log(`The daily backup into ${backupDir} failed: ${message}. The next try is in ${retryMinutes} minutes.`);
+    log(`The daily backup into ${backupDir} failed: ${message}. The next try is in ${retryMinutes} minutes.`, 'error');
     const { last } = await readStatus(backupDir);
     // If the folder itself is the trouble, only the log can tell.
     await writeStatus(backupDir, { last, failure: { at: now.toISOString(), message } }).catch(() => {});
