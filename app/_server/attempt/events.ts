@@ -52,6 +52,7 @@ export async function attemptEvents(given: string, request: Request): Promise<Re
   const id = known(given);
   if (id === null || (await selectAttemptNews(actor, id)) === null) return plain(404, 'Not found.');
   return eventStream<AttemptNews>({
+    account: actor.id,
     read: async () => ((await sessionHolds()) ? selectAttemptNews(actor, id) : null),
     // What has run out goes on in overtime, and may be followed by another attempt: only these two are the end of it.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',

@@ -17,6 +17,7 @@ export async function cohortEvents(given: string, request: Request): Promise<Res
   const id = z.uuid().safeParse(given).data;
   if (id === undefined || (await selectOptionalPulse(actor, id)) === null) return plain(404, 'Not found.');
   return eventStream<string>({
+    account: actor.id,
     // Asked anew each time: former instructors and ended sessions hear no more.
     read: async () => ((await sessionHolds()) ? selectOptionalPulse(actor, id) : null),
     isDone: (pulse) => pulse === 'archived',
@@ -25,6 +26,6 @@ export async function cohortEvents(given: string, request: Request): Promise<Res
     subscribe: (listener) => siteNews().subscribe(listener),
     signal: request.signal,
     lastEventId: lastEventId(request),
-    soonMs,
+    soonMs: () => soonMs,
   });
 }

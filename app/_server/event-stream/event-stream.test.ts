@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Concern } from './event-stream.ts';
+import type { Concern, Watched } from './event-stream.ts';
 import { eventStream } from './event-stream.ts';
 import type { Listener } from './news.ts';
+import { streamsPerAccount } from './open-streams.ts';
 
 type State = { kind: 'queued' | 'running' | 'done'; at?: number };
 
@@ -9,12 +10,13 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** A stream over a state that the test sets, and the text that has come out of it. */
-function watching(first: State | Error | null, lastEventId?: number) {
+function watching(first: State | Error | null, more: Partial<Watched<State>> = {}) {
   let state: State | null | Error = first;
   let reads = 0;
   const listeners = new Set<Listener>();
   const browser = new AbortController();
   const response = eventStream<State>({
+    account: expect.getState().currentTestName!,
     async read() {
       reads += 1;
       if (state instanceof Error) throw state;
@@ -27,7 +29,7 @@ function watching(first: State | Error | null, lastEventId?: number) {
       return () => listeners.delete(listener);
     },
     signal: browser.signal,
-    lastEventId,
+    ...more,
   });
   let text = '';
   let ended = false;
@@ -65,7 +67,7 @@ describe('an event stream', () => {
     const { headers } = watching({ kind: 'queued' }).response;
     expect(Object.fromEntries(headers)).toEqual({
       'content-type': 'text/event-stream; charset=utf-8',
-      'cache-control': 'no-cache, no-transform',
+      'cache-control': 'no-store, no-transform',
       'x-accel-buffering': 'no',
     });
   });
@@ -86,7 +88,7 @@ describe('an event stream', () => {
   });
 
   it('counts on from what the browser has seen', async () => {
-    const stream = watching({ kind: 'done' }, 41);
+    const stream = watching({ kind: 'done' }, { lastEventId: 41 });
     await stream.settle();
     expect(stream.told()).toEqual([[42, 'done']]);
   });
@@ -99,6 +101,32 @@ describe('an event stream', () => {
     await vi.advanceTimersByTimeAsync(1000);
     expect(stream.reads()).toBe(2);
     expect(stream.told()).toHaveLength(2);
+  });
+
+  it('reads less often where its state says that there is no hurry, and still tells its own news at once', async () => {
+    const stream = watching({ kind: 'queued', at: 9 }, { soonMs: (state) => state!.at! * 1000 });
+    await stream.settle();
+    await stream.become({ kind: 'queued', at: 8 }, 'another');
+    await vi.advanceTimersByTimeAsync(8999);
+    expect(stream.reads()).toBe(1);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(stream.reads()).toBe(2);
+    await stream.become({ kind: 'done' });
+    expect(stream.ended()).toBe(true);
+  });
+
+  it('gives way to the newest where one account holds too many, and nobody else’s does', async () => {
+    const other = watching({ kind: 'queued' }, { account: 'somebody else' });
+    const own = Array.from({ length: streamsPerAccount + 2 }, () => watching({ kind: 'queued' }));
+    await other.settle();
+    expect(own.flatMap((stream, index) => (stream.ended() ? [index] : []))).toEqual([0, 1]);
+    expect(other.ended()).toBe(false);
+  });
+
+  it('does not count against its account once it has ended', async () => {
+    const first = watching({ kind: 'queued' });
+    for (let count = 0; count < streamsPerAccount; count += 1) await watching({ kind: 'done' }).settle();
+    expect(first.ended()).toBe(false);
   });
 
   it('does not miss a change that comes while it reads', async () => {

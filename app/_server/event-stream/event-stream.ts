@@ -1,10 +1,13 @@
 /** Server-sent events of one thing's state, from now until it is done. Every message is the whole state, so a missed one is never missed. */
 import type { Listener } from './news.ts';
+import { holdStream } from './open-streams.ts';
 
 /** What a piece of news means for what is watched: read it now, read it before long, or nothing. */
 export type Concern = 'now' | 'soon' | 'no';
 
 export interface Watched<State> {
+  /** The id of who is watching. */
+  account: string;
   /** The state as it is now; null where there is nothing to watch any more. */
   read(): Promise<State | null>;
   isDone(state: State): boolean;
@@ -17,12 +20,12 @@ export interface Watched<State> {
   lastEventId?: number;
   heartbeatMs?: number;
   /** How long `soon` is: many of them make one reading. */
-  soonMs?: number;
+  soonMs?(state: State | null): number;
 }
 
 const headers = {
   'Content-Type': 'text/event-stream; charset=utf-8',
-  'Cache-Control': 'no-cache, no-transform',
+  'Cache-Control': 'no-store, no-transform',
   'X-Accel-Buffering': 'no',
 };
 
@@ -40,7 +43,7 @@ export function eventStream<State>(watched: Watched<State>): Response {
 
 /** Feeds the stream until it is done, aborted or cancelled; the returned function ends it. */
 function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaultController<Uint8Array>): () => void {
-  const { heartbeatMs = 15_000, soonMs = 1000 } = watched;
+  const { heartbeatMs = 15_000 } = watched;
   const encoder = new TextEncoder();
   let id = watched.lastEventId ?? 0;
   let last: { state: State; text: string } | undefined;
@@ -56,6 +59,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     // Whatever was lost with a connection is made up for here: a page never waits longer than this for the truth.
     ask('now');
   }, heartbeatMs);
+  const release = holdStream(watched.account, end);
   watched.signal.addEventListener('abort', end, { once: true });
 
   function end(): void {
@@ -64,6 +68,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     clearInterval(heartbeat);
     clearTimeout(later);
     unsubscribe();
+    release();
     watched.signal.removeEventListener('abort', end);
     try {
       controller.close();
@@ -81,7 +86,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
       later = undefined;
       void tell();
     } else {
-      later ??= setTimeout(() => ask('now'), soonMs);
+      later ??= setTimeout(() => ask('now'), watched.soonMs?.(last?.state ?? null) ?? 1000);
     }
   }
 

@@ -33,6 +33,12 @@ const readers = {
   },
 };
 
+/**
+ * How often a waiting page learns its place. Each reading sorts the whole queue, so at one a second for all, a long queue would slow the
+ * site down just when it is busiest. A job that starts or ends is told at once, wherever it stood.
+ */
+const placeIntervalMs = (ahead: number): number => Math.max(1000, ahead * 250);
+
 /** Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 signed out; 404 where there is none that the actor may see. */
 export async function judgingEvents(kind: JudgingJob['kind'], id: string, request: Request): Promise<Response> {
   const actor = await currentActor();
@@ -51,6 +57,7 @@ export async function judgingEvents(kind: JudgingJob['kind'], id: string, reques
   const known = z.uuid().safeParse(id).success ? id.toLowerCase() : null;
   if (known === null || (await read(known)) === null) return plain(404, 'Not found.');
   return eventStream<SubmissionState | RunState>({
+    account: actor.id,
     // Asked anew each time: whoever is signed out everywhere, or removed, hears no more.
     read: async () => ((await sessionHolds()) ? ((await read(known))?.state ?? null) : null),
     isDone: (state) => state.kind === 'done',
@@ -59,6 +66,7 @@ export async function judgingEvents(kind: JudgingJob['kind'], id: string, reques
       // Whatever is waiting moves when any job is sent, begun or done.
       return judgingKinds.some((one) => one === piece.kind) && state?.kind === 'queued' ? 'soon' : 'no';
     },
+    soonMs: (state) => placeIntervalMs(state?.kind === 'queued' ? state.ahead : 0),
     subscribe: (listener) => siteNews().subscribe(listener),
     signal: request.signal,
     lastEventId: lastEventId(request),

@@ -9,7 +9,7 @@ const extensions = { typescript: 'ts', javascript: 'js' } as const;
 export async function GET(_request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const actor = await currentActor();
   const submission = actor && (await selectOptionalSubmission(actor, (await params).id));
-  if (!submission) return new Response('Submission not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
+  if (!submission) return new Response('Submission not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'private, no-store' } }); // prettier-ignore
   const { id, kata, language, source } = submission;
   return new Response(source, {
     headers: {
