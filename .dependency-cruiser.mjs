@@ -24,7 +24,7 @@ const place = {
   prisma: '^prisma/',
   ops: '^(ops/|next[.]config[.]mjs$)',
   /** Makes a term to look at, and measures pages with it; a long execution, too. */
-  demo: '^ops/(seed-demo[.]ts$|demo/|bench-(pages|steps))',
+  demo: '^ops/(seed-demo[.]ts$|demo/|bench-(load|pages|steps))',
   e2e: '^e2e/|^playwright[.]config[.]ts$',
 };
 /** Mutants are there for tests, too. */

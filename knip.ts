@@ -21,7 +21,7 @@ export default {
     'content/examples/*/content.test.ts',
     'content/testing/print-mutant.ts',
     'grader/sandbox/testing/static-toy.ts',
-    'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-pages,bench-steps,bench-turns,write-rules}.ts',
+    'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-pages,bench-steps,bench-turns,write-rules}.ts',
     'ops/{backup,build,katas,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',

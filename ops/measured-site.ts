@@ -4,7 +4,7 @@ import { createPrisma } from '../prisma/client.ts';
 import { withScratchPostgres } from '../prisma/embedded.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
-import { startInstallation } from './installation.ts';
+import { type InstallationOptions, startInstallation } from './installation.ts';
 import { readSettings } from './settings.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
@@ -21,6 +21,7 @@ export const sessionCookie = 'quorum-dojo';
 export async function withMeasuredSite<T>(
   log: (line: string) => void,
   action: (site: MeasuredSite) => Promise<T>,
+  parts: InstallationOptions['parts'] = ['web'],
 ): Promise<T> {
   return withScratchPostgres(async (databaseUrl) => {
     const port = await choosePort();
@@ -30,7 +31,7 @@ export async function withMeasuredSite<T>(
       // The site logs to standard output, where the figures go.
       settings: readSettings({ ...own, DAILY_BACKUPS: '0', LOG_LEVEL: 'error' }),
       mode: 'production',
-      parts: ['web'],
+      parts,
       log,
     });
     const database = createPrisma(databaseUrl);

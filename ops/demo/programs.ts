@@ -26,7 +26,7 @@ export interface Approach {
   unfinished: Program;
 }
 
-type Source = Omit<Program, 'verdict'>;
+export type Source = Omit<Program, 'verdict'>;
 
 /** Judges as many programs at a time as there are processors. `onJudged` hears how far it is. */
 export async function judgeApproaches(onJudged: (judged: number, of: number) => void): Promise<Approach[]> {
@@ -60,7 +60,7 @@ export async function judgeApproaches(onJudged: (judged: number, of: number) => 
 }
 
 /** The solution, the solution when half of it was written, then the mistakes. */
-async function sourcesOf({ kata, solution, mistakes }: (typeof approaches)[number]): Promise<Source[]> {
+export async function sourcesOf({ kata, solution, mistakes }: (typeof approaches)[number]): Promise<Source[]> {
   const language: Language = solution.endsWith('.ts') ? 'typescript' : 'javascript';
   const file = join(import.meta.dirname, '../../content/katas', kata, 'solutions', solution);
   const whole = withoutHead(readFileSync(file, 'utf8'));

@@ -1,0 +1,27 @@
+/**
+ * `npm run bench:load`: a class at work. Says how long its learners wait, and whether anything that the site acknowledged was lost or
+ * judged twice. To reach: 1 s for 95 % of pages and saves, with 200 learners on two cores.
+ *
+ *     npm run --silent bench:load -- [--learners 200] [--seconds 180] [--seed 1] [--json]
+ *
+ * It measures an installation of its own, which is gone afterwards. Exits 1 if the records are not in order; being slow is no failure,
+ * because a machine that is busy with something else measures that.
+ */
+import { readOptions } from './bench-load/options.ts';
+import { exitWith, runCommand } from './failure.ts';
+import { ensure, ensureGenerated, site } from './products.ts';
+
+const log = (line: string): void => console.error(line);
+
+await runCommand(async () => {
+  const options = readOptions(process.argv.slice(2));
+  await ensureGenerated(log);
+  await ensure(site(), log);
+  // Imported late: it needs the generated client.
+  const { measureLoad } = await import('./bench-load/measure-load.ts');
+  const { report } = await import('./bench-load/report.ts');
+  const figures = await measureLoad(options, log);
+  console.log(options.json ? JSON.stringify(figures, null, 2) : report(figures));
+  // The migration engine leaves a timer of ten seconds behind.
+  await exitWith(Object.values(figures.faults).some((count) => count > 0) ? 1 : 0);
+});

@@ -1,0 +1,36 @@
+/** What the learners note while they work. */
+import { hash } from 'node:crypto';
+import type { Acknowledged } from './tally.ts';
+
+export const waitKinds = ['page', 'save', 'hand-in', 'run', 'verdict'] as const;
+export type WaitKind = (typeof waitKinds)[number];
+
+export interface Ledger extends Acknowledged {
+  waits: Record<WaitKind, number[]>;
+  /** How often each thing went wrong. */
+  errors: Record<string, number>;
+}
+
+export const createLedger = (): Ledger => ({
+  drafts: [],
+  jobs: [],
+  waits: { page: [], save: [], 'hand-in': [], run: [], verdict: [] },
+  errors: {},
+});
+
+export const digestOf = (text: string | Uint8Array): string => hash('sha256', text, 'base64');
+
+/** A failure counts as a wait, too: leaving out requests that timed out would flatter the site. */
+export async function timed<T>(ledger: Ledger, kind: WaitKind, work: () => Promise<T>): Promise<T> {
+  const began = performance.now();
+  try {
+    return await work();
+  } finally {
+    ledger.waits[kind].push(performance.now() - began);
+  }
+}
+
+export function noteError({ errors }: Ledger, doing: string, error: unknown): void {
+  const line = `${doing}: ${error instanceof Error ? error.message.split('\n')[0] : String(error)}`;
+  errors[line] = (errors[line] ?? 0) + 1;
+}

@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { type Acknowledged, findFaults, spreadOf, type Stored } from './tally.ts';
+
+const draft = (revision: number, attempt = 'a', digest = `text ${revision}`) => ({ attempt, revision, digest });
+const job = (id: string, more: Partial<Stored['jobs'][number]> = {}) =>
+  ({ id, digest: `source ${id}`, outcome: 'passed', taken: 1, finished: 1, ...more }); // prettier-ignore
+
+const acknowledged: Acknowledged = {
+  drafts: [draft(1), draft(2), draft(3)],
+  jobs: [{ ...job('x'), mustPass: true }],
+};
+
+/** Those that are not 0. */
+function faultsWith(changed: Partial<Stored>): Record<string, number> {
+  const faults = findFaults(acknowledged, { drafts: acknowledged.drafts, jobs: [job('x')], ...changed });
+  return Object.fromEntries(Object.entries(faults).filter(([, count]) => count > 0));
+}
+
+describe('the records after a lesson', () => {
+  it.each<[string, Partial<Stored>]>([
+    ['everything is there', {}],
+    ['drafts were merged into a later one', { drafts: [draft(3)] }],
+    ['something was stored whose answer never arrived', { drafts: [draft(4)], jobs: [job('x'), job('y')] }],
+  ])('are in order where %s', (_where, stored) => expect(faultsWith(stored)).toEqual({}));
+
+  it.each<[string, Partial<Stored>, Record<string, number>]>([
+    ['the newest draft is gone', { drafts: [draft(2)] }, { draftsLost: 1 }],
+    ['only somebody else’s drafts are there', { drafts: [draft(3, 'b')] }, { draftsLost: 3 }],
+    ['a draft holds another text', { drafts: [draft(1, 'a', 'other'), draft(3)] }, { draftsLost: 1 }],
+    ['a submission is gone', { jobs: [] }, { jobsLost: 1 }],
+    ['a submission holds another text', { jobs: [job('x', { digest: 'other' })] }, { jobsLost: 1 }],
+    ['one click made two submissions', { jobs: [job('x'), job('y', { digest: 'source x' })] }, { storedTwice: 1 }],
+    ['a worker began one twice', { jobs: [job('x', { taken: 2 })] }, { judgedTwice: 1 }],
+    ['a verdict was written twice', { jobs: [job('x', { finished: 2 })] }, { judgedTwice: 1 }],
+    ['one has no verdict', { jobs: [job('x', { outcome: null, finished: 0 })] }, { neverJudged: 1 }],
+    ['the judge failed', { jobs: [job('x'), job('y', { outcome: 'internal-error' })] }, { internalErrors: 1 }],
+    ['a correct solution ran out of time', { jobs: [job('x', { outcome: 'exhausted' })] }, { solutionsFailed: 1 }],
+  ])('are not where %s', (_where, stored, faults) => expect(faultsWith(stored)).toEqual(faults));
+});
+
+describe('percentiles', () => {
+  it('are waits that somebody had, in whatever order they came', () => {
+    const waits = Array.from({ length: 200 }, (_, index) => 200 - index);
+    expect(spreadOf(waits)).toEqual({ count: 200, p50: 100, p95: 190, p99: 198 });
+    expect(spreadOf([7])).toEqual({ count: 1, p50: 7, p95: 7, p99: 7 });
+  });
+
+  it('are not made up where nobody waited', () => expect(spreadOf([])).toBeNull());
+});

@@ -1,0 +1,76 @@
+/** Compares what the site acknowledged with what the database holds, and sums up waits. */
+
+/** `digest`, here and below, is of the text. */
+export interface DraftEntry {
+  attempt: string;
+  revision: number;
+  digest: string;
+}
+
+/** A submission or a run. No two that a learner sends have the same text. */
+export interface JobEntry {
+  id: string;
+  digest: string;
+}
+
+export interface Acknowledged {
+  drafts: DraftEntry[];
+  /** `mustPass`: it is one of the kata's own solutions, handed in for a verdict. */
+  jobs: (JobEntry & { mustPass: boolean })[];
+}
+
+export interface Stored {
+  drafts: DraftEntry[];
+  /** `outcome` is null until it is judged. `taken` and `finished` count how often a worker began it and wrote a result. */
+  jobs: (JobEntry & { outcome: string | null; taken: number; finished: number })[];
+}
+
+/** All are 0 where the records are in order. */
+export interface Faults {
+  draftsLost: number;
+  jobsLost: number;
+  storedTwice: number;
+  judgedTwice: number;
+  neverJudged: number;
+  internalErrors: number;
+  solutionsFailed: number;
+}
+
+export function findFaults(acknowledged: Acknowledged, stored: Stored): Faults {
+  const jobs = new Map(stored.jobs.map((job) => [job.id, job]));
+  const drafts = Map.groupBy(stored.drafts, ({ attempt }) => attempt);
+  const isFailed = (id: string): boolean => (jobs.get(id)?.outcome ?? 'passed') !== 'passed';
+  return {
+    draftsLost: count(acknowledged.drafts, (draft) => !isKept(draft, drafts.get(draft.attempt) ?? [])),
+    jobsLost: count(acknowledged.jobs, ({ id, digest }) => jobs.get(id)?.digest !== digest),
+    storedTwice: stored.jobs.length - new Set(stored.jobs.map(({ digest }) => digest)).size,
+    judgedTwice: count(stored.jobs, ({ taken, finished }) => taken > 1 || finished > 1),
+    neverJudged: count(stored.jobs, ({ outcome }) => outcome === null),
+    internalErrors: count(stored.jobs, ({ outcome }) => outcome === 'internal-error'),
+    solutionsFailed: count(acknowledged.jobs, ({ id, mustPass }) => mustPass && isFailed(id)),
+  };
+}
+
+/** The site merges a revision into the next while somebody types on, so a later one may stand for it. Nothing stands for the newest. */
+function isKept({ revision, digest }: DraftEntry, stored: readonly DraftEntry[]): boolean {
+  const same = stored.find((draft) => draft.revision === revision);
+  return same ? same.digest === digest : stored.some((draft) => draft.revision > revision);
+}
+
+const count = <T>(items: readonly T[], counts: (item: T) => boolean): number => items.filter(counts).length;
+
+/** Milliseconds. */
+export interface Spread {
+  count: number;
+  p50: number;
+  p95: number;
+  p99: number;
+}
+
+/** By nearest rank, so that each figure is a wait that somebody had. Null where nobody waited. */
+export function spreadOf(waits: readonly number[]): Spread | null {
+  if (waits.length === 0) return null;
+  const sorted = waits.toSorted((a, b) => a - b);
+  const at = (percent: number): number => Math.round(sorted[Math.ceil((sorted.length * percent) / 100) - 1]!);
+  return { count: sorted.length, p50: at(50), p95: at(95), p99: at(99) };
+}
