@@ -6,8 +6,11 @@ import { choosePort } from '../prisma/free-port.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { type InstallationOptions, startInstallation } from './installation.ts';
 import { readSettings } from './settings.ts';
+import { siteFirst } from './site-first.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
+/** As long as a new session lasts. The site would renew a shorter one on every request, and render the page anew after each action. */
+const maxAge = 30 * 24 * 3600;
 
 export interface MeasuredSite {
   url: string;
@@ -33,9 +36,10 @@ export async function withMeasuredSite<T>(
       mode: 'production',
       parts,
       log,
+      onProcess: siteFirst(parts),
     });
     const database = createPrisma(databaseUrl);
-    const sessionOf = (sub: string) => encode({ token: { sub, version: 1 }, secret: authSecret, maxAge: 3600 });
+    const sessionOf = (sub: string) => encode({ token: { sub, version: 1 }, secret: authSecret, maxAge });
     try {
       return await action({ url, database, sessionOf });
     } finally {

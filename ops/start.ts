@@ -10,6 +10,7 @@ import { OperatorError, runCommand } from './failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { proxyWarning, readSettings } from './settings.ts';
+import { siteFirst } from './site-first.ts';
 import { stopSignal, untilAborted } from './stop-signal.ts';
 
 const log = (line: string): void => console.log(line);
@@ -25,7 +26,13 @@ async function main(): Promise<void> {
   await requireReachable(settings, parts);
   await ensureGenerated(log, stopping);
   if (parts.includes('web')) await ensure(site(), log, stopping);
-  const installation = await startInstallation({ settings, mode: 'production', parts, log });
+  const installation = await startInstallation({
+    settings,
+    mode: 'production',
+    parts,
+    log,
+    onProcess: siteFirst(parts),
+  });
   if (parts.includes('web')) {
     log(`\nQuorum Dojo is at ${settings.publicUrl}`);
     const warning = proxyWarning(settings);
