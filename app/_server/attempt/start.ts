@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../clock.ts';
 import { database } from '../database.ts';
@@ -45,7 +46,7 @@ export async function start(actor: Actor | null, given: unknown): Promise<Starte
   const taken = await limits.attempts.take(actor.id);
   if (taken.kind === 'exceeded') return refused(`Too many attempts started. Try again in ${inWords(taken.retryInMs)}.`);
 
-  const { kind, id } = await database().$transaction(async (transaction) => {
+  const open = async (transaction: Prisma.TransactionClient) => {
     const newest = await lockNewest(transaction, actor.id, kata.slug);
     // The learner's time begins once it is their turn: waiting for another start is not their time.
     const at = now();
@@ -57,7 +58,9 @@ export async function start(actor: Actor | null, given: unknown): Promise<Starte
     const opening = { accountId: actor.id, kata, mode, incident, at };
     const attempt = await openAttempt(transaction, opening, (newest?.number ?? 0) + 1);
     return { kind: 'started' as const, id: attempt.id };
-  });
+  };
+  // A class starts all at once, and Prisma's usual 2 s for a free connection are then too short.
+  const { kind, id } = await database().$transaction(open, { maxWait: 15_000, timeout: 10_000 });
   const attempt = await attemptDetail(
     await database().attempt.findUniqueOrThrow({ where: { id }, include: detailIncludes }),
   );
