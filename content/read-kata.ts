@@ -47,7 +47,16 @@ export const hintsOf = (markdown: string): string[] =>
     .map((hint) => hint.trim())
     .filter((hint) => hint.startsWith('## '));
 
+const known = new Map<string, string>();
+
+/** Most pages and many saves need these files. A built site reads each once; in development an author sees every edit. */
 async function textOf(path: string): Promise<string> {
+  const text = known.get(path) ?? (await readOrEmpty(path));
+  if (process.env.NODE_ENV === 'production') known.set(path, text);
+  return text;
+}
+
+async function readOrEmpty(path: string): Promise<string> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {

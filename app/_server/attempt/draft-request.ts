@@ -26,7 +26,12 @@ const statuses = {
 } as const;
 
 function answer(status: number, body: DraftAnswer, headers: Record<string, string> = {}): Response {
-  return Response.json(body, { status, headers: { 'Cache-Control': 'no-store', ...headers } });
+  // Without a length Next compresses even the hundred bytes that answer a save.
+  const length = String(Buffer.byteLength(JSON.stringify(body)));
+  return Response.json(body, {
+    status,
+    headers: { 'Cache-Control': 'no-store', 'Content-Length': length, ...headers },
+  });
 }
 
 const refused = (status: number, message: string, headers?: Record<string, string>): Response =>

@@ -9,17 +9,14 @@ import { database } from '../database.ts';
 import { eventStream } from '../event-stream/event-stream.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { lastEventId, plain } from '../event-stream/stream-request.ts';
-import { detailIncludes, minutesGranted } from './detail.ts';
 import { listHidings } from './hiding.ts';
+import { selectNewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
 import { attemptState, takesWork } from './state.ts';
 
 /** Null where there is none that the actor may see now. */
 export async function selectAttemptNews(actor: Actor, id: string): Promise<AttemptNews | null> {
-  const row = await database().attempt.findUnique({
-    where: { id },
-    include: { ...detailIncludes, drafts: { ...detailIncludes.drafts, omit: { source: true, prose: true } } },
-  });
+  const row = await selectNewsRow(id);
   if (row === null) return null;
   const seen = maySeeAttempt(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
   if (seen.kind === 'denied') return null;
@@ -32,12 +29,11 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
           orderBy: { number: 'desc' },
         })
       : null;
-  const [draft] = row.drafts;
   return {
     state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
     deadlineAt: row.deadlineAt?.getTime() ?? null,
-    minutesGranted: minutesGranted(row).map(({ minutes, by }) => ({ minutes, by })),
-    draft: draft === undefined ? null : { revision: draft.revision, tab: draft.tab, savedAt: draft.savedAt.getTime() },
+    minutesGranted: row.minutesGranted,
+    draft: row.draft,
     current: newest !== null && newest.id !== id && takesWork(newest) ? newest.id : null,
   };
 }

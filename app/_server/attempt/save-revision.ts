@@ -6,7 +6,7 @@ import type { DraftSave } from '../../../grader/contract/draft.ts';
 import { languageSchema } from '../../../grader/contract/request.ts';
 import type { Attempt, Draft, Prisma } from '../../../prisma/generated/client.ts';
 import { tell } from '../submission/queue.ts';
-import { keptPerMinute, mergedUnsavedMs, replaces } from './merging.ts';
+import { keptPerMinute, mergedUnsavedMs, replaces, type Surroundings } from './merging.ts';
 import { endOf, modeOf } from './mode.ts';
 import { mayHaveArrivedAtOnce } from './pasted-percent.ts';
 import { admitDraft } from './quota.ts';
@@ -60,12 +60,15 @@ export async function saveRevision(
   const revision = (last?.revision ?? 0) + 1;
   const row = { ...next, attemptId: attempt.id, revision };
   const merged = last && (await mergeInto(transaction, attempt, last, before, next, admission.newestAlone));
+  // Or else the whole text would travel back.
+  const select = { revision: true };
   if (last && merged)
     await transaction.draft.update({
       where: { attemptId_revision: { attemptId: attempt.id, revision: last.revision } },
       data: { ...row, ...merged },
+      select,
     });
-  else await transaction.draft.create({ data: row });
+  else await transaction.draft.create({ data: row, select });
   await tell(transaction, { kind: 'attempt', id: attempt.id });
   return saved(attempt, row);
 }
@@ -86,17 +89,10 @@ async function mergeInto(
   next: Revision,
   newestAlone: boolean,
 ): Promise<Pick<Revision, 'unsavedMs'> | null> {
-  const submission = await transaction.submission.findFirst({
-    where: { attemptId: attempt.id },
-    orderBy: { createdAt: 'desc' },
-    select: { createdAt: true },
-  });
-  const earliest = await transaction.draft.findFirst({
-    where: { attemptId: attempt.id },
-    orderBy: { revision: 'desc' },
-    skip: keptPerMinute - 1,
-    select: { savedAt: true },
-  });
+  const [times] = await transaction.$queryRaw<Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>[]>`
+    select (select max("createdAt") from "Submission" where "attemptId" = ${attempt.id}::uuid) as "lastSubmissionAt",
+      (select "savedAt" from "Draft" where "attemptId" = ${attempt.id}::uuid
+        order by revision desc offset ${keptPerMinute - 1} limit 1) as "fullSince"`;
   const [older, newer] = [decodeText(last.source), decodeText(next.source)];
   const oldest = before ? decodeText(before.source) : await textAtStart(attempt, last.language);
   const saved = { ...next, bytes: sizeOf(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
@@ -104,9 +100,9 @@ async function mergeInto(
   const replaced = { ...last, bytes: sizeOf(last), atOnce, unsavedMs: last.unsavedMs ?? 0 };
   const surroundings = {
     since: before?.savedAt ?? attempt.startedAt,
-    lastSubmissionAt: submission?.createdAt ?? null,
+    lastSubmissionAt: times!.lastSubmissionAt,
     deadlineAt: attempt.deadlineAt,
-    fullSince: newestAlone ? next.savedAt : (earliest?.savedAt ?? null),
+    fullSince: newestAlone ? next.savedAt : times!.fullSince,
   };
   return replaces(saved, replaced, surroundings) ? { unsavedMs: mergedUnsavedMs(saved, replaced) } : null;
 }

@@ -1,4 +1,5 @@
 /** Our own prose (prompts, hints, contracts) as elements, on the server: no raw HTML, code coloured by classes, headings below the page's own. */
+import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
 import rehypeHighlight from 'rehype-highlight';
 import remarkGfm from 'remark-gfm';
@@ -24,11 +25,14 @@ interface MarkdownProps {
   withContents?: boolean;
 }
 
-export function Markdown({ text, withContents = false }: MarkdownProps) {
-  const plugins = withContents ? [rehypeHighlight, rehypeContents] : [rehypeHighlight];
-  return (
-    <ReactMarkdown remarkPlugins={[remarkGfm]} rehypePlugins={plugins} components={components}>
-      {text}
-    </ReactMarkdown>
-  );
+/** Parsing and colouring a kata's texts costs more than the rest of its page. They are ours and few, so each is done once. */
+const rendered = new Map<string, ReactElement>();
+
+export function Markdown({ text, withContents = false }: MarkdownProps): ReactElement {
+  const key = `${withContents} ${text}`;
+  const rehypePlugins = withContents ? [rehypeHighlight, rehypeContents] : [rehypeHighlight];
+  const element =
+    rendered.get(key) ?? ReactMarkdown({ children: text, remarkPlugins: [remarkGfm], rehypePlugins, components });
+  rendered.set(key, element);
+  return element;
 }
