@@ -20,7 +20,10 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
   if (row === null) return null;
   const seen = maySeeAttempt(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
   if (seen.kind === 'denied') return null;
-  if (maySeeOldWork(await listHidings(actor), { kata: row.kata, attempt: id }).kind === 'denied') return null;
+  // A learner has one open attempt of a kata, so no other can hide it.
+  const isOwnAndOpen = row.accountId === actor.id && row.endedAt === null;
+  const hidings = isOwnAndOpen ? [] : await listHidings(actor);
+  if (maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied') return null;
   const state = attemptState(row, now());
   const newest =
     state.kind === 'ended'
