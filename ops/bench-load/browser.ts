@@ -8,6 +8,8 @@ import { returnedBy } from './actions.ts';
 export interface Browser {
   /** Resolves once the whole answer has arrived. */
   load(path: string): Promise<void>;
+  /** Fetches a page's data without its HTML, as `router.refresh` does. */
+  refresh(path: string): Promise<void>;
   put(path: string, body: unknown): Promise<unknown>;
   /** Calls a server action from the page at `path`. */
   act(path: string, name: string, input: unknown): Promise<unknown>;
@@ -38,6 +40,7 @@ export function openBrowser(url: string, cookie: string, actionIds: ReadonlyMap<
 
   return {
     load: async (path) => void (await buffer(await send('GET', path))),
+    refresh: async (path) => void (await buffer(await send('GET', `${path}?_rsc`, { rsc: '1' }))),
     put: async (path, body) =>
       JSON.parse(await textOf(await send('PUT', path, { 'content-type': 'application/json' }, body))) as unknown,
     async act(path, name, input) {

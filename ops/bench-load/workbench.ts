@@ -26,10 +26,10 @@ const stateSchema = z.object({ kind: z.string() });
 /** Opens the kata's page and starts a timed attempt. */
 export async function openWorkbench(browser: Browser, kata: string, ledger: Ledger): Promise<Workbench> {
   const path = `/katas/${kata}`;
-  const load = (): Promise<void> => timed(ledger, 'page', () => browser.load(path));
-  await load();
+  const refresh = (): Promise<void> => timed(ledger, 'page', () => browser.refresh(path));
+  await timed(ledger, 'page', () => browser.load(path));
   const attempt = startedSchema.parse(await browser.act(path, 'startAttempt', { kata, mode: 'timed' })).attempt.id;
-  await load();
+  await refresh();
   const tab = randomUUID();
   let base = 0;
 
@@ -60,7 +60,7 @@ export async function openWorkbench(browser: Browser, kata: string, ledger: Ledg
       await timed(ledger, 'verdict', () => judge('submitSolution', 'submissions', work, mustPass));
       // After a verdict the page checks that the site is there, and refreshes itself.
       await browser.load('/api/health');
-      await load();
+      await refresh();
     },
   };
 }
