@@ -40,9 +40,9 @@ export async function readStatus(folder: string): Promise<BackupStatus> {
 }
 
 /** By a rename, so that the operator's page never reads half of it. */
-export async function writeStatus(folder: string, status: BackupStatus): Promise<void> {
+export async function writeStatus(folder: string, status: BackupStatus, name = backupStatusFile): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const file = join(folder, backupStatusFile);
+  const file = join(folder, name);
   const partial = `${file}.${process.pid}${partialSuffix}`;
   try {
     await writeFile(partial, `${JSON.stringify(status)}\n`, { mode: 0o600 });

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { readBackup } from '../../app/_server/installation/backup.ts';
 import { verifyBackup } from '../../prisma/backup/read.ts';
 import { withConnection } from '../../prisma/connect.ts';
 import { eventually } from '../../prisma/testing/eventually.ts';
@@ -90,6 +91,18 @@ test('a failure is logged and noted, deletes nothing, and is tried again', async
     },
   ]);
   expect(site.lines[1]).toEqual(message);
+});
+
+test('a backup folder that takes no file is reported to the operator’s page, until it does', async () => {
+  const site = await installation('7');
+  vi.stubEnv('DATA_DIR', site.settings.dataDir).stubEnv('BACKUP_DIR', site.folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  writeFileSync(site.folder, '');
+  expect(await backUpIfDue(site, onDay(1))).toBe('failed');
+  expect(await readBackup()).toMatchObject({ unreadable: false, failure: { at: onDay(1).toISOString() } });
+  rmSync(site.folder);
+  expect(await backUpIfDue(site, onDay(1, 1))).toBe('made');
+  expect(await readBackup()).toMatchObject({ last: { at: onDay(1, 1).toISOString() }, failure: null });
 });
 
 test('a stop does not wait for a backup, which leaves nothing behind', async () => {

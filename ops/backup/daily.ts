@@ -1,8 +1,9 @@
 /** One backup a day, by the process that runs the site. It asks whether today's exists, so it catches up after downtime. */
 import { existsSync } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
+import { mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { strayStatusFile } from '../../grader/contract/backup-status.ts';
 import { reasonOf } from '../../prisma/backup/reason.ts';
 import { writeBackup } from '../../prisma/backup/write.ts';
 import { withConnection } from '../../prisma/connect.ts';
@@ -28,6 +29,8 @@ const realClock: Clock = {
   wait: (minutes, signal) => sleep(minutes * 60_000, undefined, { signal, ref: false }).catch(() => {}),
 };
 
+type Outcome = 'made' | 'not-due' | 'failed';
+
 const retryMinutes = 15;
 
 /** `stop` cuts a backup in progress short, and resolves once its partial file is gone. */
@@ -49,11 +52,17 @@ export function startDailyBackups(options: DailyOptions, clock: Clock = realCloc
 }
 
 /** Never throws: a failed backup must not stop the site. */
-export async function backUpIfDue(
+export async function backUpIfDue(options: DailyOptions, now: Date, signal?: AbortSignal): Promise<Outcome> {
+  const outcome = await tryBackup(options, now, signal);
+  if (outcome !== 'failed') await rm(join(options.settings.dataDir, strayStatusFile), { force: true }).catch(() => {});
+  return outcome;
+}
+
+async function tryBackup(
   { settings, databaseUrl, log }: DailyOptions,
   now: Date,
   signal?: AbortSignal,
-): Promise<'made' | 'not-due' | 'failed'> {
+): Promise<Outcome> {
   const { backupDir, dailyBackups } = settings;
   const file = join(backupDir, dailyName(now));
   try {
@@ -78,8 +87,10 @@ export async function backUpIfDue(
     const message = reasonOf(error);
     log(`The daily backup into ${backupDir} failed: ${message}. The next try is in ${retryMinutes} minutes.`, 'error');
     const { last } = await readStatus(backupDir);
-    // If the folder itself is the trouble, only the log can tell.
-    await writeStatus(backupDir, { last, failure: { at: now.toISOString(), message } }).catch(() => {});
+    const status = { last, failure: { at: now.toISOString(), message } };
+    await writeStatus(backupDir, status)
+      .catch(() => writeStatus(settings.dataDir, status, strayStatusFile))
+      .catch(() => {});
     return 'failed';
   }
 }

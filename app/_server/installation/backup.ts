@@ -1,9 +1,9 @@
 /** What the daily backups of this machine last reported. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { backupStatusFile, backupStatusSchema, type BackupStatus } from '../../../grader/contract/backup-status.ts';
+import { backupStatusFile, backupStatusSchema, strayStatusFile, type BackupStatus } from '../../../grader/contract/backup-status.ts';
 import { withPatience } from '../../../prisma/patience.ts';
-import { backupDirectory, makesDailyBackups } from '../settings.ts';
+import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 
 export interface Backup extends BackupStatus {
   daily: boolean;
@@ -17,8 +17,11 @@ let reading: Promise<string> | null = null;
 export async function readBackup(): Promise<Backup> {
   const daily = makesDailyBackups();
   const file = join(/* turbopackIgnore: true */ backupDirectory(), backupStatusFile);
+  const stray = join(/* turbopackIgnore: true */ dataDirectory(), strayStatusFile);
   try {
-    reading ??= readFile(/* turbopackIgnore: true */ file, 'utf8').finally(() => (reading = null));
+    reading ??= readFile(/* turbopackIgnore: true */ stray, 'utf8')
+      .catch(() => readFile(/* turbopackIgnore: true */ file, 'utf8'))
+      .finally(() => (reading = null));
     const text = await withPatience(reading, 1000, 'the backup folder does not answer');
     return { ...backupStatusSchema.parse(JSON.parse(text)), daily, unreadable: false };
   } catch (error) {
