@@ -63,7 +63,10 @@ const presence = createPresence(databaseUrl, workerId, log);
 const heartbeat = createHeartbeat(database, workerId);
 /** Read at the start, before there is anything to judge. */
 const seedKey = Promise.withResolvers<Uint8Array>();
-const judge = createJudge({ children, spares: 1, log: createCalmLog(alert), seedKey: () => seedKey.promise });
+const stopping = new AbortController();
+/** A stop ends sandboxes in the middle of their work, which is no failure. */
+const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
+const judge = createJudge({ children, spares: 1, log: judgeLog, seedKey: () => seedKey.promise });
 const boss = new PgBoss({
   ...poolOptions(databaseUrl, 'worker'),
   max: children + 3,
@@ -88,7 +91,6 @@ async function findLost(): Promise<void> {
 /** Whether a piece of news may mean that there is a job to take. Most are of drafts. */
 const isOfJob = (news: string): boolean => judgingKinds.some((kind) => news.includes(`"kind":"${kind}"`));
 
-const stopping = new AbortController();
 const timers: NodeJS.Timeout[] = [];
 
 /** Does something now and then, once at a time, and lets failures pass: the next time is soon. */

@@ -40,6 +40,7 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
   /** Everything in hand, the newcomers' slot included, and since when. */
   const inHand = new Map<Turn, { whose: Whose; since: number }>();
   let stopping = false;
+  let handedBack = false;
   let bell = Promise.withResolvers<void>();
 
   const lookNow = (): void => {
@@ -61,6 +62,8 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
       else log(`worker: dropped a malformed job: ${job.id}`);
       await boss.complete(judgingQueue, job);
     } catch (error) {
+      // The stop has ended the sandbox under it, and the job may be another worker's by now.
+      if (handedBack) return;
       log(`worker: job ${job.id} failed and will be retried: ${String(error)}`);
       await pause(pauseAfterFailureMs);
       await boss.fail(judgingQueue, job, { message: String(error) });
@@ -94,12 +97,16 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
       stopping = true;
       lookNow();
       await unless(working, graceMs);
-      await Promise.all(
-        [...inHand.keys()].map((job) => boss.fail(judgingQueue, job, { message: 'the worker stopped' })),
-      );
+      handedBack = true;
+      await Promise.all([...inHand.keys()].map((job) => putBack(job, judging)));
     },
   };
 }
+
+/** Undoes the taking of a job. Failing it would use up one of its retries, and four restarts would end it as an internal error. */
+const putBack = ({ id, retryCount }: Turn, { database }: Taking): Promise<number> => database.$executeRaw`
+  update pgboss.job set state = 'created', started_on = null, heartbeat_on = null
+  where name = ${judgingQueue} and id = ${id}::uuid and state = 'active' and retry_count = ${retryCount}`;
 
 /** Waits for `ms`, unless `early` resolves before. */
 function unless(early: Promise<unknown>, ms: number): Promise<void> {

@@ -226,3 +226,18 @@ describe('the slots of a worker', () => {
     expect(await take()).toBeNull();
   });
 });
+
+it('a job loses no retry, however often a worker stops while judging it', async () => {
+  const id = await send(await learner('x'));
+  const lines: string[] = [];
+  for (let stops = 0; stops < 5; stops += 1) {
+    const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const judge = () => (begun.resolve(), cut.promise);
+    const slots = startJudging(1, { database, boss, judge, log: (line) => lines.push(line) });
+    await begun.promise;
+    await slots.stop(0);
+    cut.reject(new Error('The judge is closed.'));
+  }
+  expect(await take()).toMatchObject({ id, retryCount: 0 });
+  expect(lines).toEqual([]);
+});
