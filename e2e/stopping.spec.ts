@@ -64,6 +64,10 @@ test('PostgreSQL is restarted when it is killed, and the site goes on without a 
     process.kill(parseInt(readFileSync(join(dataDir, 'postgres/postmaster.pid'), 'utf8'), 10), 'SIGKILL');
     await command.printed('PostgreSQL is running again.');
     await expect.poll(() => status('/api/health')).toBe(200);
+    const checkpointer = command.processes().find((line) => line.includes('postgres: checkpointer'))!;
+    process.kill(parseInt(checkpointer, 10), 'SIGKILL');
+    await command.printed('was terminated by signal 9');
+    await command.printed('ready to accept connections');
     expect(await command.printed(started)).not.toContain('The site exited');
     command.signal('SIGTERM');
     await expectNothingLeft(command);

@@ -41,6 +41,7 @@ export async function openDatabase(
       directory: join(dataDir, 'postgres'),
       password: keepSecret(dataDir, 'postgres-password'),
       port: Number(readNote(dataDir, 'postgres-port') ?? 0),
+      log: (line) => log(line, 'warn'),
     });
     writeNote(dataDir, 'postgres-port', String(postgres.port));
     const kept = keepPostgres(postgres, log);

@@ -39,7 +39,7 @@ export async function startInstallation({
 }: InstallationOptions): Promise<Installation> {
   // What happens later goes to the log proper; `log` is for the person who watches the start.
   const later = createLog('start', { level: settings.logLevel });
-  const note = (line: string, level: 'info' | 'error' = 'error'): void => later[level](line);
+  const note = (line: string, level: 'info' | 'warn' | 'error' = 'error'): void => later[level](line);
   const database = await openDatabase(settings, note);
   log(`Database: ${database.description}.`);
   const running: Partial<Record<'web' | 'worker', Supervised>> = {};

@@ -5,7 +5,7 @@ import { backoffMs } from './supervise.ts';
 
 type Server = Pick<EmbeddedPostgres, 'ended' | 'stop'> & { startAgain(): Promise<Server> };
 
-export type Note = (line: string, level: 'info' | 'error') => void;
+export type Note = (line: string, level: 'info' | 'warn' | 'error') => void;
 
 export interface KeptPostgres {
   /** Resolves with the reason once the server cannot be started again. */

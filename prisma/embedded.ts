@@ -11,6 +11,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { initialiseCluster, role } from './embedded-cluster.ts';
 import { stopOrphan } from './embedded-orphan.ts';
 import { findPrograms, type Programs } from './embedded-programs.ts';
@@ -36,6 +37,8 @@ export interface EmbeddedOptions {
   password: string;
   /** The port of last time: taken again if it is free, so that an operator's bookmarks and tools go on working. */
   port?: number | undefined;
+  /** Gets what the running server says of itself, such as which of its processes died. */
+  log?: ((line: string) => void) | undefined;
 }
 
 /** Small and safe: one machine, one site, a worker or two. Durability is never traded. */
@@ -46,6 +49,7 @@ const serverSettings = {
   max_connections: '100',
   fsync: 'on',
   log_min_messages: 'warning',
+  log_checkpoints: 'off',
   log_timezone: 'UTC',
   timezone: 'UTC',
 };
@@ -70,12 +74,18 @@ async function run(
     server.once('exit', (code, signal) => resolve(`PostgreSQL exited (${signal ?? `exit code ${code}`})`));
   });
   await untilReady(server, ended);
+  const lines = createInterface(server.stderr!).on('line', (line) => {
+    // Errors of statements, and their details, can quote a learner's data. Whoever sent the statement logs its failure.
+    const told = /^[^[]+\[\d+\] ((?:LOG|WARNING|FATAL|PANIC): .*)/.exec(line)?.[1];
+    if (told !== undefined) options.log?.(`PostgreSQL: ${told}`);
+  });
   return {
     databaseUrl: `postgresql://${role}:${options.password}@127.0.0.1:${port}/${role}`,
     port,
     created,
     ended,
     async stop() {
+      lines.removeAllListeners('line');
       server.stdin!.destroy();
       await ended;
     },
