@@ -68,7 +68,7 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     expect(await succeed('npx quorum-dojo --version')).toBe('9.9.9\n');
     const output = await operator.start('--port', port).printed(started);
     expect(output).toContain('Setting up this release');
-    expect(output).not.toContain('set-up?token');
+    expect(output).not.toMatch(/Installing packages|Building the site|set-up\?token/);
     await page.goto('/attempts');
     await expect(page.getByRole('button', { name: 'account menu for Barbara Operator' })).toBeVisible();
     await expect(page.getByRole('main')).toContainText('Practice, TypeScript, passed');
@@ -76,7 +76,8 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
   await page.close();
 
   await test.step('a backup of the first release restores into another folder', async () => {
-    await succeed('npx quorum-dojo restore class.dojo.gz --data restored');
+    const told = await succeed('npx quorum-dojo restore class.dojo.gz --data restored');
+    expect(told).toMatch(/DATA_DIR=".*restored" npx quorum-dojo start/);
     expect(await succeed('npx quorum-dojo operator list --data restored')).toContain('barbara@example.test');
   });
 });

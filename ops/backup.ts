@@ -50,7 +50,8 @@ async function restore(file: string, signal: AbortSignal): Promise<void> {
   if (authSecret === null || (settings.authSecret ?? authSecret) !== authSecret)
     console.log('People stay signed in only if AUTH_SECRET is the old installation’s secret.');
   const isOlder = migrations.length < (await ownSchemaVersion()).migrations.length;
-  console.log(`Start the site with ${commandLine('start')}${isOlder ? ', which will migrate this older data' : ''}.`);
+  const folder = databaseUrl === undefined && process.env.DATA_DIR ? `DATA_DIR=${JSON.stringify(dataDir)} ` : '';
+  console.log(`Start the site with ${folder}${commandLine('start')}${isOlder ? ', which will migrate this older data' : ''}.`);
 }
 
 const verbs = new Map([

@@ -25,7 +25,7 @@ async function main() {
     case 'run': {
       const parent = process.ppid;
       const copy = await readyCopy(resolve(__dirname, '../..'), join(home, 'programs'), command.needs);
-      // npx leaves a shell between itself and us, which passes no signal on. From here on the bootstrap watches for its end.
+      // npx may have been stopped meanwhile. From here on the bootstrap watches for that.
       if (process.env.npm_lifecycle_event && process.ppid !== parent) return void (process.exitCode = 143);
       Object.assign(process.env, command.env);
       const bootstrap = join(copy, 'ops/bootstrap.cjs');

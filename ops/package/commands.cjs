@@ -68,6 +68,8 @@ function readCommand(argv, { env, cwd, home }) {
   if (!Object.hasOwn(commands, name))
     return mistake(`unknown command ${name}. Choose one of: ${Object.keys(commands).join(', ')}.`);
   if (data.value === '') return mistake('--data needs a folder.');
+  if (data.value && env.DATABASE_URL && !['start', 'doctor'].includes(name))
+    return mistake('--data and DATABASE_URL name different databases; leave one of them out.');
 
   const { value: port, rest } = name === 'start' ? takeFlag(given, '--port') : { rest: given };
   if (port !== undefined && !(/^\d+$/.test(port) && +port >= 1 && +port <= 65_535))

@@ -32,7 +32,8 @@ async function fillCopy({ root, copy, needs, earlier }) {
     fs.writeFileSync(join(copy, 'package-lock.json'), JSON.stringify(lock));
     fs.writeFileSync(join(copy, 'package.json'), JSON.stringify(manifest));
   }
-  const lockOf = (folder) => fs.readFileSync(join(folder, 'package-lock.json'), 'utf8');
+  // Without the entry for the package itself, which has its version.
+  const lockOf = (folder) => JSON.stringify({ ...readJson(folder, 'package-lock.json').packages, '': null });
   const twin = earlier.find((other) => lockOf(other) === lockOf(copy));
   if (twin) share(join(twin, 'node_modules'), join(copy, 'node_modules'));
   if (needs === 'site' && fs.existsSync(join(root, builtSite)))
@@ -63,8 +64,13 @@ function install(copy) {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
   const passOn = (signal) => child.kill(signal);
   for (const signal of signals) process.on(signal, passOn);
+  // npx leaves a shell between itself and us, which ends on a signal and passes none on.
+  const parent = process.ppid;
+  const orphaned = () => process.env.npm_lifecycle_event && process.ppid !== parent;
+  const watching = setInterval(() => orphaned() && passOn('SIGTERM'), 1000).unref();
   return new Promise((resolve, reject) => {
     child.once('error', reject).once('exit', (exitCode) => {
+      clearInterval(watching);
       for (const signal of signals) process.off(signal, passOn);
       if (exitCode === 0) resolve();
       else reject(Object.assign(new Error(), { exitCode }));

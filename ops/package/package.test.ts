@@ -47,6 +47,10 @@ describe('the command', () => {
     expect(read(line)).toEqual({ kind: 'mistake', message: expect.stringContaining(words) });
   });
 
+  it('does not guess which of two databases to restore into', () => {
+    expect(read('restore file --data given', { DATABASE_URL: 'postgresql://own' }).kind).toBe('mistake');
+  });
+
   it('runs the same modules as the npm scripts of the same names', () => {
     for (const name of Object.keys(commands))
       expect(manifest.scripts[name]).toBe(`exec node ops/bootstrap.cjs ${commands[name].runs.join(' ')}`);
