@@ -51,7 +51,9 @@ async function restore(file: string, signal: AbortSignal): Promise<void> {
     console.log('People stay signed in only if AUTH_SECRET is the old installation’s secret.');
   const isOlder = migrations.length < (await ownSchemaVersion()).migrations.length;
   const folder = databaseUrl === undefined && process.env.DATA_DIR ? `DATA_DIR=${JSON.stringify(dataDir)} ` : '';
-  console.log(`Start the site with ${folder}${commandLine('start')}${isOlder ? ', which will migrate this older data' : ''}.`);
+  console.log(
+    `Start the site with ${folder}${commandLine('start')}${isOlder ? ', which will migrate this older data' : ''}.`,
+  );
 }
 
 const verbs = new Map([

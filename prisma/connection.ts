@@ -8,7 +8,7 @@ import { withPatience } from './patience.ts';
 /** Not counting this process's own work: a cold site under load can compute for longer than this between two packets. */
 const connectMs = 10_000;
 /** How long a query may wait for a free connection in its pool. */
-const poolMs = 30_000;
+export const poolMs = 30_000;
 /** An idle connection sends TCP probes after this long. The system's default is two hours. */
 const probeMs = 10_000;
 

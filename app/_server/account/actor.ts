@@ -6,7 +6,7 @@ export type Actor = { id: string; name: string; email: string; operator: boolean
 
 /** Whose a session is, as the database has it now: null where it was signed out of, its version has moved on, or the account was removed. */
 export const actorOfSession = (database: PrismaClient, { id, accountId, version }: Session): Promise<Actor | null> =>
-  // Not findUnique: Prisma would put those that are asked at once into one transaction, which fails after 2 s without a free connection.
+  // Not findUnique: Prisma would put those that are asked at once into one transaction, which costs two more round trips.
   database.account.findFirst({
     where: {
       id: accountId,

@@ -41,7 +41,7 @@ export async function saveDraft(actor: Actor, target: DraftTarget, given: unknow
     'attempt' in target
       ? saveInto(transaction, actor, target.attempt, base, next)
       : saveInPractice(transaction, actor, target.kata, base, next);
-  return database().$transaction(save, { maxWait: 5000, timeout: 10_000 });
+  return database().$transaction(save, { timeout: 10_000 });
 }
 
 /** Why this actor may not save so much, or so often; null where they may. */

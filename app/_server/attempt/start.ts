@@ -59,8 +59,7 @@ export async function start(actor: Actor | null, given: unknown): Promise<Starte
     const attempt = await openAttempt(transaction, opening, (newest?.number ?? 0) + 1);
     return { kind: 'started' as const, id: attempt.id };
   };
-  // A class starts all at once, and Prisma's usual 2 s for a free connection are then too short.
-  const { kind, id } = await database().$transaction(open, { maxWait: 15_000, timeout: 10_000 });
+  const { kind, id } = await database().$transaction(open, { timeout: 10_000 });
   const attempt = await attemptDetail(
     await database().attempt.findUniqueOrThrow({ where: { id }, include: detailIncludes }),
   );

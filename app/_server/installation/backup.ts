@@ -1,7 +1,12 @@
 /** What the daily backups of this machine last reported. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { backupStatusFile, backupStatusSchema, strayStatusFile, type BackupStatus } from '../../../grader/contract/backup-status.ts';
+import {
+  backupStatusFile,
+  backupStatusSchema,
+  strayStatusFile,
+  type BackupStatus,
+} from '../../../grader/contract/backup-status.ts';
 import { withPatience } from '../../../prisma/patience.ts';
 import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 

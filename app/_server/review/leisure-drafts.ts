@@ -67,7 +67,7 @@ export async function saveLeisureDraft(actor: Actor, text: LeisureText, given: u
     if (seen.kind === 'denied') return { kind: 'refused', because: 'hidden', message: seen.message };
     return saveRevision(transaction, { ...keyOf(actor.id, text), tab, prose, savedAt }, base);
   };
-  return database().$transaction(save, { maxWait: 5000, timeout: 10_000 });
+  return database().$transaction(save, { timeout: 10_000 });
 }
 
 async function saveRevision(

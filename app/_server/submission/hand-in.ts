@@ -73,5 +73,5 @@ export async function handIn(kind: JudgingJob['kind'], actor: Actor | null, give
     await enqueue(transaction, { kind, id });
     return { kind: 'accepted', id, attempt: attempt.id };
   };
-  return database().$transaction(write, { maxWait: 5000, timeout: 10_000 });
+  return database().$transaction(write, { timeout: 10_000 });
 }
