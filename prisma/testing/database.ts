@@ -1,8 +1,9 @@
 /** A database of its own for a test file. */
 import { randomBytes } from 'node:crypto';
-import pg from 'pg';
 import { afterAll, beforeAll, inject } from 'vitest';
+import { dropDatabase } from './drop-database.ts';
 import './global-setup.ts';
+import { query } from './tables.ts';
 
 export interface TestDatabase {
   /** `begun` has the address, migrated and empty; `ending` lets go of every connection. */
@@ -14,23 +15,14 @@ export interface TestDatabase {
 export function withTestDatabase({ begun, ending }: TestDatabase): void {
   const template = new URL(inject('templateDatabaseUrl'));
   const name = `test_${randomBytes(6).toString('hex')}`;
+  // A template must have no connections.
+  const maintenance = new URL('/postgres', template).href;
   beforeAll(async () => {
-    await administer(template, `create database ${name} template ${template.pathname.slice(1)}`);
+    await query(maintenance, `create database ${name} template ${template.pathname.slice(1)}`);
     await begun(new URL(`/${name}`, template).href);
   });
   afterAll(async () => {
     await ending();
-    await administer(template, `drop database ${name} with (force)`);
+    await dropDatabase(maintenance, name);
   });
-}
-
-/** From the maintenance database: a template must have no connections. */
-async function administer(template: URL, sql: string): Promise<void> {
-  const client = new pg.Client({ connectionString: new URL('/postgres', template).href });
-  await client.connect();
-  try {
-    await client.query(sql);
-  } finally {
-    await client.end();
-  }
 }

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inject, onTestFinished } from 'vitest';
+import { dropDatabase } from './drop-database.ts';
 import './global-setup.ts';
 import { query } from './tables.ts';
 
@@ -21,7 +22,7 @@ export async function scratchDatabase(state: 'empty' | 'migrated'): Promise<stri
     maintenance,
     `create database ${name} template ${state === 'empty' ? 'template0' : template.pathname.slice(1)}`,
   );
-  onTestFinished(async () => void (await query(maintenance, `drop database ${name} with (force)`)));
+  onTestFinished(() => dropDatabase(maintenance, name));
   return new URL(`/${name}`, template).href;
 }
 

@@ -1,0 +1,19 @@
+import { query } from './tables.ts';
+
+/**
+ * Drops a test's database, whoever is still connected. `with (force)` fails now and then, because our role may not end an autovacuum
+ * worker that happens to be there; a plain drop ends those by itself.
+ */
+export async function dropDatabase(maintenanceUrl: string, name: string): Promise<void> {
+  await query(maintenanceUrl, `alter database ${name} allow_connections false`);
+  for (let tries = 1; ; tries += 1) {
+    const ours = `datname = '${name}' and usename = current_user`;
+    await query(maintenanceUrl, `select pg_terminate_backend(pid) from pg_stat_activity where ${ours}`);
+    try {
+      return void (await query(maintenanceUrl, `drop database ${name}`));
+    } catch (error) {
+      // In use after five seconds of waiting: by a connection that was just being made.
+      if ((error as { code?: string }).code !== '55006' || tries === 5) throw error;
+    }
+  }
+}
