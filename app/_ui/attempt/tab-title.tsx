@@ -1,6 +1,7 @@
 'use client';
 /** Shows a running attempt's clock and verdict in its browser tab: "12 min left · Failed · Raft leader election". */
-import { useEffect } from 'react';
+import { useSelectedLayoutSegments } from 'next/navigation';
+import { memo, useEffect } from 'react';
 import type { SubmissionState } from '../../../grader/contract/progress.ts';
 import type { Followed } from '../verdict/errand.ts';
 import type { PageClock } from './server-clock.ts';
@@ -28,10 +29,12 @@ function Timed({ sitting, clock, timing, verdict }: TabTitleProps & { timing: Ti
 }
 
 /**
- * After a refresh, Next reads the title aloud if it has changed, which would interrupt the verdict. `renderedAt` changes with each refresh,
- * so the prefix comes off just before Next's effect looks, and returns a moment later.
+ * After a refresh or a change of address, Next reads the title aloud if it has changed, which would interrupt the verdict. So the prefix
+ * comes off just before Next's effect looks, and returns a moment later.
  */
-function Prefix({ text, renderedAt }: { text: string; renderedAt: number }) {
+const Prefix = memo(function Prefix({ text, renderedAt }: { text: string; renderedAt: number }) {
+  // A new array whenever the router renders. `memo` keeps the clock's ticks from making one.
+  const segments = useSelectedLayoutSegments();
   useEffect(() => {
     // Next writes the plain title again whenever the page's metadata arrives.
     const observer = new MutationObserver(putOn);
@@ -46,8 +49,8 @@ function Prefix({ text, renderedAt }: { text: string; renderedAt: number }) {
       observer.disconnect();
       if (document.title.startsWith(text)) document.title = document.title.slice(text.length);
     };
-  }, [text, renderedAt]);
+  }, [text, renderedAt, segments]);
   return null;
-}
+});
 
 const changes = { childList: true, characterData: true, subtree: true };
