@@ -38,6 +38,7 @@ export default tseslint.config(
       '.next*/**',
       '.data*/**',
       'prisma/generated/**',
+      'content/generated/**',
       'next-env.d.ts',
       'grader/sandbox/hostile/**',
       // Written the way learners write, each in a style of its own.

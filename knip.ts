@@ -6,10 +6,10 @@ export default {
     'app/_ui/editor/*.worker.ts',
     // Put in the place of one of Monaco's by next.config.mjs.
     'app/_ui/editor/create-worker.ts',
-    'grader/{bench,cli,worker}.ts',
-    'grader/bench/fresh-process.ts',
+    'worker/main.ts',
+    'ops/bench/fresh-process.ts',
     // Started or bundled by their paths.
-    'app/_server/publication/reading/reader.ts',
+    'records/publication/reading/reader.ts',
     'grader/sandbox/{child,watch-parent}.ts',
     'grader/sandbox/testing/endless-judging.ts',
     'grader/sandbox/static-child.ts',
@@ -22,14 +22,14 @@ export default {
     'content/testing/print-mutant.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,build,katas,package}.ts',
+    'ops/{backup,bench,build,grade,katas,migrate,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',
     'prisma/testing/{global-setup,template-database}.ts',
     'e2e/**/*.spec.ts',
   ],
-  project: ['{app,grader,content,ops,prisma,e2e}/**/*.{ts,tsx}', '*.{ts,mjs}'],
+  project: ['{app,content,contract,e2e,grader,ops,prisma,records,worker}/**/*.{ts,tsx}', '*.{ts,mjs}'],
   ignore: [
     'grader/sandbox/hostile/**',
     'content/{katas,examples}/*/solutions/**',

@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 const database = '**/*.database.test.ts';
 /** What starts processes of its own or keeps something for its module's lifetime. */
-const judge = ['grader/**/*.test.ts', 'content/katas/*/**/*.test.ts'];
+const judge = ['{grader,worker,ops/bench}/**/*.test.ts', 'ops/grade.test.ts', 'content/katas/*/**/*.test.ts'];
 /** An example's test runs once the example is copied into content/katas. */
 const examples = 'content/examples/*/*.test.ts';
 const ignored = [examples, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];

@@ -1,5 +1,5 @@
 /** The public half of a kata: what a page may know. Its suite, solutions and mutants live beside it and are never imported from here. */
-import type { Language } from '../grader/contract/request.ts';
+import { type Language } from '../contract/languages.ts';
 
 export interface Kata {
   /** Also the folder under content/katas and the path of its page. */

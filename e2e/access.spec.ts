@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { addresses, type Answer } from '../app/_server/access/addresses.ts';
-import { roles } from '../app/_server/access/roles.ts';
+import { addresses, type Answer } from '../contract/access/addresses.ts';
+import { roles } from '../contract/access/roles.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { makeAccount, removeAccount, sessionCookie, type TestAccount } from './harness/account.ts';

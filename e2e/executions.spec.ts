@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { paidTwice, paidTwiceCited } from '../app/_ui/story/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '../app/_ui/story/testing/two-leaders.ts';
-import type { Verdict } from '../grader/contract/verdict.ts';
+import type { Verdict } from '../contract/verdict.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { brokenRule, failedVerdict, verdictShowing } from './harness/failed-verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

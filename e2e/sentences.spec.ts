@@ -1,4 +1,4 @@
-import { sentenceCases } from '../content/sentence-cases.ts';
+import { sentenceCases } from '../content/testing/sentence-cases.ts';
 import { expect, test } from './harness/test.ts';
 
 test('the page counts sentences as the server does', async ({ signedIn: page }) => {

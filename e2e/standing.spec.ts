@@ -1,5 +1,5 @@
-import { internalErrorVerdict } from '../grader/contract/internal-error.ts';
-import type { Verdict } from '../grader/contract/verdict.ts';
+import { internalErrorVerdict } from '../contract/internal-error.ts';
+import type { Verdict } from '../contract/verdict.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import type { TestAccount } from './harness/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

@@ -3,21 +3,18 @@
  * suite and the sandbox; knows nothing of databases, queues or pages.
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { catalogue } from '../content/catalogue.ts';
-import type { GradeRequest, RunRequest } from './contract/request.ts';
-import { runReportSchema, type RunReport } from './contract/run-report.ts';
-import type { StaticRule } from './contract/static-checks.ts';
-import { verdictSchema, type Verdict } from './contract/verdict.ts';
+import { type JudgedKata } from '../contract/judged-kata.ts';
+import type { GradeRequest, RunRequest } from '../contract/request.ts';
+import { runReportSchema, type RunReport } from '../contract/run-report.ts';
+import type { StaticRule } from '../contract/static-checks.ts';
+import { verdictSchema, type Verdict } from '../contract/verdict.ts';
 import { admit, type Admission } from './sandbox/admit.ts';
 import { bundleJudge, hashModule, stopBundling, type JudgeScript } from './sandbox/bundle.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { runEnding, verdictEnding, withStaticFindings, withStaticRules, type Ending } from './sandbox/endings.ts';
 import { createParser, type Parser } from './sandbox/parser.ts';
 import { createPool, type PoolOutcome, type SuiteDescription } from './sandbox/pool.ts';
-import { wellFormedJson } from './sandbox/printable.ts';
+import { wellFormedJson } from '../contract/text/sanitise.ts';
 import type { SandboxProcess } from './sandbox/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checker.ts';
 import { withTargets } from './sandbox/trials/targets.ts';
@@ -40,17 +37,6 @@ export interface Judge {
   close(): Promise<void>;
 }
 
-/** A kata as the judge needs it. */
-export interface JudgedKata {
-  slug: string;
-  /** Of a submission that asks for no other number. */
-  schedules: number;
-  /** The absolute path of the module that default-exports its `Suite`. */
-  suiteFile: string;
-  /** The absolute path of the module that default-exports its `StaticChecks`, where it has any. */
-  staticFile?: string;
-}
-
 export interface JudgeOptions {
   /** Sandbox processes, and so submissions judged at the same time. For each a parser and static checks start when they are needed. */
   children: number;
@@ -58,8 +44,8 @@ export interface JudgeOptions {
   spares?: number;
   /** Takes lines for the operator: what went wrong inside, with the id that the learner sees. */
   log?: (line: string) => void;
-  /** Default: the katas that are open. */
-  katas?: readonly JudgedKata[];
+  /** The katas that it judges: `suiteFiles()`, except in tests. */
+  katas: readonly JudgedKata[];
   /** Default: `defaultLimits`. */
   limits?: Partial<Limits>;
   /**
@@ -74,22 +60,6 @@ export interface JudgeOptions {
   /** Default: `openSandboxProcess`. */
   openProcess?: () => Promise<SandboxProcess>;
 }
-
-const katasFolder = fileURLToPath(new URL('../content/katas', import.meta.url));
-
-const openKatas = (): JudgedKata[] =>
-  catalogue
-    .filter(({ status, languages }) => status === 'open' && languages.length > 0)
-    .map(({ slug, schedules }) => {
-      const folder = join(katasFolder, slug, 'suite');
-      const staticFile = join(folder, 'static', 'index.ts');
-      return {
-        slug,
-        schedules,
-        suiteFile: join(folder, 'index.ts'),
-        ...(existsSync(staticFile) ? { staticFile } : {}),
-      };
-    });
 
 /** One request on its way: what is known of it before the sandbox is asked. */
 interface Case {
@@ -108,7 +78,7 @@ interface Case {
 
 /** Makes a judge. Nothing is started before it is first used. */
 export function createJudge(options: JudgeOptions): Judge {
-  const { children, spares = 0, log = () => undefined, katas = openKatas(), seedKey } = options;
+  const { children, spares = 0, log = () => undefined, katas, seedKey } = options;
   const limits = { ...defaultLimits, ...options.limits };
   const pool = createPool(children, options.openProcess, spares, options.submissionsPerIsolate);
   const lanes = children + spares;

@@ -1,9 +1,10 @@
 /** Where the learner's code was when it broke a rule: in mutants whose line is certain, as they were handed in. */
 import { afterAll, describe, expect, test } from 'vitest';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { mutantOf } from '../content/testing/mutants.ts';
 import { createJudge } from './judge.ts';
 
-const judge = createJudge({ children: 1 });
+const judge = createJudge({ katas: suiteFiles(), children: 1 });
 afterAll(() => judge.close());
 
 /** The text of the line that the verdict names for the rule which the mutant breaks; undefined where it names none. */

@@ -8,7 +8,7 @@
  * because a machine that is busy with something else measures that.
  */
 import { readOptions } from './bench-load/options.ts';
-import { exitWith, runCommand } from './failure.ts';
+import { exitWith, runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 const log = (line: string): void => console.error(line);

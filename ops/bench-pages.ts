@@ -8,7 +8,7 @@
  * measures that.
  */
 import { parseArgs } from 'node:util';
-import { runCommand } from './failure.ts';
+import { runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });

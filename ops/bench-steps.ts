@@ -9,7 +9,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { StepFigures } from './bench-steps/measure-steps.ts';
-import { runCommand } from './failure.ts';
+import { runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });

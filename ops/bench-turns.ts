@@ -13,9 +13,11 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { PgBoss } from 'pg-boss';
-import { judgingChannel, judgingQueue } from '../grader/contract/queue.ts';
+import { judgingQueue } from '../contract/queue.ts';
+import { encodeText } from '../contract/text/codec.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
-import { runCommand } from './failure.ts';
+import { runCommand } from '../contract/command/failure.ts';
+import { tell } from '../records/queue.ts';
 import { ensureGenerated } from './products.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
@@ -41,10 +43,10 @@ async function submit({ database, boss }: Queue, texts: readonly string[]): Prom
   const { id: attemptId } = await database.attempt.create({ data: attempt });
   const ids: string[] = [];
   for (const text of texts) {
-    const source = new TextEncoder().encode(`${text}\n// ${(sources += 1)}`);
+    const source = encodeText(`${text}\n// ${(sources += 1)}`);
     const { id } = await database.submission.create({ data: { accountId, attemptId, kata, language: 'typescript', source } }); // prettier-ignore
     await boss.send(judgingQueue, { kind: 'submission', id }, { id });
-    await database.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify({ kind: 'submission', id })})`;
+    await tell(database, { kind: 'submission', id });
     ids.push(id);
   }
   return ids;
@@ -88,7 +90,7 @@ await runCommand(async () => {
   // Imported late: they need the generated client.
   const { PgBoss } = await import('pg-boss');
   const { createPrisma } = await import('../prisma/client.ts');
-  const { withScratchPostgres } = await import('../prisma/embedded.ts');
+  const { withScratchPostgres } = await import('../prisma/embedded/server.ts');
   const { startInstallation } = await import('./installation.ts');
   const { readSettings } = await import('./settings.ts');
   const figures = await withScratchPostgres(async (databaseUrl) => {

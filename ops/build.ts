@@ -1,5 +1,5 @@
 /** Makes everything that a first start would, and starts nothing: for an image that is built once and run many times. */
-import { runCommand } from './failure.ts';
+import { runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 await runCommand(async () => {

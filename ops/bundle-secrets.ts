@@ -14,8 +14,8 @@ export interface Leak {
 /** Suites, solutions and mutants; and the keys of what people judge. */
 const secretPath =
   /^content\/(katas\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|solutions|[^/]+-key)|spotting\/.*)\.(ts|js|json)$/;
-const publicPath =
-  /^(app\/.*|content\/(katas\/([^/]+|outage-postmortem\/incidents)\/|concepts\/)?[^/]+|grader\/contract\/.*)$/;
+/** A sentence that also stands here is no secret. */
+const publicPath = /^(app|contract|records|content(?!\/(examples|generated|testing)\/))\//;
 const leastLength = 24;
 
 /** Quoted strings, and the parts of templates between their expressions, of 24 characters or more. */
@@ -26,7 +26,7 @@ export function longStrings(source: string): string[] {
 
 /** The canaries of the repository at `root`; throws if there are suspiciously few, as then the search would prove nothing. */
 export function canaries(root: string): string[] {
-  const files = ['app', 'content', 'grader/contract'].flatMap((folder) => filesBelow(root, folder));
+  const files = ['app', 'content', 'contract', 'records'].flatMap((folder) => filesBelow(root, folder));
   const told = files.filter((file) => publicPath.test(file) && !secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8')).join('\n'); // prettier-ignore
   const secrets = files.filter((file) => secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8'));
   const found = [...new Set(secrets.flatMap(longStrings))].filter((canary) => !told.includes(canary));

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { OperatorError } from './failure.ts';
+import { OperatorError } from '../contract/command/failure.ts';
 
 /** First the one without windows: it takes an eighth less processor time for the same pages. */
 const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];

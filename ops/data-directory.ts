@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { accessSync, constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { OperatorError } from './failure.ts';
+import { OperatorError } from '../contract/command/failure.ts';
 
 /** Makes the data directory where missing, readable by its owner alone. Throws an OperatorError where we may not write in it. */
 export function openDataDirectory(path: string): void {

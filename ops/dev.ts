@@ -6,7 +6,7 @@
  *
  * Restarts neither the worker nor itself: for those, stop and start.
  */
-import { runCommand } from './failure.ts';
+import { runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensureGenerated } from './products.ts';
 import { readSettings } from './settings.ts';

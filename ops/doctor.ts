@@ -8,12 +8,13 @@
  */
 import { accessSync, constants } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { commandLine } from '../grader/contract/command-line.ts';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { commandLine } from '../contract/command/command-line.ts';
 import { createJudge, type Wall } from '../grader/judge.ts';
 import { chooseStep } from '../grader/sandbox/confine/choose-step.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
-import { exitWith, OperatorError, runCommand } from './failure.ts';
+import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
 import { readSettings } from './settings.ts';
 
 const usage = `Usage: ${commandLine('doctor', '[--json]')}
@@ -43,7 +44,7 @@ function readFlags(): { json?: boolean; help?: boolean } {
 }
 
 async function tryWalls(folder: string | undefined): Promise<Wall[]> {
-  const judge = createJudge({ children: 1 });
+  const judge = createJudge({ katas: suiteFiles(), children: 1 });
   try {
     return await judge.walls(folder);
   } catch (error) {

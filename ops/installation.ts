@@ -1,5 +1,5 @@
 /** What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up and down in order. */
-import { createLog } from '../grader/contract/log.ts';
+import { createLog } from '../contract/log/log.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { tryPort } from '../prisma/free-port.ts';
 import { applyMigrations, requireDatabase } from '../prisma/migrate.ts';
@@ -7,7 +7,7 @@ import { startDailyBackups } from './backup/daily.ts';
 import { precautions } from './backup/precautions.ts';
 import { writeNote } from './data-directory.ts';
 import { openDatabase } from './database.ts';
-import { OperatorError } from './failure.ts';
+import { OperatorError } from '../contract/command/failure.ts';
 import { processEnvironment, type Settings } from './settings.ts';
 import { supervise, type Supervised } from './supervise.ts';
 
@@ -73,7 +73,7 @@ export async function startInstallation({
         log: note,
         onStart: (pid) => onProcess?.(part, pid),
       }));
-    if (parts.includes('worker')) begin('worker', 'The worker', 'grader/worker.ts', workerEnv);
+    if (parts.includes('worker')) begin('worker', 'The worker', 'worker/main.ts', workerEnv);
     if (parts.includes('web')) await begin('web', 'The site', 'ops/web.ts', env).ready;
     // For commands that print links to the site (operator.ts). With a database of the operator's there may be no data directory.
     if (parts.includes('web') && database.builtIn) writeNote(settings.dataDir, 'site-address', settings.publicUrl);

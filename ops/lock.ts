@@ -3,7 +3,7 @@ import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { identifyProcess } from '../prisma/process-identity.ts';
-import { OperatorError } from './failure.ts';
+import { OperatorError } from '../contract/command/failure.ts';
 
 const holderSchema = z.object({ pid: z.int().positive(), began: z.string() });
 

@@ -1,7 +1,7 @@
 /** A site of its own for a measurement, with an empty database: nobody else reaches it, and nothing of it is left afterwards. */
 import { encode } from 'next-auth/jwt';
 import { createPrisma } from '../prisma/client.ts';
-import { withScratchPostgres } from '../prisma/embedded.ts';
+import { withScratchPostgres } from '../prisma/embedded/server.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { type InstallationOptions, startInstallation } from './installation.ts';

@@ -6,16 +6,16 @@
  *     npm run operator -- restore EMAIL             brings a removed account back
  *     npm run operator -- list                      everybody with an account
  */
-import { plainEmail } from '../app/_server/account/email-address.ts';
-import { makeOperator } from '../app/_server/account/operators.ts';
-import { makePasswordLink } from '../app/_server/account/password-link.ts';
-import { restoreAccount } from '../app/_server/account/restore-account.ts';
-import { roleWords } from '../app/_server/account/role-words.ts';
-import { commandLine } from '../grader/contract/command-line.ts';
+import { plainEmail } from '../records/account/email-address.ts';
+import { makeOperator } from '../records/account/operators.ts';
+import { makePasswordLink } from '../records/account/password-link.ts';
+import { restoreAccount } from '../records/account/restore-account.ts';
+import { roleWords } from '../records/account/role-words.ts';
+import { commandLine } from '../contract/command/command-line.ts';
 import type { Account, PrismaClient } from '../prisma/generated/client.ts';
 import { closeAddresses } from './close-addresses.ts';
 import { readNote } from './data-directory.ts';
-import { OperatorError, runCommand } from './failure.ts';
+import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensure, prismaClient } from './products.ts';
 import { withExistingDatabase } from './reach-database.ts';
 import { readSettings, type Settings } from './settings.ts';

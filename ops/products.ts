@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { OperatorError } from './failure.ts';
+import { OperatorError } from '../contract/command/failure.ts';
 import { hashInputs } from './input-hash.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -33,7 +33,7 @@ export const prismaClient: Product = {
 export const ruleWords: Product = {
   doing: 'Collecting rule descriptions',
   stamp: 'content/generated/.inputs',
-  inputs: ['content', 'grader/check', 'grader/kit', 'ops/write-rules.ts'],
+  inputs: ['content', 'contract', 'grader/check', 'grader/kit', 'ops/write-rules.ts', 'ops/write-kata-lists.ts'],
   module: 'ops/write-rules.ts',
   arguments: [],
   env: {},
@@ -53,7 +53,7 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
   inputs: [
     'app',
     'content',
-    'grader/contract',
+    'contract',
     'instrumentation-client.ts',
     'ops/products.ts',
     'prisma/client.ts',
@@ -61,6 +61,7 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
     'prisma/patience.ts',
     'prisma/schema.prisma',
     'public',
+    'records',
   ].concat(['proxy.ts', 'next.config.mjs', 'postcss.config.mjs', 'tsconfig.json', 'package-lock.json']),
   module: 'node_modules/next/dist/bin/next',
   arguments: ['build'],

@@ -10,9 +10,10 @@
 import { constants, setPriority } from 'node:os';
 import { parseArgs } from 'node:util';
 import { catalogue } from '../content/catalogue.ts';
-import { commandLine } from '../grader/contract/command-line.ts';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { commandLine } from '../contract/command/command-line.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
-import { exitWith, OperatorError, runCommand } from './failure.ts';
+import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensure, prismaClient } from './products.ts';
 import { withExistingDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';
@@ -51,12 +52,12 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   setPriority(constants.priority.PRIORITY_LOW);
   const [{ createJudge }, { readSeedKey }, { findGains }, { addPass }, { passesOf, reportText }] = await Promise.all([
     import('../grader/judge.ts'),
-    import('../grader/worker/seed-key.ts'),
+    import('../records/seed-key.ts'),
     import('./regrade/regrade.ts'),
     import('./regrade/add-pass.ts'),
     import('./regrade/report.ts'),
   ]);
-  const judge = createJudge({ children: 1, log, seedKey: () => readSeedKey(database) });
+  const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });
   const report = await findGains({ ...scope, database, judge, signal, log }).finally(() => judge.close());
   if (!json) console.log(reportText(report));
   let added = 0;

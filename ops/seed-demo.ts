@@ -6,10 +6,10 @@
  *     npm run seed:demo -- --remove                                 takes all of it away again, and nothing else
  */
 import { parseArgs } from 'node:util';
-import { commandLine } from '../grader/contract/command-line.ts';
+import { commandLine } from '../contract/command/command-line.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { instructorEmail } from './demo/names.ts';
-import { OperatorError, runCommand } from './failure.ts';
+import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensure, prismaClient } from './products.ts';
 import { withDatabase, withExistingDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';

@@ -5,8 +5,8 @@
  *     node ops/start.ts web        the site alone, with DATABASE_URL
  *     node ops/start.ts worker     one worker alone, with DATABASE_URL
  */
-import { commandLine } from '../grader/contract/command-line.ts';
-import { OperatorError, runCommand } from './failure.ts';
+import { commandLine } from '../contract/command/command-line.ts';
+import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { proxyWarning, readSettings } from './settings.ts';

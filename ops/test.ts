@@ -9,7 +9,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { canaries, findLeaks } from './bundle-secrets.ts';
 import { requireChromium } from './chromium.ts';
-import { exitWith, OperatorError, runCommand } from './failure.ts';
+import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { stopSignal } from './stop-signal.ts';
 import { readBrowserReport, readUnitReport, type Count, type Flaky } from './test-reports.ts';
@@ -50,7 +50,8 @@ function unexpected(error: unknown): StepFailure {
 }
 
 async function checks(): Promise<void> {
-  const cruised = ['app', 'content', 'grader', 'prisma', 'ops', 'e2e', 'proxy.ts', 'instrumentation-client.ts'];
+  const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'records', 'worker'];
+  const cruised = [...folders, 'proxy.ts', 'instrumentation-client.ts'];
   for (const check of [
     tool('types', 'tsc', '-p', '.', '--noEmit', '--pretty', 'false'),
     tool('lint', 'eslint', '.', '--max-warnings', '0'),

@@ -10,9 +10,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { join } from 'node:path';
 import next from 'next';
 import { collectDefaultMetrics, Registry } from 'prom-client';
-import { createLog } from '../grader/contract/log.ts';
-import { fromThisMachineHeader, siteProcess } from '../grader/contract/site-process.ts';
-import { OperatorError, runCommand } from './failure.ts';
+import { createLog } from '../contract/log/log.ts';
+import { fromThisMachineHeader, siteProcess } from '../contract/site-process.ts';
+import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { contentSecurityPolicy, keepEventStreamPlain, normaliseForwarding } from './request-headers.ts';
 import { readSettings } from './settings.ts';
 import { sendConsoleTo } from './web/console-to-log.ts';

@@ -1,10 +1,11 @@
-/** Copies what the rules of every open kata say into content/generated/rules.json, where the site finds it (content/read-rules.ts). */
+/** Copies what the rules of every open kata say into content/generated/rules.json, where the site finds it (content/kata-files/read-rules.ts). */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { judgedKatas } from '../content/catalogue.ts';
-import { rulesSchema, type RuleWords } from '../content/read-rules.ts';
-import { OperatorError, runCommand } from './failure.ts';
+import { rulesSchema, type RuleWords } from '../content/kata-files/read-rules.ts';
+import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { writeKataLists } from './write-kata-lists.ts';
 
 const content = join(import.meta.dirname, '../content');
 const suiteFile = (kata: string, file = ''): string => join(content, 'katas', kata, 'suite', file);
@@ -22,6 +23,7 @@ await runCommand(async () => {
   const rules = await Promise.all(katas.map(async (kata) => [kata, await rulesOf(kata)] as const));
   mkdirSync(join(content, 'generated'), { recursive: true });
   writeFileSync(join(content, 'generated/rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));
+  writeKataLists();
 });
 
 /** In the suite's order, then its static checks', then the bonuses. Throws for a rule that is checked and described nowhere. */

@@ -1,6 +1,6 @@
 /** One connection for a command, as against the pools of the site and the workers. */
 import pg from 'pg';
-import { OperatorError } from '../ops/failure.ts';
+import { OperatorError } from '../contract/command/failure.ts';
 
 /** Throws an OperatorError, which names neither user nor password, where the database cannot be reached. */
 async function connect(databaseUrl: string): Promise<pg.Client> {

@@ -1,5 +1,5 @@
 import { PgBoss } from 'pg-boss';
-import { queues } from '../grader/contract/queue.ts';
+import { queues } from '../contract/queue.ts';
 
 /**
  * When a job is sent, pg-boss notes in it until when it may wait. Jobs that were sent under an older definition of their queue get

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pg from 'pg';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { queues } from '../grader/contract/queue.ts';
+import { queues } from '../contract/queue.ts';
 import { withTestDatabase } from './testing/database.ts';
 
 const run = promisify(execFile);
-const migrate = join(import.meta.dirname, 'migrate.ts');
+const migrate = join(import.meta.dirname, '../ops/migrate.ts');
 let databaseUrl: string;
 let client: pg.Client;
 
@@ -29,7 +29,7 @@ describe('the migrations', () => {
 
   it('are told apart from a schema that is ahead of them', async () => {
     const ahead = (await readFile(join(import.meta.dirname, 'schema.prisma'), 'utf8')).replace('model Account {', 'model Account {\n  nickname String?'); // prettier-ignore
-    const program = `import { pendingSql } from ${JSON.stringify(migrate)}; console.log(await pendingSql(process.argv[1]));`;
+    const program = `import { pendingSql } from ${JSON.stringify(join(import.meta.dirname, 'migrate.ts'))}; console.log(await pendingSql(process.argv[1]));`;
     const { stdout } = await run(process.execPath, ['--input-type=module', '-e', program, ahead]);
     expect(stdout).toContain('ALTER TABLE "Account" ADD COLUMN     "nickname" TEXT;');
   });

@@ -48,7 +48,7 @@ test('three machines upgrade the released data at once: one backs up, explains a
   const waitingJobs = `select id, name, data, start_after from pgboss.job where state = 'created' order by id`;
   const waiting = await query(url, waitingJobs);
   const ended = await Promise.all(
-    [1, 2, 3].map(() => runModule(['prisma/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: folder })),
+    [1, 2, 3].map(() => runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: folder })),
   );
   expect(ended).toMatchObject(Array(3).fill({ code: 0, stderr: '' }));
 
@@ -72,7 +72,7 @@ test('three machines upgrade the released data at once: one backs up, explains a
 test('nothing is migrated if the backup fails, and no released migration has been edited', async () => {
   const [url, file] = [await releasedDatabase(), join(scratchFolder(), 'file')];
   writeFileSync(file, '');
-  const { code, stderr } = await runModule(['prisma/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
+  const { code, stderr } = await runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
   expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-dojo: the backup .* nothing was migrated;.*\n$/)]);
   const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
   expect(applied).toHaveLength(released._prisma_migrations.rows);

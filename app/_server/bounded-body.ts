@@ -1,9 +1,10 @@
 /** Reading a request's body without believing what it says of its length. */
+import { decodeText } from '../../contract/text/codec.ts';
 
 /** The body as text, or null as soon as it is longer than `limitBytes`; what is not UTF-8 becomes U+FFFD. */
 export async function boundedBody(request: Request, limitBytes: number): Promise<string | null> {
   const bytes = await boundedBytes(request, limitBytes);
-  return bytes && new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+  return bytes && decodeText(bytes);
 }
 
 /** The body, or null as soon as it is longer than `limitBytes`. */

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { allowed, denied } from './decision.ts';
+import { allowed, denied } from '../../records/decision.ts';
 import { answerForm } from './form-action.ts';
 import type { FormSteps } from './form-action.ts';
 

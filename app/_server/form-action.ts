@@ -1,7 +1,7 @@
 /** The one way in which a form's action goes about it: parse, then actor, then policy, then do. */
 import type { z } from 'zod';
-import type { FormField, FormState } from './account/form-state.ts';
-import type { Decision } from './decision.ts';
+import type { FormField, FormState } from '../../contract/form-state.ts';
+import type { Decision } from '../../records/decision.ts';
 
 export interface FormSteps<Input, Who> {
   schema: z.ZodType<Input>;

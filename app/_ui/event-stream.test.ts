@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { followStream } from './event-stream.ts';
-import { listen } from './verdict/use-errand.ts';
+import { listen } from './verdict/use-job.ts';
 
 let sources: FakeSource[];
 let page: EventTarget & { visibilityState: DocumentVisibilityState };

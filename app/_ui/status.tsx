@@ -2,7 +2,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { Check, CircleCheck, CircleDashed, Hourglass, Info, Server, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import { DiamondX } from './diamond-x.ts';
 import { icon, smallIcon } from './icon.ts';
 

@@ -1,4 +1,4 @@
-import { siteProcess } from '../../grader/contract/site-process.ts';
+import { siteProcess } from '../../contract/site-process.ts';
 import { readFigures } from '../_server/installation/figures.ts';
 import { metricsAccess } from '../_server/installation/metrics-access.ts';
 import { metricsOf, metricsType } from '../_server/installation/metrics.ts';

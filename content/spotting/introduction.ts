@@ -2,6 +2,7 @@
  * The order in which vignettes are met for the first time. It is the same for everybody, mixes the concepts, keeps those that show the
  * same one well apart, and reaches every concept early.
  */
+import { encodeText } from '../../contract/text/codec.ts';
 import type { ConceptId } from '../concepts/concept-ids.ts';
 import type { Vignette } from './vignette.ts';
 import { vignettes } from './vignettes.ts';
@@ -32,6 +33,6 @@ export function introductionOf(all: readonly Vignette[]): string[] {
 /** FNV-1a, 32 bits. */
 function hash(text: string): number {
   let value = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(text)) value = Math.imul(value ^ byte, 0x01000193) >>> 0;
+  for (const byte of encodeText(text)) value = Math.imul(value ^ byte, 0x01000193) >>> 0;
   return value;
 }

@@ -1,5 +1,5 @@
 /** What the drill asks next, replayed from the answers given so far: no card is stored, and nothing is drawn by lot. */
-import { repetition, type Repetition } from '../repetition.ts';
+import { repetition, type Repetition } from '../standing/repetition.ts';
 import { introduction } from './introduction.ts';
 import { vignettes } from './vignettes.ts';
 

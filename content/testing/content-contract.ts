@@ -5,22 +5,22 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readSolutions } from '../../app/_server/solution/read-solutions.ts';
-import type { Language } from '../../grader/contract/request.ts';
-import type { Trace } from '../../grader/contract/trace.ts';
-import { type RuleResult, rulesOf, type Verdict } from '../../grader/contract/verdict.ts';
-import { readShortestKnown, timesTheShortest } from '../../grader/bench/shortest-known.ts';
+import { readSolutions } from '../solution-files/read-solutions.ts';
+import { type Language, languageOfFile } from '../../contract/languages.ts';
+import type { Trace } from '../../contract/trace.ts';
+import { type RuleResult, rulesOf, type Verdict } from '../../contract/verdict.ts';
+import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
 import { createJudge, type Judge } from '../../grader/judge.ts';
 import { catalogue } from '../catalogue.ts';
+import { suiteFiles } from '../kata-files/suite-files.ts';
 import type { Kata } from '../kata.ts';
-import { countSentences } from '../prose.ts';
-import { readKataTexts } from '../read-kata.ts';
+import { countSentences } from '../prose/prose.ts';
+import { readKataTexts } from '../kata-files/read-kata.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { mutantsOf } from './mutants.ts';
 import { typeProblems } from './type-problems.ts';
 
 const katas = join(import.meta.dirname, '../katas');
-const languageOf = (file: string): Language => (file.endsWith('.ts') ? 'typescript' : 'javascript');
 const filesIn = (...path: string[]) => {
   const folder = join(katas, ...path);
   return existsSync(folder) ? readdirSync(folder).sort() : [];
@@ -77,8 +77,8 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   const trouble: string[] = [];
   beforeAll(async () => {
     const log = (line: string) => void trouble.push(line);
-    judge = createJudge({ children: 1, log });
-    elsewhere = createJudge({ children: 1, log });
+    judge = createJudge({ katas: suiteFiles(), children: 1, log });
+    elsewhere = createJudge({ katas: suiteFiles(), children: 1, log });
     await Promise.all([judge.warm(), elsewhere.warm()]);
   }, 60_000);
   afterAll(async () => {
@@ -94,7 +94,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
    * first seed in both of them, for the same bytes.
    */
   const judgeWith = async (file: string, source: string, seeds: readonly number[], compared: boolean) => {
-    const request = { kata: slug, language: languageOf(file), source };
+    const request = { kata: slug, language: languageOfFile(file), source };
     const all = [...(compared ? [undefined] : []), undefined, ...seeds];
     const verdicts = await Promise.all(
       all.map((seed) => (judgingsDealt++ % 2 === 0 ? judge : elsewhere).grade({ ...request, seed })),
@@ -189,7 +189,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     const [file] = solutions;
     const report = await judge.run({
       kata: slug,
-      language: languageOf(file!),
+      language: languageOfFile(file!),
       source: textOf(slug, 'solutions', file!),
     });
     expect(report).toMatchObject({ kind: 'ran', complaints: [] });

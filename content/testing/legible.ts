@@ -3,8 +3,8 @@ import { layoutSpaceTime } from '../../app/_ui/space-time/layout.ts';
 import { silentCauses, troubleReading } from '../../app/_ui/space-time/legibility.ts';
 import { outlineOf } from '../../app/_ui/verdict/outline.ts';
 import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
-import type { Trace } from '../../grader/contract/trace.ts';
-import type { Violation } from '../../grader/contract/verdict.ts';
+import type { Trace } from '../../contract/trace.ts';
+import type { Violation } from '../../contract/verdict.ts';
 
 const places = [
   { size: 'mini', width: 374, direction: 'down' },

@@ -1,6 +1,6 @@
 /** Reads the worked example from a kata's prompt, so that tests replay the figures that learners see. */
 import { join } from 'node:path';
-import { readKataTexts } from '../read-kata.ts';
+import { readKataTexts } from '../kata-files/read-kata.ts';
 
 interface Example {
   /** The cells of the example's table, without its header. */

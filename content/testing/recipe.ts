@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSyn
 import { join } from 'node:path';
 
 const root = join(import.meta.dirname, '../..');
-const sources = ['app', 'content', 'grader', 'ops', 'prisma'];
+const sources = ['app', 'content', 'contract', 'grader', 'ops', 'prisma', 'records', 'worker'];
 const configs = ['package.json', 'prisma.config.ts', 'tsconfig.json', 'vitest.config.ts'];
 
 /** The sandbox process cannot read its packages through links: see `sandboxCode` in grader/sandbox/confine/code-paths.ts. */

@@ -7,7 +7,7 @@ import type {
   Reviewer,
   SubmissionRecord,
   WritingRecord,
-} from '../standing-record.ts';
+} from '../standing/standing-record.ts';
 
 const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);

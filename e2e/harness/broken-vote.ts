@@ -1,6 +1,6 @@
 /** Submissions that break a rule of the election kata, as they stand in the records, without a judge that would have to find it each time. */
 import type { PrismaClient } from '../../prisma/generated/client.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import type { TestAccount } from './account.ts';
 
 export const brokenRule = 'durable-before-send';

@@ -1,7 +1,7 @@
 /** A cohort of one instructor and one learner, and what waits in it for a review. */
 import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { internalErrorVerdict } from '../../grader/contract/internal-error.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import { internalErrorVerdict } from '../../contract/internal-error.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 

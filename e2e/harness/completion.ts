@@ -1,7 +1,7 @@
 /** A learner's work as it stands in the records once it is done: what meets the completion standard, without doing it again in every test. */
-import { requiredKatas } from '../../content/required-katas.ts';
-import { internalErrorVerdict } from '../../grader/contract/internal-error.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import { requiredKatas } from '../../content/standing/required-katas.ts';
+import { internalErrorVerdict } from '../../contract/internal-error.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 

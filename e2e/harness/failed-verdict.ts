@@ -1,6 +1,6 @@
 /** A verdict as a stored submission has one: process 1 does not count its first event. What processes 0 and 2 do meanwhile led to nothing. */
-import type { Trace, TraceEvent } from '../../grader/contract/trace.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import type { Trace, TraceEvent } from '../../contract/trace.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 
 export const brokenRule = 'own-entry-counts-events';
 

@@ -1,9 +1,9 @@
 /** A kata's workbench as a learner has it: through the keyboard and what is written on the page. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { transform } from 'esbuild';
-import type { Language } from '../../grader/contract/request.ts';
-import type { RunReport } from '../../grader/contract/run-report.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import { type Language } from '../../contract/languages.ts';
+import type { RunReport } from '../../contract/run-report.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 
 type Mode = 'practice' | 'timed' | 'from-memory';
 

@@ -1,6 +1,6 @@
 /** The failing schedules that a session keeps for each broken rule: more than one, as the first one found may not be the one that shrinks best. */
 import type { Finding } from '../check/finding.ts';
-import type { Trace } from '../contract/trace.ts';
+import type { Trace } from '../../contract/trace.ts';
 import type { Outcome, Play } from './scenario.ts';
 
 /** An execution that broke a rule. */

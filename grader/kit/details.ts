@@ -1,5 +1,5 @@
 /** What only an execution under observation tells of each event: when timers are due, and what was printed. */
-import type { Trace, TraceEvent } from '../contract/trace.ts';
+import type { Trace, TraceEvent } from '../../contract/trace.ts';
 
 /** UTF-16 units of console output in one event, and in one counterexample. */
 const eventUnitsMax = 2_000;

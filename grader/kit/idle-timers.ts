@@ -1,5 +1,5 @@
 /** Leaves out of a trace what nobody need follow: timers that ran out and changed nothing, such as a clock that is looked at every 10 ms. */
-import type { Trace, TraceEvent } from '../contract/trace.ts';
+import type { Trace, TraceEvent } from '../../contract/trace.ts';
 
 /** Indices of the other events. The last event stays, whatever it did. */
 export function withoutIdleTimers({ events }: Trace): number[] {

@@ -1,6 +1,6 @@
 /** Finds the code that broke a rule, and what its events printed, by playing the counterexample once more. No other execution pays for it. */
 import type { Steps } from '../check/steps.ts';
-import type { LocatedViolation } from '../contract/judge-session.ts';
+import type { LocatedViolation } from '../../contract/judge-session.ts';
 import { only, type Shrinking, type Told } from './counterexample.ts';
 import { withDetails } from './details.ts';
 import { mayBeObserved, playedClosely } from './replay.ts';

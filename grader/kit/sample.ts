@@ -1,7 +1,7 @@
 /** The execution that a pass shows. It is played after the exploration, so it changes neither the verdict nor its trace hash. */
 import type { Steps } from '../check/steps.ts';
-import type { Guest } from '../contract/judge-session.ts';
-import type { Trace } from '../contract/trace.ts';
+import type { Guest } from '../../contract/judge-session.ts';
+import type { Trace } from '../../contract/trace.ts';
 import { tallyLog } from './log.ts';
 import { replay } from './replay.ts';
 import type { Scenario } from './scenario.ts';

@@ -1,8 +1,8 @@
 import type { Finding } from '../check/finding.ts';
 import { isSteps, type Steps } from '../check/steps.ts';
 import type { Random } from '../sim/random.ts';
-import type { Fault } from '../contract/verdict.ts';
-import type { Trace } from '../contract/trace.ts';
+import type { ScheduleEntry } from '../../contract/verdict.ts';
+import type { Trace } from '../../contract/trace.ts';
 import type { Invariant } from './invariant.ts';
 import { Crash, type Subject } from './subject.ts';
 import type { Log } from './log.ts';
@@ -34,7 +34,7 @@ export interface Plan<Schedule, Observed> {
   /** Other schedules that might show the same in fewer events, and are no smaller by themselves. */
   shorter?(schedule: Schedule, shown: Shown): Iterable<Schedule>;
   /** The schedule as plain decisions, enough to replay it. */
-  asData(schedule: Schedule): Fault[];
+  asData(schedule: Schedule): ScheduleEntry[];
   /** What was observed, to be drawn: at least one event. */
   trace(observed: Observed): Trace;
   /**
@@ -67,7 +67,7 @@ export interface Play {
   attempt(subject: Subject, log: Log): Steps<Outcome>;
   smaller(shown: Shown): Iterable<Play>;
   shorter(shown: Shown): Iterable<Play>;
-  asData(): Fault[];
+  asData(): ScheduleEntry[];
 }
 
 export interface Scenario {

@@ -3,9 +3,9 @@
  * on how many of them are asked for at a time.
  */
 import { atOnce, type Steps } from '../check/steps.ts';
-import type { Explored, Guest, JudgeSession, LocatedViolation, SessionResult } from '../contract/judge-session.ts';
-import type { Trace } from '../contract/trace.ts';
-import { violationsShown } from '../contract/violations-shown.ts';
+import type { Explored, Guest, JudgeSession, LocatedViolation, SessionResult } from '../../contract/judge-session.ts';
+import type { Trace } from '../../contract/trace.ts';
+import { violationsShown } from '../../contract/violations-shown.ts';
 import { type Random, randomOf } from '../sim/random.ts';
 import { type Broken, noteBreach } from './breaches.ts';
 import { crashOf, type Shrinking, type Told, violationOf } from './counterexample.ts';

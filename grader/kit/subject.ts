@@ -2,8 +2,8 @@
  * The one gap in the wall between the judge's code and the guest's, seen from inside the isolate. Guest code runs only within `touch`,
  * and everything it throws, also from inside a getter that the judge reads, comes out as a `Crash`: an outcome, never an error of ours.
  */
-import type { Guest, GuestRealm, Sights } from '../contract/judge-session.ts';
-import type { Trace } from '../contract/trace.ts';
+import type { Guest, GuestRealm, Sights } from '../../contract/judge-session.ts';
+import type { Trace } from '../../contract/trace.ts';
 
 /** The submission ended the execution. Line and column are of the generated module, as `Guest.describe` gives them. */
 export class Crash extends Error {

@@ -1,4 +1,4 @@
-import type { ExportKind, Guest, JudgeSession, RunResult, Suite } from '../contract/judge-session.ts';
+import type { ExportKind, Guest, JudgeSession, RunResult, Suite } from '../../contract/judge-session.ts';
 import { atOnce, isSteps, type Steps } from '../check/steps.ts';
 import { openSession } from './session.ts';
 import type { Scenario } from './scenario.ts';

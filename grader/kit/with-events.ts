@@ -1,5 +1,5 @@
-import { omittedAmong } from '../contract/omitted.ts';
-import type { Trace, TraceEvent } from '../contract/trace.ts';
+import { omittedAmong } from '../../contract/omitted.ts';
+import type { Trace, TraceEvent } from '../../contract/trace.ts';
 
 /** The trace with some of its events alone, in their order; of its cuts, what overlaps their time. */
 export function withEvents(trace: Trace, events: TraceEvent[]): Trace {

@@ -1,5 +1,5 @@
 /** Which events a counterexample shows of an execution that has more than a verdict may hold, as a handler has that tries again for ever. */
-import type { TraceEvent } from '../contract/trace.ts';
+import type { TraceEvent } from '../../contract/trace.ts';
 
 /** Of the end, where the rule was broken. */
 const lastShown = 1_000;

@@ -3,8 +3,9 @@
  * What comes in is a strict-mode module, printed anew by the parser, so that no text of the learner's can break out of its wrapper.
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
-import { sourceLimitBytes, type Language } from '../contract/request.ts';
-import type { ExportKind } from '../contract/judge-session.ts';
+import { type Language } from '../../contract/languages.ts';
+import { sourceLimitBytes } from '../../contract/request.ts';
+import type { ExportKind } from '../../contract/judge-session.ts';
 import { absentDefines, answerTypeof } from './absent-globals.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
 import { sourcePositions, type SourcePositions } from './source-positions.ts';

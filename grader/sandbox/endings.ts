@@ -1,14 +1,21 @@
 /** From how a submission ended in the sandbox to what its verdict or report says: in the learner's own lines, and nothing of ours. */
 import type { z } from 'zod';
-import type { RunReport } from '../contract/run-report.ts';
-import type { StaticFinding, StaticRule } from '../contract/static-checks.ts';
-import type { LocatedRemark, LocatedViolation } from '../contract/judge-session.ts';
-import type { Counterexample, exhaustedSchema, Remark, RuleResult, Verdict, Violation } from '../contract/verdict.ts';
+import type { RunReport } from '../../contract/run-report.ts';
+import type { StaticFinding, StaticRule } from '../../contract/static-checks.ts';
+import type { LocatedRemark, LocatedViolation } from '../../contract/judge-session.ts';
+import type {
+  Counterexample,
+  exhaustedSchema,
+  Remark,
+  RuleResult,
+  Verdict,
+  Violation,
+} from '../../contract/verdict.ts';
 import { tooDeep, type Admission } from './admit.ts';
 import type { Endless } from './child-protocol.ts';
 import type { Limits } from './limits.ts';
 import type { PoolOutcome } from './pool.ts';
-import { printable } from './printable.ts';
+import { printable } from '../../contract/text/sanitise.ts';
 import type { SourcePositions } from './source-positions.ts';
 import type { StaticOutcome } from './static-checker.ts';
 

@@ -8,8 +8,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { mutantOf } from '../../content/testing/mutants.ts';
-import type { Verdict } from '../contract/verdict.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import { createJudge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 
@@ -60,7 +61,12 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
 
   describe.each(folders)('programs that end as %s', (folder) => {
     const complaints: string[] = [];
-    const judge = createJudge({ children: 1, limits: limitsOf[folder], log: (line) => complaints.push(line) });
+    const judge = createJudge({
+      katas: suiteFiles(),
+      children: 1,
+      limits: limitsOf[folder],
+      log: (line) => complaints.push(line),
+    });
     afterAll(() => judge.close());
     const grade = (source: string, file: string, schedules?: number) =>
       judge.grade({ kata, language: file.endsWith('.ts') ? 'typescript' : 'javascript', source, schedules });

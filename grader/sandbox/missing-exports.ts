@@ -1,5 +1,5 @@
 /** What to tell somebody whose module lacks an export of the contract: what they did instead, where the printed module shows it. */
-import type { ExportKind } from '../contract/judge-session.ts';
+import type { ExportKind } from '../../contract/judge-session.ts';
 
 interface Module {
   /** As the parser prints it. */

@@ -2,11 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { mutantOf } from '../../content/testing/mutants.ts';
-import type { TraceEvent } from '../contract/trace.ts';
+import type { TraceEvent } from '../../contract/trace.ts';
 import { createJudge } from '../judge.ts';
 
-const judge = createJudge({ children: 1, log: () => undefined });
+const judge = createJudge({ katas: suiteFiles(), children: 1, log: () => undefined });
 afterAll(() => judge.close());
 
 /** The first counterexample's events, of a program that forgets its vote in a crash, with some lines in `receive`. */

@@ -1,5 +1,5 @@
 /** What the sandbox process asks of the realm inside the isolate, and what it answers. Both travel as JSON text. */
-import type { ExportKind, LocatedRemark, RunResult, SessionResult } from '../contract/judge-session.ts';
+import type { ExportKind, LocatedRemark, RunResult, SessionResult } from '../../contract/judge-session.ts';
 
 /** Answered instead of a reply: the guest's microtasks have to run first, which they do as the call returns. */
 export const waiting = '';

@@ -2,7 +2,7 @@
  * Runs a kata's static checks in processes of their own, each one submission at a time. Not a thread: V8 ends the whole process when a thread runs
  * out of memory fast enough. helper.ts says whose fault it is when a process ends without an answer.
  */
-import type { StaticFinding, StaticRule, Submitted } from '../contract/static-checks.ts';
+import type { StaticFinding, StaticRule, Submitted } from '../../contract/static-checks.ts';
 import { createHelper } from './helper.ts';
 import { createLanes } from './lanes.ts';
 import { openStaticProcess, type StaticProcess } from './static-process.ts';

@@ -1,5 +1,5 @@
 /** The process in which a kata's static checks run: parsers on hostile text, which may hang or run out of memory without taking us along. */
-import type { StaticChecks, Submitted } from '../contract/static-checks.ts';
+import type { StaticChecks, Submitted } from '../../contract/static-checks.ts';
 
 /** MiB beyond which the process gives way to a fresh one: parsers that are not JavaScript keep some of what each text took. */
 const residentMibMax = 512;

@@ -1,7 +1,7 @@
 /** What the daily backups keep in BACKUP_DIR. */
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type BackupStatus, backupStatusFile, backupStatusSchema } from '../../grader/contract/backup-status.ts';
+import { type BackupStatus, backupStatusFile, backupStatusSchema } from '../../contract/backup-status.ts';
 import { partialSuffix } from '../../prisma/backup/write.ts';
 
 const dayMs = 86_400_000;

@@ -1,7 +1,5 @@
+import { counted } from '../../contract/text/counted.ts';
 import type { BackupSummary } from '../../prisma/backup/read.ts';
-
-const counted = (count: number, noun: string): string =>
-  `${count.toLocaleString('en-GB')} ${noun}${count === 1 ? '' : 's'}`;
 
 const size = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;

@@ -3,10 +3,10 @@ import { existsSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync }
 import { join } from 'node:path';
 import { restoreBackup } from '../../prisma/backup/restore.ts';
 import { syncFolder } from '../../prisma/backup/write.ts';
-import { stopOrphan } from '../../prisma/embedded-orphan.ts';
-import { startEmbedded } from '../../prisma/embedded.ts';
+import { stopOrphan } from '../../prisma/embedded/orphan.ts';
+import { startEmbedded } from '../../prisma/embedded/server.ts';
 import { keepSecret, openDataDirectory } from '../data-directory.ts';
-import { OperatorError } from '../failure.ts';
+import { OperatorError } from '../../contract/command/failure.ts';
 import { lockDataDirectory } from '../lock.ts';
 
 interface Restoring {

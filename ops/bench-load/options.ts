@@ -1,7 +1,7 @@
 /** What the command line may say. */
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { OperatorError } from '../failure.ts';
+import { OperatorError } from '../../contract/command/failure.ts';
 
 function whole(least: number, most: number, usual: number) {
   const message = `must be a whole number between ${least} and ${most}`;

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { database } from '../../app/_server/database.ts';
 import { withServerDatabase } from '../../app/_server/testing/database.ts';
-import { createRecords } from '../../grader/worker/records.ts';
+import { createRecords } from '../../worker/records.ts';
 import { someAttempt } from '../../prisma/testing/attempt.ts';
 import { countJudgings, enrol, readStored } from './records.ts';
 

@@ -1,7 +1,7 @@
 /** One learner's workbench: the requests behind each thing that they do there, timed and noted. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { draftAnswerSchema } from '../../grader/contract/draft.ts';
+import { draftAnswerSchema } from '../../contract/draft.ts';
 import type { Source } from '../demo/programs.ts';
 import type { Browser } from './browser.ts';
 import { digestOf, type Ledger, timed } from './ledger.ts';

@@ -1,7 +1,7 @@
 /** One page, asked for again and again, one request at a time. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { medianOf } from '../../content/broken-rules.ts';
+import { medianOf } from '../../content/trouble/broken-rules.ts';
 
 export interface Measured {
   /** From the request to the last byte, the median. */

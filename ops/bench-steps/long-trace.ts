@@ -1,6 +1,6 @@
 /** A long execution that is hard on its viewer: five processes, every event another state, and nothing that folds. */
-import type { Trace, TraceEvent, TraceMessage } from '../../grader/contract/trace.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import { randomOf } from '../../grader/sim/random.ts';
 
 const processes = 5;

@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { mutantOf, withoutHead } from '../../content/testing/mutants.ts';
-import type { Language } from '../../grader/contract/request.ts';
-import type { Verdict } from '../../grader/contract/verdict.ts';
+import { type Language, languageOfFile } from '../../contract/languages.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import { createJudge } from '../../grader/judge.ts';
 import { approaches } from './approaches.ts';
 
@@ -34,7 +35,7 @@ export async function judgeApproaches(onJudged: (judged: number, of: number) => 
   const waiting = sources.flat();
   const verdicts = new Map<Source, Verdict>();
   const children = availableParallelism();
-  const judge = createJudge({ children });
+  const judge = createJudge({ katas: suiteFiles(), children });
   const judgeNext = async (): Promise<void> => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       verdicts.set(next, await judge.grade(next));
@@ -61,7 +62,7 @@ export async function judgeApproaches(onJudged: (judged: number, of: number) => 
 
 /** The solution, the solution when half of it was written, then the mistakes. */
 export async function sourcesOf({ kata, solution, mistakes }: (typeof approaches)[number]): Promise<Source[]> {
-  const language: Language = solution.endsWith('.ts') ? 'typescript' : 'javascript';
+  const language: Language = languageOfFile(solution);
   const file = join(import.meta.dirname, '../../content/katas', kata, 'solutions', solution);
   const whole = withoutHead(readFileSync(file, 'utf8'));
   const wrong = await Promise.all(mistakes.map(async (name) => withoutHead((await mutantOf(kata, name)).source)));

@@ -1,11 +1,11 @@
 /** Tells a term and writes it, with the secrets that are drawn anew each time. */
 import { randomBytes } from 'node:crypto';
-import { hashPassword } from '../../app/_server/account/password.ts';
-import { contentHash } from '../../app/_server/attempt/content-hash.ts';
-import { now } from '../../app/_server/clock.ts';
-import { newJoinCode } from '../../app/_server/cohort/join-code.ts';
+import { hashPassword } from '../../records/account/password.ts';
+import { contentHash } from '../../records/attempt/content-hash.ts';
+import { now } from '../../records/clock.ts';
+import { newJoinCode } from '../../records/cohort/join-code.ts';
 import { catalogue } from '../../content/catalogue.ts';
-import { readKataTexts } from '../../content/read-kata.ts';
+import { readKataTexts } from '../../content/kata-files/read-kata.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { Approach } from './programs.ts';
 import { termOf, type TermOptions } from './term.ts';

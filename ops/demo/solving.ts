@@ -1,11 +1,11 @@
 /** How a kata goes: some tries that fail, then one that passes; sometimes the time runs out first. */
 import { findKata } from '../../content/catalogue.ts';
-import type { AttemptMode } from '../../content/standing-record.ts';
+import type { AttemptMode } from '../../content/standing/standing-record.ts';
 import type { Random } from '../../grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { sitAtCode, type Try } from './sitting.ts';
+import { sitAtCode, type Try } from './attempt.ts';
 import { paymentArguments } from './texts.ts';
 import { handInText } from './writing.ts';
 

@@ -1,6 +1,6 @@
 /** A whole term of two cohorts as rows. The same size on the same day gives the same term, but for those who are at work now. */
-import { ownWall } from '../../app/_server/assignment/wall.ts';
-import type { Language } from '../../grader/contract/request.ts';
+import { type Language } from '../../contract/languages.ts';
+import { ownWall } from '../../records/cohort/wall-time.ts';
 import { randomOf, type Random } from '../../grader/sim/random.ts';
 import { dayBefore, dayMs, sittingTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';

@@ -1,8 +1,8 @@
-/** How learners get stuck, one way for each reason of content/stuck.ts, and how others are at work just now. */
+/** How learners get stuck, one way for each reason of content/trouble/stuck.ts, and how others are at work just now. */
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { sitAtCode, type CodeSitting } from './sitting.ts';
+import { sitAtCode, type CodeSitting } from './attempt.ts';
 import { inOrder, limitMsOf, someMistakes } from './solving.ts';
 
 const raft = 'raft-election';

@@ -1,4 +1,5 @@
 /** Writes a term in one transaction. Sources and verdicts travel once and are copied by the database. */
+import { encodeText } from '../../contract/text/codec.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import { findKata } from '../../content/catalogue.ts';
 import type { Program } from './programs.ts';
@@ -43,7 +44,7 @@ async function writePrograms(transaction: Transaction, { submissions, drafts }: 
   for (const [{ kata, language, source, verdict }, number] of numbers)
     await transaction.$executeRaw`
       insert into program values (
-        ${number}, ${kata}, ${language}, ${Buffer.from(source)}, ${JSON.stringify(verdict)}::jsonb,
+        ${number}, ${kata}, ${language}, ${encodeText(source)}, ${JSON.stringify(verdict)}::jsonb,
         ${verdict.schedules}, ${findKata(kata)!.schedules})`;
   return numbers;
 }

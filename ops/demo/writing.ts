@@ -1,7 +1,7 @@
 /** Texts that are handed in, and what becomes of them: accepted, returned and handed in again, or waiting for the instructor. */
-import { parseText, encodeText, type WritingKind } from '../../app/_server/review/texts.ts';
-import { rubricOf } from '../../app/_server/review/rubric-of.ts';
-import type { Prose } from '../../grader/contract/draft.ts';
+import { parseText, type WritingKind, encodeWriting } from '../../records/writing/texts.ts';
+import { rubricOf } from '../../records/writing/rubric-of.ts';
+import type { Prose } from '../../contract/draft.ts';
 import { dayMs } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import { idAt } from './rows.ts';
@@ -34,7 +34,7 @@ function write({ id: accountId, random, rows }: Learner, about: About, prose: Pr
     throw new Error(`Invalid demo text: ${parsed.kind === 'refused' ? parsed.message : parsed.lacks.join(' ')}`); // prettier-ignore
   const id = idAt(random, at);
   const { text, words, complete } = parsed;
-  rows.writings.push({ id, accountId, ...about, text: encodeText(text), words, complete, createdAt: at });
+  rows.writings.push({ id, accountId, ...about, text: encodeWriting(text), words, complete, createdAt: at });
   return id;
 }
 

@@ -14,7 +14,7 @@ const commands = {
   grade: {
     takes: 'KATA FILE [--json]',
     does: 'judges a file without the site; also --seed N, --schedules N',
-    runs: ['grader/cli.ts'],
+    runs: ['ops/grade.ts'],
     needs: 'judge',
   },
   katas: { takes: '', does: 'lists the katas that grade can judge', runs: ['ops/katas.ts'], needs: 'judge' },

@@ -30,7 +30,7 @@ describe('the command', () => {
     expect(read('start --port 4000 web')).toMatchObject({ args: ['ops/start.ts', 'web'], env: { PORT: '4000' } });
     expect(read('grade raft-election a.ts --seed 7')).toMatchObject({
       needs: 'judge',
-      args: ['grader/cli.ts', 'raft-election', 'a.ts', '--seed', '7'],
+      args: ['ops/grade.ts', 'raft-election', 'a.ts', '--seed', '7'],
     });
   });
 

@@ -1,7 +1,7 @@
 /** Gives a submission the pass that today's suite found, at the time when it was handed in. */
-import { keepChange } from '../../app/_server/change/keep-change.ts';
-import { judgingChannel } from '../../grader/contract/queue.ts';
+import { keepChange } from '../../records/change/keep-change.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import { tell } from '../../records/queue.ts';
 
 /**
  * Standing, times, repetition and dashboards are computed from verdicts and from when the work was handed in, so that replacing the verdict
@@ -25,7 +25,7 @@ export const addPass = (database: PrismaClient, id: string): Promise<boolean> =>
     const { accountId, kata, outcome } = earlier;
     const detail = { kata, submission: id, outcome: outcome ?? '' };
     await keepChange(transaction, { kind: 'pass-added', detail, by: null, about: accountId });
-    await transaction.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify({ kind: 'submission', id })})`;
+    await tell(transaction, { kind: 'submission', id });
     return true;
   });
 

@@ -1,10 +1,9 @@
 /** Judges stored failures with today's suite, one at a time, and only while nobody's work waits for the judge. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { judgingQueue } from '../../grader/contract/queue.ts';
-import { languageSchema } from '../../grader/contract/request.ts';
-import { verdictSchema } from '../../grader/contract/verdict.ts';
+import { languageSchema } from '../../contract/languages.ts';
+import { judgingQueue } from '../../contract/queue.ts';
+import { decodeText } from '../../contract/text/codec.ts';
 import type { Judge } from '../../grader/judge.ts';
-import { jsonSafe } from '../../grader/worker/json-safe.ts';
 import { Prisma } from '../../prisma/generated/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { StoredFailure } from './stored-failures.ts';
@@ -38,8 +37,8 @@ export async function judgeAgain(
       where: { id },
       select: { language: true, source: true },
     });
-    const request = { kata, language: languageSchema.parse(language), source: decode(source) };
-    const verdict = verdictSchema.parse(jsonSafe(await judge.grade(request)));
+    const request = { kata, language: languageSchema.parse(language), source: decodeText(source) };
+    const verdict = await judge.grade(request);
     if (verdict.kind !== 'internal-error') {
       const pass = verdict.kind === 'passed' ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;
       const data = { suite: verdict.suite, at: new Date(), outcome: verdict.kind, pass };
@@ -67,6 +66,3 @@ export async function someoneWaits(database: PrismaClient): Promise<boolean> {
       and exists (select from "Worker" where "seenAt" > now() - interval '15 seconds') as waits`;
   return row!.waits;
 }
-
-/** A byte order mark is the submission's own, as it is to a worker. */
-const decode = (source: Uint8Array): string => new TextDecoder('utf-8', { ignoreBOM: true }).decode(source);

@@ -1,5 +1,6 @@
 /** What `npm run regrade` tells the operator. Pure. */
 import { stripVTControlCharacters } from 'node:util';
+import { counted } from '../../contract/text/counted.ts';
 import type { StoredFailure, Worth } from './stored-failures.ts';
 
 export interface Report {
@@ -39,9 +40,6 @@ export function reportText({ judged, left, unjudged, gains }: Report): string {
 
 export const passesOf = (count: number): string =>
   `${count.toLocaleString('en-GB')} ${count === 1 ? 'pass' : 'passes'}`;
-
-const counted = (value: number, noun: string): string =>
-  `${value.toLocaleString('en-GB')} ${noun}${value === 1 ? '' : 's'}`;
 
 /** Names and errors are other people's: on one line, without escape sequences. */
 const shown = (text: string): string => {

@@ -1,5 +1,5 @@
 /** The submissions that an older suite failed: those left to judge again, and those that today's suite passes. */
-import { graceMs } from '../../grader/contract/attempt.ts';
+import { graceMs } from '../../contract/attempt.ts';
 import { Prisma } from '../../prisma/generated/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 

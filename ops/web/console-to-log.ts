@@ -1,7 +1,7 @@
 /** Next, next-auth and our own pages report through `console`. This makes each report one line of the log, with its time and request id. */
 import { stripVTControlCharacters } from 'node:util';
-import { describeError, oneLine } from '../../grader/contract/log-text.ts';
-import type { Log } from '../../grader/contract/log.ts';
+import { describeError, oneLine } from '../../contract/log/log-text.ts';
+import type { Log } from '../../contract/log/log.ts';
 
 /** Next uses `log` for chatter, such as how long its configuration took to load. */
 const levels = { debug: 'debug', log: 'debug', info: 'info', warn: 'warn', error: 'error' } as const;

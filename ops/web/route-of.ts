@@ -2,7 +2,7 @@
  * Names a request for the log and the metrics. Only what the table of addresses knows is repeated, so that neither a token nor anything else
  * that a client makes up gets there, and the metrics have a fixed number of labels.
  */
-import { addresses } from '../../app/_server/access/addresses.ts';
+import { addresses } from '../../contract/access/addresses.ts';
 
 export interface Route {
   /** `/attempts/[id]`; `static` for a file, `unknown` for what the site does not serve. */

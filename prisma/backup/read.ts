@@ -4,7 +4,7 @@ import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
 import { constants, createGunzip, gunzipSync } from 'node:zlib';
-import { OperatorError } from '../../ops/failure.ts';
+import { OperatorError } from '../../contract/command/failure.ts';
 import { format, formatPrefix, type Manifest, manifestSchema, sealBytes, sealOf } from './format.ts';
 import { LineReader } from './line-reader.ts';
 import { reasonOf } from './reason.ts';

@@ -4,7 +4,7 @@
  * not know `import.meta.resolve`.
  */
 import { once } from 'node:events';
-import { withScratchPostgres } from '../embedded.ts';
+import { withScratchPostgres } from '../embedded/server.ts';
 import { applyMigrations } from '../migrate.ts';
 
 await withScratchPostgres(async (databaseUrl) => {

@@ -2,7 +2,7 @@
 /** A labelled text field with its hint or what is wrong with it. */
 import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
-import { isEmailAddress, plainEmail } from '../../_server/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
 import { icon } from '../../_ui/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {

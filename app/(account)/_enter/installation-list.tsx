@@ -1,6 +1,7 @@
 /** How the installation is doing, on the page where it is set up: database, judge, and the walls around what learners hand in. */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { counted } from '../../../contract/text/counted.ts';
 import type { InstallationStatus } from '../../_server/installation/queries.ts';
 import { Status } from '../../_ui/status.tsx';
 
@@ -41,5 +42,3 @@ function Line({ name, good, children }: { name: string; good: boolean; children:
     </li>
   );
 }
-
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,8 +1,8 @@
 'use client';
 /** A new account: the first one, with the token of the printed link, or any other. Signs in as soon as it stands. */
 import { useActionState, useEffect, useRef, useState } from 'react';
-import type { FormField, FormState } from '../../_server/account/form-state.ts';
-import { idle } from '../../_server/account/form-state.ts';
+import type { FormField, FormState } from '../../../contract/form-state.ts';
+import { idle } from '../../../contract/form-state.ts';
 import { Button } from '../../_ui/button.tsx';
 import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** A new password by a one-time link. Signs in with it as soon as it is set, and leads to where its owner was headed. */
 import { useActionState, useEffect, useRef, useState } from 'react';
-import { type FormState, idle } from '../../_server/account/form-state.ts';
+import { type FormState, idle } from '../../../contract/form-state.ts';
 import { setPasswordByLink } from '../../_server/account/password-actions.ts';
 import { Button } from '../../_ui/button.tsx';
 import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** Asks the operator for a new password. The answer is the same whether or not anybody has the address. */
 import { useActionState, useEffect, useRef } from 'react';
-import { idle } from '../../_server/account/form-state.ts';
+import { idle } from '../../../contract/form-state.ts';
 import { requestPasswordByForm } from '../../_server/account/password-actions.ts';
 import { Button } from '../../_ui/button.tsx';
 import { EmailField } from './field.tsx';

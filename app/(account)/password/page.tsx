@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { commandLine } from '../../../grader/contract/command-line.ts';
+import { commandLine } from '../../../contract/command/command-line.ts';
 import { ownPath, signInPath } from '../../_server/account/own-path.ts';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { RequestPasswordForm } from '../_enter/request-password-form.tsx';

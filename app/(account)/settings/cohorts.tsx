@@ -3,7 +3,7 @@
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useActionState, useState } from 'react';
-import { idle, type FormState } from '../../_server/account/form-state.ts';
+import { idle, type FormState } from '../../../contract/form-state.ts';
 import { answerSharingByForm } from '../../_server/cohort/actions.ts';
 import type { Place } from '../../_server/cohort/agreement.ts';
 import { Told } from '../../_ui/told.tsx';

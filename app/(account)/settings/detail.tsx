@@ -2,7 +2,7 @@
 /** One line about the account. "Change" puts the form in its place, and the focus comes back when that is gone. */
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
-import { type FormField, type FormState, idle } from '../../_server/account/form-state.ts';
+import { type FormField, type FormState, idle } from '../../../contract/form-state.ts';
 import { Button } from '../../_ui/button.tsx';
 import { Told } from '../../_ui/told.tsx';
 import { Refusal } from '../_enter/refusal.tsx';

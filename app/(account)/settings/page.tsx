@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
-import { roleWords } from '../../_server/account/role-words.ts';
+import { roleWords } from '../../../records/account/role-words.ts';
 import { ownSessions, requireActor } from '../../_server/account/session.ts';
-import { now } from '../../_server/clock.ts';
+import { now } from '../../../records/clock.ts';
 import { listPlaces } from '../../_server/cohort/agreement.ts';
 import { readTheme, themeCookie } from '../../_ui/theme/theme.ts';
 import { AccountDetails } from './account-details.tsx';

@@ -2,7 +2,7 @@
 /** A new password, given the current one. */
 import { useActionState, useEffect, useRef } from 'react';
 import { changePassword } from '../../_server/account/actions.ts';
-import { type FormField, idle } from '../../_server/account/form-state.ts';
+import { type FormField, idle } from '../../../contract/form-state.ts';
 import { Button } from '../../_ui/button.tsx';
 import { Held } from '../../_ui/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';

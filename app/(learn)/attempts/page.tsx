@@ -3,7 +3,7 @@ import Link from 'next/link';
 import { findKata } from '../../../content/catalogue.ts';
 import { requireActor } from '../../_server/account/session.ts';
 import { listHistory } from '../../_server/attempt/history-page.ts';
-import { now } from '../../_server/clock.ts';
+import { now } from '../../../records/clock.ts';
 import { buttonClass } from '../../_ui/button.tsx';
 import { EmptyRing } from '../../_ui/empty-ring.tsx';
 import { DayTable } from '../../_ui/history/day-table.tsx';

@@ -1,9 +1,9 @@
 /** A change in a few words. Who made it and whom it is about stand beside it. */
 import { findKata } from '../../../content/catalogue.ts';
 import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import type { ChangeOf } from '../../_server/change/changes.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { ChangeOf } from '../../../records/change/changes.ts';
 import { extraWords } from '../../_server/extra-time/extra-time.ts';
-import { counted } from '../../_ui/verdict/words.ts';
 
 const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
 const incidentTitle = (slug: string): string => findIncident(slug)?.title ?? slug;

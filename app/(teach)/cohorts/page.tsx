@@ -1,7 +1,7 @@
 /** The cohorts that one instructs; for an operator every one. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { showJoinCode } from '../../_server/cohort/join-code.ts';
+import { showJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayMakeCohort } from '../../_server/cohort/policy.ts';
 import { listCohorts } from '../../_server/cohort/queries.ts';
 import { requireTeacher } from '../../_server/review/teaching.ts';

@@ -1,6 +1,6 @@
 /** Shows what a doubtful file holds, and asks whether to store it. */
 import { useId } from 'react';
-import type { Doubted } from '../../_server/publication/keep-text.ts';
+import type { Doubted } from '../../../records/publication/keep-text.ts';
 import { Button } from '../../_ui/button.tsx';
 import { Modal } from '../../_ui/shell/modal.tsx';
 

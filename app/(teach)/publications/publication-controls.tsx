@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { removePublication, undoPublication } from '../../_server/publication/actions.ts';
 import type { PublicationRow } from '../../_server/publication/queries.ts';
-import { refused } from '../../_server/publication/reading/report.ts';
+import { refused } from '../../../records/publication/reading/report.ts';
 import type { Uploaded } from '../../_server/publication/upload.ts';
 import { Button } from '../../_ui/button.tsx';
 import { DoubtDialog } from './doubt-dialog.tsx';

@@ -3,7 +3,7 @@ import { Check, Circle } from 'lucide-react';
 import Link from 'next/link';
 import type { Incident } from '../../../content/katas/outage-postmortem/incident.ts';
 import type { PublicationRow } from '../../_server/publication/queries.ts';
-import { inWords } from '../../_server/publication/reading/report.ts';
+import { inWords } from '../../../records/publication/reading/report.ts';
 import { Moment } from '../../_ui/moment.tsx';
 import { Status } from '../../_ui/status.tsx';
 import { visibleText } from '../../_ui/verdict/visible-text.ts';

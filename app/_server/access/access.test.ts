@@ -3,8 +3,8 @@ import { basename, dirname, join } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { transform } from 'esbuild';
 import { expect, it } from 'vitest';
-import { addresses } from './addresses.ts';
-import { serverActions } from './server-actions.ts';
+import { addresses } from '../../../contract/access/addresses.ts';
+import { serverActions } from '../../../contract/access/server-actions.ts';
 
 const app = join(import.meta.dirname, '../..');
 const files = readdirSync(app, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));

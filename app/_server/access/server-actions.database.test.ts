@@ -14,8 +14,8 @@ import * as assignment from '../assignment/actions.ts';
 import * as attempt from '../attempt/actions.ts';
 import * as cohort from '../cohort/actions.ts';
 import { findAppointeeByEmail } from '../cohort/find-appointee.ts';
-import { newJoinCode } from '../cohort/join-code.ts';
-import { personalLength } from '../cohort/typed-code.ts';
+import { newJoinCode } from '../../../records/cohort/join-code.ts';
+import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
 import * as extraTime from '../extra-time/actions.ts';
 import * as publication from '../publication/actions.ts';
@@ -26,10 +26,10 @@ import * as invited from '../roster/join-actions.ts';
 import * as spotting from '../spotting/actions.ts';
 import * as submission from '../submission/actions.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { roles } from './roles.ts';
-import type { Role, Row } from './roles.ts';
-import { serverActions } from './server-actions.ts';
-import type { Effect } from './server-actions.ts';
+import { roles } from '../../../contract/access/roles.ts';
+import type { Role, Row } from '../../../contract/access/roles.ts';
+import { serverActions } from '../../../contract/access/server-actions.ts';
+import type { Effect } from '../../../contract/access/server-actions.ts';
 
 /** The cookie of the browser that asks. */
 const browser = vi.hoisted(() => ({ cookie: null as string | null }));

@@ -10,9 +10,9 @@ import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { listPeople } from './people.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
-import { restoreAccount } from './restore-account.ts';
-import { setPassword } from './set-password.ts';
-import { hashToken } from './set-up-link.ts';
+import { restoreAccount } from '../../../records/account/restore-account.ts';
+import { setPassword } from '../../../records/account/set-password.ts';
+import { hashToken } from '../../../records/account/set-up-link.ts';
 
 withServerDatabase();
 

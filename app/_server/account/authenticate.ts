@@ -7,7 +7,7 @@ import { emailKey, limits } from '../limit/limits.ts';
 import { freeTries, slowDownMs } from '../limit/slow-down.ts';
 import { emailSchema, givenPasswordSchema } from './fields.ts';
 import type { KnownBrowser } from './known-browser.ts';
-import { verifyPassword } from './password.ts';
+import { verifyPassword } from '../../../records/account/password.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
 

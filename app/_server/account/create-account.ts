@@ -1,7 +1,7 @@
 /** Accounts come into being here and nowhere else. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
-import { hashPassword } from './password.ts';
-import { hashToken } from './set-up-link.ts';
+import { hashPassword } from '../../../records/account/password.ts';
+import { hashToken } from '../../../records/account/set-up-link.ts';
 
 export type NewAccount = { name: string; email: string; password: string };
 

@@ -2,13 +2,13 @@
 /** The settings' forms for one's own name and address. Each goes parse → actor → policy → do (form-action.ts). */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { allowed } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { changeEmail, changeName } from './details.ts';
 import { emailSchema, givenPasswordSchema, nameSchema } from './fields.ts';
-import type { FormState } from './form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { refusalOfOwnPassword } from './own-password.ts';
 import { requireActor } from './session.ts';
 

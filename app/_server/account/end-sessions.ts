@@ -1,10 +1,10 @@
 /** What ends sessions: one by its id, all by raising the version that every session carries. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
-import { keepChange } from '../change/keep-change.ts';
-import { isStillOperator } from './operators.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { isStillOperator } from '../../../records/account/operators.ts';
 import { sessionMaxAgeSeconds } from './session-token.ts';
 import type { Session } from './session-token.ts';
-import { endPasswordLinks } from './set-password.ts';
+import { endPasswordLinks } from '../../../records/account/set-password.ts';
 
 const raised = { sessionVersion: { increment: 1 } };
 

@@ -1,7 +1,7 @@
 /** What an account may be made of. Names are shown to other people, so whatever could disturb a page's text is removed or refused. */
 import { z } from 'zod';
-import { withoutInvisibleMarks } from '../../../content/invisible-marks.ts';
-import { isEmailAddress, plainEmail } from './email-address.ts';
+import { withoutInvisibleMarks } from '../../../content/prose/invisible-marks.ts';
+import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
 
 const unprintable = /[\p{Cc}\p{Cs}\p{Co}\p{Cn}]/u;
 const stackedMarks = /\p{M}{5}/u;

@@ -1,5 +1,5 @@
 /** What somebody is told whose link sets no password. */
-import type { PasswordLinkState } from './password-link.ts';
+import type { PasswordLinkState } from '../../../records/account/password-link.ts';
 
 type Shut = Exclude<PasswordLinkState['kind'], 'open'>;
 

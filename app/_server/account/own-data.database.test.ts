@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { kata, started } from '../testing/sitting.ts';
+import { kata, started } from '../testing/attempt.ts';
 import type { Actor } from './actor.ts';
 import { exportOwnData } from './own-data.ts';
 

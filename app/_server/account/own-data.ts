@@ -1,6 +1,6 @@
 /** Somebody's own account and work as one JSON file. */
 import { listHidings } from '../attempt/hiding.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';

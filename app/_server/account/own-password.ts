@@ -3,7 +3,7 @@ import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
-import { verifyPassword } from './password.ts';
+import { verifyPassword } from '../../../records/account/password.ts';
 
 /** Null where `current` is the account's password; else the answer for the form, whose field is `current`. */
 export async function refusalOfOwnPassword(accountId: string, current: string): Promise<Outcome | null> {

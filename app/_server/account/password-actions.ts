@@ -2,15 +2,15 @@
 /** The forms of somebody who lost their password. Each goes parse → actor → policy → do (form-action.ts). */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { allowed } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { forgetTries } from './authenticate.ts';
 import { emailSchema, newPasswordSchema } from './fields.ts';
-import type { FormState } from './form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { shutLinkWords } from './link-words.ts';
-import { usePasswordLink } from './password-link.ts';
+import { usePasswordLink } from '../../../records/account/password-link.ts';
 import { thisBrowser } from './remember-browser.ts';
 import { requestPassword } from './request-password.ts';
 import { anybody } from './visitor.ts';

@@ -1,17 +1,10 @@
 /** Who may do what with accounts. Plain functions of plain values; every action and query asks them. */
-import { allowed, denied } from '../decision.ts';
-import type { Decision } from '../decision.ts';
+import { allowed, denied } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 import type { Actor } from './actor.ts';
 
 export const mayManageAccounts = (actor: Actor): Decision =>
   actor.operator ? allowed : denied('Only an operator can do this.');
-
-/** Whether there is somebody behind an account who could use a new password, or run the installation. */
-export function mayBeEntrusted(account: { removedAt: Date | null; demo: boolean } | null): Decision {
-  if (account === null) return denied('Account not found.');
-  if (account.removedAt !== null) return denied('This account has been removed. Restore it first.');
-  return account.demo ? denied('You can’t do this for a demo account.') : allowed;
-}
 
 /** An operator cannot remove themself, so that an installation never stands without one. */
 export function mayRemoveAccount(actor: Actor, accountId: string): Decision {

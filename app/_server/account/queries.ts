@@ -1,6 +1,6 @@
 /** What pages ask about accounts. */
 import { database } from '../database.ts';
-import { hashToken } from './set-up-link.ts';
+import { hashToken } from '../../../records/account/set-up-link.ts';
 
 /** Whether nobody has an account yet but for the demo, so that only the printed link opens the door. */
 export async function installationIsNew(): Promise<boolean> {

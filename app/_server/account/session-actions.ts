@@ -2,9 +2,9 @@
 /** The settings' list of sessions. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { allowed } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
-import type { FormState } from './form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from './session.ts';
 import { endOwnSession } from './sessions.ts';
 

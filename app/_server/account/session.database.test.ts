@@ -11,7 +11,7 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { authOptions } from './auth-options.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { currentActor } from './session.ts';
-import { setPassword } from './set-password.ts';
+import { setPassword } from '../../../records/account/set-password.ts';
 
 /** A browser's one cookie, which it forgets when its time is over; `inPage`: while a page is rendered, Next sets none. */
 const browser = vi.hoisted(() => ({

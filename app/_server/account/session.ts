@@ -2,7 +2,7 @@
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { authOptions, sessionCookie } from './auth-options.ts';
 import { actorOfSession } from './actor.ts';

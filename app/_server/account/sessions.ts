@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { sessionMaxAgeSeconds } from './session-token.ts';
 import type { Session } from './session-token.ts';
 

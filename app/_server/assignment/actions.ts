@@ -1,8 +1,8 @@
 'use server';
 /** The forms by which instructors plan a cohort's work. Each goes parse → actor → policy → do (form-action.ts). */
-import type { FormState } from '../account/form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
-import { allowed } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import { planFormSchema } from './plan-form.ts';
 import { setPlan } from './set-plan.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { requirementsOf } from '../../../content/standard.ts';
+import { requirementsOf } from '../../../content/standing/standard.ts';
 import { attempt, submission } from '../../../content/testing/standing-records.ts';
 import { inOrderOfDates, isOwed, nextDateOf } from './next-date.ts';
 import type { DateAt, NextDate } from './next-date.ts';

@@ -1,5 +1,5 @@
 /** Which of a kata's dates a learner should know now. Pure. */
-import type { RequirementStanding } from '../../../content/standing.ts';
+import type { RequirementStanding } from '../../../content/standing/standing.ts';
 import type { KataDates } from './plan.ts';
 
 /** A date as a moment, and as it is said where it was set. */

@@ -1,7 +1,7 @@
 /** A cohort's dates, for those who manage it, and what a change of clocks does to them. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import type { ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';

@@ -2,7 +2,7 @@
 import { findKata } from '../../../content/catalogue.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../change/keep-change.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';

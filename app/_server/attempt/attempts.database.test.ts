@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readKataTexts } from '../../../content/read-kata.ts';
-import { graceMs, settleMs } from '../../../grader/contract/attempt.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import { graceMs, settleMs } from '../../../contract/attempt.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import {
@@ -15,7 +15,7 @@ import {
   started,
   startedAt,
   submitted,
-} from '../testing/sitting.ts';
+} from '../testing/attempt.ts';
 import { end } from './end.ts';
 import { listAttempts } from './history.ts';
 import { selectOpenAttempt, selectOptionalAttempt, selectPracticeWork } from './queries.ts';

@@ -3,8 +3,8 @@ import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from './mode.ts';
-import type { Mode } from './mode.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
 
 export type ComparableAttempt = {
   id: string;

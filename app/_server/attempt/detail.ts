@@ -1,17 +1,17 @@
 /** An attempt as a page is told of it. */
 import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/read-kata.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
-import type { Language } from '../../../grader/contract/request.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { Prose } from '../../../contract/draft.ts';
+import { languageSchema, type Language } from '../../../contract/languages.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
 import type { Draft, Prisma } from '../../../prisma/generated/client.ts';
-import { now } from '../clock.ts';
-import { contentHash } from './content-hash.ts';
-import { modeOf } from './mode.ts';
-import type { Mode } from './mode.ts';
-import { attemptState } from './state.ts';
-import type { AttemptState } from './state.ts';
-import { decodeProse, decodeText } from './text.ts';
+import { now } from '../../../records/clock.ts';
+import { contentHash } from '../../../records/attempt/content-hash.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
+import { attemptState } from '../../../records/attempt/state.ts';
+import type { AttemptState } from '../../../records/attempt/state.ts';
+import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 import { selectWork } from './work.ts';
 import type { Work } from './work.ts';
 

@@ -1,6 +1,6 @@
 /** A save as HTTP has it: what a draft is answered, from 200 to 503. */
 import { z } from 'zod';
-import type { DraftAnswer } from '../../../grader/contract/draft.ts';
+import type { DraftAnswer } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { boundedBody } from '../bounded-body.ts';
 import { isSameOrigin } from '../same-origin.ts';

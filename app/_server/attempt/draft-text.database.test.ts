@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { draftSchema } from '../../../grader/contract/draft.ts';
-import { newestDraftSchema } from '../../../grader/contract/newest-draft.ts';
+import { draftSchema } from '../../../contract/draft.ts';
+import { newestDraftSchema } from '../../../contract/newest-draft.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

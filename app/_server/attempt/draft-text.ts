@@ -1,7 +1,7 @@
 /** A draft with its text, for an editor that opens or follows what another one has saved: GET /api/drafts/[attempt], or one revision of it by ?revision=N. */
 import { z } from 'zod';
-import type { draftSchema } from '../../../grader/contract/draft.ts';
-import type { NewestDraft } from '../../../grader/contract/newest-draft.ts';
+import type { draftSchema } from '../../../contract/draft.ts';
+import type { NewestDraft } from '../../../contract/newest-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { plain } from '../event-stream/stream-request.ts';
 import type { DraftDetail } from './detail.ts';

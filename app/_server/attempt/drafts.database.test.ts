@@ -5,7 +5,7 @@ import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { eventually } from '../../../prisma/testing/eventually.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database, databaseUrl } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { handIn } from '../submission/hand-in.ts';

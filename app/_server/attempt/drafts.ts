@@ -1,10 +1,11 @@
 /** Saving drafts: one winner per revision, nobody silently overwritten, and the same save twice is one. */
 import { findKata } from '../../../content/catalogue.ts';
-import { draftLimitBytes, draftSaveSchema, sourceTooLarge } from '../../../grader/contract/draft.ts';
-import { sourceLimitBytes } from '../../../grader/contract/request.ts';
+import { draftLimitBytes, draftSaveSchema, sourceTooLarge } from '../../../contract/draft.ts';
+import { sourceLimitBytes } from '../../../contract/request.ts';
+import { encodeText } from '../../../contract/text/codec.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
@@ -15,8 +16,8 @@ import { refused } from './save-outcome.ts';
 import type { Refused, SaveOutcome } from './save-outcome.ts';
 import { saveRevision } from './save-revision.ts';
 import type { Revision } from './save-revision.ts';
-import { takesWork } from './state.ts';
-import { encodeProse, encodeText } from './text.ts';
+import { takesWork } from '../../../records/attempt/state.ts';
+import { encodeProse } from '../../../records/attempt/stored-prose.ts';
 
 /** An attempt by its id; or a kata, where the first draft opens an attempt for practice by itself. */
 export type DraftTarget = { attempt: string } | { kata: string };

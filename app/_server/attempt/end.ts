@@ -1,15 +1,16 @@
 /** Ending an attempt: handed in, with whatever was not handed in yet, or given up. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
+import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { enqueue, tell } from '../submission/queue.ts';
+import { enqueue } from '../submission/queue.ts';
 import { lockAttempt } from './current.ts';
 import { attemptDetail, detailIncludes } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
-import { handInRest } from './hand-in-rest.ts';
-import { attemptState } from './state.ts';
+import { handInRest } from '../../../records/attempt/hand-in-rest.ts';
+import { attemptState } from '../../../records/attempt/state.ts';
 
 export const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 'abandoned']) });
 export type End = z.infer<typeof endSchema>;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { graceMs } from '../../../grader/contract/attempt.ts';
+import { graceMs } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, deadlineAt, judgingJobs, kata, saved, started, startedAt, submitted } from '../testing/sitting.ts';
+import { after, deadlineAt, judgingJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { end } from './end.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from './queries.ts';
 

@@ -1,9 +1,9 @@
 /** What an open page is told of its attempt, while it happens and when it asks: time granted, the end, a draft that another tab saved. */
 import { z } from 'zod';
-import type { AttemptNews } from '../../../grader/contract/attempt-events.ts';
+import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { currentActor, watchSession } from '../account/session.ts';
 import type { Actor } from '../account/session.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { eventStream } from '../event-stream/event-stream.ts';
@@ -12,7 +12,7 @@ import { lastEventId, plain } from '../event-stream/stream-request.ts';
 import { listHidings } from './hiding.ts';
 import { selectNewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
-import { attemptState, takesWork } from './state.ts';
+import { attemptState, takesWork } from '../../../records/attempt/state.ts';
 
 /** Null where there is none that the actor may see now. */
 export async function selectAttemptNews(actor: Actor, id: string): Promise<AttemptNews | null> {

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, deadlineAt, kata, started, startedAt, submitted } from '../testing/sitting.ts';
+import { after, deadlineAt, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { end } from './end.ts';
 import { grant } from './grant.ts';
 import { selectOpenAttempt } from './queries.ts';

@@ -1,16 +1,16 @@
 /** Extra minutes, while the clock runs. The job that waits for the deadline finds out by itself that there is more time. */
 import { z } from 'zod';
+import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../change/keep-change.ts';
-import { now } from '../clock.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { cohortBetween, instructsLearner } from '../review/standpoint.ts';
-import { tell } from '../submission/queue.ts';
 import { lockAttempt } from './current.ts';
 import { mayGrant } from './policy.ts';
-import { deadlineOf } from './state.ts';
+import { deadlineOf } from '../../../records/attempt/state.ts';
 
 export const grantSchema = z.object({ attempt: z.uuid(), minutes: z.number().int().min(1).max(240) });
 export type GrantMinutes = z.infer<typeof grantSchema>;

@@ -1,7 +1,7 @@
 /** What an open attempt from memory hides, asked of every query that returns texts or old work. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { readKataTexts } from '../../../content/read-kata.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,20 +1,19 @@
 /** What a learner has done, attempt by attempt, and each revision of its drafts. The same hiding holds here as in queries.ts. */
 import { findKata } from '../../../content/catalogue.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
-import type { Language } from '../../../grader/contract/request.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { languageSchema, type Language } from '../../../contract/languages.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { draftDetail } from './detail.ts';
 import type { DraftDetail } from './detail.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from './mode.ts';
-import type { Mode } from './mode.ts';
-import { attemptState, inTime, usedMs } from './state.ts';
-import type { AttemptState } from './state.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
+import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
+import type { AttemptState } from '../../../records/attempt/state.ts';
 
 export type AttemptRow = {
   id: string;

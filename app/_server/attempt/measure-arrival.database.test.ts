@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, saved, started, startedAt, submitted } from '../testing/sitting.ts';
-import { handInRest } from './hand-in-rest.ts';
+import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { handInRest } from '../../../records/attempt/hand-in-rest.ts';
 
 withServerDatabase();
 

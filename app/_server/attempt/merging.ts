@@ -1,5 +1,5 @@
 /** Which revisions of a draft are kept. All of them would be one per pause in typing; those that are kept make the attempt's timeline. */
-import { arrivedInTime } from '../../../grader/contract/attempt.ts';
+import { arrivedInTime } from '../../../contract/attempt.ts';
 
 /** What of a revision decides; `bytes` of its source. */
 export interface Saved {

@@ -1,7 +1,7 @@
 /** What an attempt's news is made from. Every save has it read, so it is one query where Prisma's relations would make four. */
-import type { AttemptNews } from '../../../grader/contract/attempt-events.ts';
+import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { database } from '../database.ts';
-import type { AttemptTimes } from './state.ts';
+import type { AttemptTimes } from '../../../records/attempt/state.ts';
 
 type Row = AttemptTimes & Pick<AttemptNews, 'minutesGranted'> & { accountId: string; kata: string };
 type NewestDraft = { revision: number; tab: string; savedAt: Date } | { revision: null };

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, kata, started, startedAt } from '../testing/sitting.ts';
+import { after, kata, started, startedAt } from '../testing/attempt.ts';
 import { end } from './end.ts';
 import { listAttempts } from './history.ts';
 import { noteHint } from './open-hint.ts';

@@ -1,13 +1,13 @@
 /** Hints are noted with the attempt, and never scored. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/read-kata.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { modeOf } from './mode.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
 import { mayOpenHint, mayWorkAt } from './policy.ts';
-import { takesWork } from './state.ts';
+import { takesWork } from '../../../records/attempt/state.ts';
 
 export const openHintSchema = z.object({
   attempt: z.uuid(),

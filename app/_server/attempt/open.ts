@@ -1,15 +1,16 @@
 /** How an attempt comes into being: asked for, or by itself with the first work that belongs to none. */
 import type { Kata } from '../../../content/kata.ts';
-import { readKataTexts } from '../../../content/read-kata.ts';
-import { closesAt, settleMs } from '../../../grader/contract/attempt.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import { closesAt, settleMs } from '../../../contract/attempt.ts';
 import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
+import { tell } from '../../../records/queue.ts';
 import { findExtraMinutes } from '../extra-time/find-extra-minutes.ts';
-import { enqueueDeadline, tell } from '../submission/queue.ts';
-import { contentHash } from './content-hash.ts';
+import { enqueueDeadline } from '../submission/queue.ts';
+import { contentHash } from '../../../records/attempt/content-hash.ts';
 import { lockNewest } from './current.ts';
-import { storedMode } from './mode.ts';
-import type { Mode } from './mode.ts';
-import { deadlineOf, takesWork } from './state.ts';
+import { storedMode } from '../../../records/attempt/mode.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
+import { deadlineOf, takesWork } from '../../../records/attempt/state.ts';
 
 export interface Opening {
   accountId: string;

@@ -1,9 +1,9 @@
 /** Who may do and see what around an attempt. Plain functions of plain values; every action and query asks them. */
 import type { Kata } from '../../../content/kata.ts';
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied } from '../decision.ts';
-import type { Decision } from '../decision.ts';
-import type { Mode } from './mode.ts';
+import { allowed, denied } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
 
 /** Saving, handing in and opening hints are the learner's own. */
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>

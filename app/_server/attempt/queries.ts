@@ -1,8 +1,8 @@
 /** What pages ask about attempts. What one may not see is as unknown as what does not exist, and so is what an attempt from memory hides. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/read-kata.ts';
-import type { KataTexts } from '../../../content/read-kata.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -10,7 +10,7 @@ import { attemptDetail, detailIncludes } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
 import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeKataTexts, maySeeOldWork } from './policy.ts';
-import { takesWork } from './state.ts';
+import { takesWork } from '../../../records/attempt/state.ts';
 import { selectWork } from './work.ts';
 import type { Work } from './work.ts';
 

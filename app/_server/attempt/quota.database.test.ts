@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { handInExplanation } from '../review/hand-in-again.ts';
 import { saveLeisureDraft } from '../review/leisure-drafts.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, deadlineAt, kata, started, startedAt } from '../testing/sitting.ts';
+import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
 import { saveDraft } from './drafts.ts';
 import { end } from './end.ts';
 import { listDrafts, selectOptionalDraft } from './history.ts';

@@ -1,5 +1,5 @@
 /** What saving a draft comes to. */
-import type { DraftAnswer } from '../../../grader/contract/draft.ts';
+import type { DraftAnswer } from '../../../contract/draft.ts';
 
 type Reason = 'malformed' | 'unknown' | 'not-open' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';
 export type Refused = { kind: 'refused'; because: Reason; message: string };

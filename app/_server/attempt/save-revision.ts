@@ -1,19 +1,20 @@
 /** The next revision of an attempt's draft, written while the attempt's row is locked: whoever saves at the same moment waits, and then sees it. */
 import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/read-kata.ts';
-import { arrivedInTime } from '../../../grader/contract/attempt.ts';
-import type { DraftSave } from '../../../grader/contract/draft.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import { arrivedInTime } from '../../../contract/attempt.ts';
+import type { DraftSave } from '../../../contract/draft.ts';
+import { languageSchema } from '../../../contract/languages.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
 import type { Attempt, Draft, Prisma } from '../../../prisma/generated/client.ts';
-import { tell } from '../submission/queue.ts';
+import { tell } from '../../../records/queue.ts';
 import { keptPerMinute, mergedUnsavedMs, replaces, type Surroundings } from './merging.ts';
-import { endOf, modeOf } from './mode.ts';
-import { mayHaveArrivedAtOnce } from './pasted-percent.ts';
+import { endOf, modeOf } from '../../../records/attempt/mode.ts';
+import { mayHaveArrivedAtOnce } from '../../../records/attempt/pasted-percent.ts';
 import { admitDraft } from './quota.ts';
 import type { SaveOutcome } from './save-outcome.ts';
-import { takesWork } from './state.ts';
-import { decodeProse, decodeText, sameBytes } from './text.ts';
-import { untouched } from './untouched.ts';
+import { takesWork } from '../../../records/attempt/state.ts';
+import { decodeProse, sameBytes } from '../../../records/attempt/stored-prose.ts';
+import { untouched } from '../../../records/attempt/untouched.ts';
 
 type Transaction = Prisma.TransactionClient;
 

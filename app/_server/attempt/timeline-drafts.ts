@@ -1,11 +1,11 @@
 /** How much each draft of an attempt changed. Sources are read a few at a time: those of a long attempt, all at once, may be tens of megabytes. */
 import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/read-kata.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { modeOf } from './mode.ts';
-import { decodeText } from './text.ts';
-import { untouched } from './untouched.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import { untouched } from '../../../records/attempt/untouched.ts';
 import { selectWork } from './work.ts';
 
 /** In lines. */

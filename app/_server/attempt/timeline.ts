@@ -1,9 +1,9 @@
 /** What happened in one attempt, in the order in which it happened. */
 import { findKata } from '../../../content/catalogue.ts';
-import { countWords } from '../../../content/prose.ts';
-import type { Language } from '../../../grader/contract/request.ts';
+import { countWords } from '../../../content/prose/prose.ts';
+import { type Language } from '../../../contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { listWritings } from '../review/queries.ts';
 import type { WritingRow } from '../review/queries.ts';
@@ -11,13 +11,13 @@ import { listSubmissions } from '../submission/queries.ts';
 import type { SubmissionRow } from '../submission/queries.ts';
 import { minutesGranted } from './detail.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from './mode.ts';
-import type { End, Mode } from './mode.ts';
-import { attemptState, inTime, usedMs } from './state.ts';
-import type { AttemptState } from './state.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import type { End, Mode } from '../../../records/attempt/mode.ts';
+import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
+import type { AttemptState } from '../../../records/attempt/state.ts';
 import { measureDrafts } from './timeline-drafts.ts';
 import type { Measure } from './timeline-drafts.ts';
-import { decodeProse } from './text.ts';
+import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 
 export type TimelineEvent = { at: Date } & (
   | { kind: 'started' }

@@ -1,11 +1,12 @@
 /** What the server has of a text that a browser kept and never saw saved: the very same, or else what the attempt ended with. */
 import { z } from 'zod';
-import { draftLimitBytes, proseSchema, sameProse } from '../../../grader/contract/draft.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
+import { draftLimitBytes, proseSchema, sameProse } from '../../../contract/draft.ts';
+import type { Prose } from '../../../contract/draft.ts';
+import { encodeText, decodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { decodeProse, decodeText, encodeText } from './text.ts';
+import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 
 const copySchema = z.object({
   attempt: z.uuid(),

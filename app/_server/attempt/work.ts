@@ -1,13 +1,14 @@
 /** What an editor that has nothing of its own opens with. */
 import type { Kata } from '../../../content/kata.ts';
-import type { KataTexts } from '../../../content/read-kata.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
-import type { Language } from '../../../grader/contract/request.ts';
+import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { Prose } from '../../../contract/draft.ts';
+import { type Language } from '../../../contract/languages.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
-import type { Mode } from './mode.ts';
-import { decodeProse, decodeText } from './text.ts';
-import { untouched } from './untouched.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
+import { decodeProse } from '../../../records/attempt/stored-prose.ts';
+import { untouched } from '../../../records/attempt/untouched.ts';
 
 export type Work = {
   /** The one that was written last; null where the kata is prose. */

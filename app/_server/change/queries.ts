@@ -7,8 +7,8 @@ import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import type { ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { changeDetails } from './changes.ts';
-import type { ChangeKind, ChangeOf } from './changes.ts';
+import { changeDetails } from '../../../records/change/changes.ts';
+import type { ChangeKind, ChangeOf } from '../../../records/change/changes.ts';
 
 export type ChangeRow = ChangeOf & {
   id: string;

@@ -1,6 +1,6 @@
 /** What learners agreed to show the instructors of their cohorts, and how they agree to more. */
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { isOfCohort } from '../review/policy.ts';
 import type { CohortDone } from './cohorts.ts';

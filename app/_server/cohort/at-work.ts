@@ -1,11 +1,11 @@
 /** Which learners of a cohort have an attempt open now, so that whoever instructs them can give them time. */
 import { cache } from 'react';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { modeOf } from '../attempt/mode.ts';
-import type { Mode } from '../attempt/mode.ts';
-import { isAtWork } from '../attempt/state.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
+import { isAtWork } from '../../../records/attempt/state.ts';
 import { selectOptionalCohort } from './queries.ts';
 
 export type AtWork = {

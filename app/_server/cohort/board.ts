@@ -1,6 +1,6 @@
 /** What an instructor sees of a cohort at a glance, as plain values that a page can hand to the browser. */
-import type { RequirementState } from '../../../content/standing.ts';
-import type { StuckWords } from '../../../content/stuck-words.ts';
+import type { RequirementState } from '../../../content/standing/standing.ts';
+import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
 
 /** A learner against one requirement. */
 export interface BoardCell {

@@ -1,11 +1,11 @@
 /** Making cohorts, naming them, their join codes and putting them away. Who is in them: members.ts. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../change/keep-change.ts';
-import { now } from '../clock.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { tell } from '../submission/queue.ts';
-import { newJoinCode } from './join-code.ts';
+import { newJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
 import { roleIn } from './role-in.ts';
 

@@ -3,7 +3,7 @@ import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
-import { readJoinCode } from './join-code.ts';
+import { readJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayJoin } from './policy.ts';
 
 export type Joinable =

@@ -1,10 +1,10 @@
 /** Where each of many learners stands and what they are at, computed from their rows alone. */
-import { requirementsOf } from '../../../content/standard.ts';
-import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing-record.ts';
-import type { RequirementStanding } from '../../../content/standing.ts';
-import type { KataWork, LearnerWork, OpenAttempt } from '../../../content/stuck.ts';
-import { isAtWork, usedMs } from '../attempt/state.ts';
-import { now } from '../clock.ts';
+import { requirementsOf } from '../../../content/standing/standard.ts';
+import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
+import type { RequirementStanding } from '../../../content/standing/standing.ts';
+import type { KataWork, LearnerWork, OpenAttempt } from '../../../content/trouble/stuck.ts';
+import { isAtWork, usedMs } from '../../../records/attempt/state.ts';
+import { now } from '../../../records/clock.ts';
 import { readAnswered, readNewest, readPasses, readTries, readWritings, triesOf } from './learner-rows.ts';
 import type { NewestRow, PassRow, TriesRow, WritingRow } from './learner-rows.ts';
 

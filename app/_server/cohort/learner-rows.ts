@@ -2,8 +2,8 @@
  * What the database says about many learners at once: five queries whatever their number, no source, no trace, and of thousands of
  * submissions only what a cohort's page needs. Every query takes the ids of accounts, and asks no policy.
  */
-import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing-record.ts';
-import type { Try } from '../../../content/stuck.ts';
+import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
+import type { Try } from '../../../content/trouble/stuck.ts';
 import { database } from '../database.ts';
 
 /** Every judged submission of a learner at a kata, in one row. */

@@ -1,14 +1,14 @@
 /** What a learner did, as their instructors see it: a fixed number of queries, and one trace at most. */
-import { standingOf } from '../../../content/standard.ts';
-import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing-record.ts';
-import type { Standing } from '../../../content/standing.ts';
-import { stuckOn } from '../../../content/stuck.ts';
-import type { StuckWords } from '../../../content/stuck-words.ts';
-import { stuckWords } from '../../../content/stuck-words.ts';
+import { standingOf } from '../../../content/standing/standard.ts';
+import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
+import type { Standing } from '../../../content/standing/standing.ts';
+import { stuckOn } from '../../../content/trouble/stuck.ts';
+import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
+import { stuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { listRecords } from '../standing/records.ts';
 import type { LearnerPlace } from './learner.ts';
 import { readAround, readBroken } from './learner-around.ts';

@@ -1,7 +1,7 @@
 /** The page about one learner: who may open it, and that its figures are those of the records. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -1,13 +1,13 @@
 /** Who comes into a cohort and who goes. A membership is never deleted: what somebody did while they were in it stays reviewed. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../change/keep-change.ts';
-import { now } from '../clock.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { tell } from '../submission/queue.ts';
 import { refused } from './cohorts.ts';
 import type { CohortDone } from './cohorts.ts';
-import { readJoinCode } from './join-code.ts';
+import { readJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './role-in.ts';
 

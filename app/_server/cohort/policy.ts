@@ -1,7 +1,7 @@
 /** Who may do what with cohorts. Plain functions of plain values. */
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied } from '../decision.ts';
-import type { Decision } from '../decision.ts';
+import { allowed, denied } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 
 /** What somebody is in a cohort; null where they are not in it, or have left. */
 export type Role = 'learner' | 'instructor' | null;

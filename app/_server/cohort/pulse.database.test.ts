@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { grant } from '../attempt/grant.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, kata, started, startedAt, submitted } from '../testing/sitting.ts';
+import { after, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';
 import { joinCohort } from './members.ts';
 import { selectOptionalPulse } from './pulse.ts';

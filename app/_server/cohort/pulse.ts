@@ -1,7 +1,7 @@
 /** One short text for all that a cohort's page shows: as long as it stays the same, so does the page. */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { mayManageCohort } from './policy.ts';
 

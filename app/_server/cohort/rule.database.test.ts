@@ -1,9 +1,9 @@
 /** A rule's page counts what learners share, and its figures are those of their submissions. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
-import { medianOf } from '../../../content/broken-rules.ts';
+import { medianOf } from '../../../content/trouble/broken-rules.ts';
 import { vignettes } from '../../../content/spotting/vignettes.ts';
-import type { Violation } from '../../../grader/contract/verdict.ts';
+import type { Violation } from '../../../contract/verdict.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

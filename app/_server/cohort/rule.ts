@@ -1,9 +1,9 @@
 /** How a cohort fares with one rule, for those who manage it: who broke it and how often, and the shortest execution that breaks it. */
-import { brokenRulesOf } from '../../../content/broken-rules.ts';
+import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
-import { findRule, type RuleWords } from '../../../content/read-rules.ts';
-import { violationSchema, type Violation } from '../../../grader/contract/verdict.ts';
+import { findRule, type RuleWords } from '../../../content/kata-files/read-rules.ts';
+import { violationSchema, type Violation } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readTries, triesOf } from './learner-rows.ts';

@@ -1,10 +1,10 @@
 /** Every figure of the dashboard against a count made another way: the learner's own records, or the plain rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { standingOf } from '../../../content/standard.ts';
+import { standingOf } from '../../../content/standing/standard.ts';
 import { randomOf } from '../../../grader/sim/random.ts';
 import type { Prisma, Submission } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { listRecords } from '../standing/records.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

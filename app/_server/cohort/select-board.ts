@@ -1,15 +1,15 @@
 /** The dashboard of a cohort: a fixed number of queries, then plain functions. */
-import { isPasted } from '../../../content/arrival.ts';
-import { brokenRulesOf, medianOf } from '../../../content/broken-rules.ts';
+import { isPasted } from '../../../content/attempt/arrival.ts';
+import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
-import { standard } from '../../../content/standard.ts';
-import type { RequirementStanding, WhyNot } from '../../../content/standing.ts';
-import { stuckOn } from '../../../content/stuck.ts';
-import { stuckWords } from '../../../content/stuck-words.ts';
+import { standard } from '../../../content/standing/standard.ts';
+import type { RequirementStanding, WhyNot } from '../../../content/standing/standing.ts';
+import { stuckOn } from '../../../content/trouble/stuck.ts';
+import { stuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOwed } from '../assignment/next-date.ts';
 import { listDues } from '../assignment/list-dues.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { listAtWork } from './at-work.ts';
 import type { Board, BoardCell, BoardDue, BoardRow, BrokenRule, KataTimes } from './board.ts';
 import { listLearnerFacts } from './learner-facts.ts';

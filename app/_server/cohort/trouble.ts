@@ -1,10 +1,10 @@
 /** What a learner is stuck on, shown by one submission: the rule, the execution that breaks it, and the code that did. */
-import type { Stuck } from '../../../content/stuck.ts';
-import type { SubmissionRecord } from '../../../content/standing-record.ts';
-import { verdictSchema } from '../../../grader/contract/verdict.ts';
-import type { Counterexample, Verdict, Violation } from '../../../grader/contract/verdict.ts';
+import type { Stuck } from '../../../content/trouble/stuck.ts';
+import type { SubmissionRecord } from '../../../content/standing/standing-record.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
+import { verdictSchema } from '../../../contract/verdict.ts';
+import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
 import { database } from '../database.ts';
-import { decodeText } from '../attempt/text.ts';
 
 export interface FailedTry {
   kata: string;

@@ -1,4 +1,5 @@
 /** Server-sent events of one thing's state, from now until it is done. Every message is the whole state, so a missed one is never missed. */
+import { encodeText } from '../../../contract/text/codec.ts';
 import type { Listener } from './news.ts';
 import { holdStream } from './open-streams.ts';
 
@@ -44,7 +45,6 @@ export function eventStream<State>(watched: Watched<State>): Response {
 /** Feeds the stream until it is done, aborted or cancelled; the returned function ends it. */
 function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaultController<Uint8Array>): () => void {
   const { heartbeatMs = 15_000 } = watched;
-  const encoder = new TextEncoder();
   let id = watched.lastEventId ?? 0;
   let last: { state: State; text: string } | undefined;
   let phase: 'idle' | 'reading' | 'ended' = 'idle';
@@ -52,7 +52,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
   let wanted: Concern = 'no';
   let later: NodeJS.Timeout | undefined;
 
-  const send = (text: string): void => controller.enqueue(encoder.encode(text));
+  const send = (text: string): void => controller.enqueue(encodeText(text));
   const unsubscribe = watched.subscribe((news) => ask(watched.concern(news, last?.state ?? null)));
   const heartbeat = setInterval(() => {
     send(': still here\n\n');

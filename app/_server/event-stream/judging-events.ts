@@ -1,8 +1,8 @@
 /** The two event streams of the site: a submission's and a run's. */
 import { z } from 'zod';
-import { judgingKinds } from '../../../grader/contract/queue.ts';
-import type { JudgingJob } from '../../../grader/contract/queue.ts';
-import type { RunState, SubmissionState } from '../../../grader/contract/progress.ts';
+import { judgingKinds } from '../../../contract/queue.ts';
+import type { JudgingJob } from '../../../contract/queue.ts';
+import type { RunState, SubmissionState } from '../../../contract/progress.ts';
 import { currentActor, watchSession } from '../account/session.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { type Hiding, maySeeOldWork } from '../attempt/policy.ts';

@@ -1,6 +1,6 @@
 /** News of what workers, and other site processes, have changed: one LISTEN connection for the whole process, fanned out in memory. */
-import { judgingChannel, newsSchema } from '../../../grader/contract/queue.ts';
-import type { PieceOfNews } from '../../../grader/contract/queue.ts';
+import { judgingChannel, newsSchema } from '../../../contract/queue.ts';
+import type { PieceOfNews } from '../../../contract/queue.ts';
 import { Connection } from '../../../prisma/connection.ts';
 
 /** `null`: something may have been missed, read everything again. */

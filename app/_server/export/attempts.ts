@@ -1,6 +1,6 @@
 /** Every attempt, with what came of it. */
-import type { AttemptRecord } from '../../../content/standing-record.ts';
-import { inTime, usedMs } from '../attempt/state.ts';
+import type { AttemptRecord } from '../../../content/standing/standing-record.ts';
+import { inTime, usedMs } from '../../../records/attempt/state.ts';
 import { database } from '../database.ts';
 import { secondsOf } from './table.ts';
 import type { Table } from './table.ts';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import Papa from 'papaparse';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { standard } from '../../../content/standard.ts';
-import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
+import { standard } from '../../../content/standing/standard.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalBoard } from '../cohort/select-board.ts';

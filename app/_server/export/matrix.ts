@@ -1,6 +1,6 @@
 /** The cohort's matrix: one row for each learner, with five columns for each requirement of the standard. */
-import { standard } from '../../../content/standard.ts';
-import { now } from '../clock.ts';
+import { standard } from '../../../content/standing/standard.ts';
+import { now } from '../../../records/clock.ts';
 import type { BoardCell, BoardRow } from '../cohort/board.ts';
 import { listLearnerFacts } from '../cohort/learner-facts.ts';
 import { boardOf } from '../cohort/select-board.ts';

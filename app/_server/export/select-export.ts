@@ -1,4 +1,5 @@
 /** A cohort's records as a file, for those who manage it. */
+import { encodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { attempts } from './attempts.ts';
@@ -38,12 +39,11 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
 
 /** Asks for the next piece once there is room for it, and stops when the reader has gone. */
 function streamOf(text: AsyncGenerator<string>): ExportedFile['body'] {
-  const encoder = new TextEncoder();
   return new ReadableStream({
     async pull(controller) {
       const { done, value } = await text.next();
       if (done) controller.close();
-      else controller.enqueue(encoder.encode(value));
+      else controller.enqueue(encodeText(value));
     },
     async cancel() {
       await text.return(undefined);

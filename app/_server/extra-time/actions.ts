@@ -1,8 +1,8 @@
 'use server';
 /** The form of a learner's extra time. It goes parse → actor → policy → do (form-action.ts). */
-import type { FormState } from '../account/form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
-import { allowed } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 

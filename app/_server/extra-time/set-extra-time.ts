@@ -1,7 +1,7 @@
 /** Extra time in advance. What it comes to is granted to each attempt as it starts (attempt/open.ts), beside the minutes that are granted live. */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../change/keep-change.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';

@@ -6,7 +6,7 @@ import {
   backupStatusSchema,
   strayStatusFile,
   type BackupStatus,
-} from '../../../grader/contract/backup-status.ts';
+} from '../../../contract/backup-status.ts';
 import { withPatience } from '../../../prisma/patience.ts';
 import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 

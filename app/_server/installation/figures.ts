@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { withPatience } from '../../../prisma/patience.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { isDatabaseBuiltIn } from '../settings.ts';
 import { readBackup, type Backup } from './backup.ts';

@@ -1,6 +1,6 @@
 /** Who may read /metrics: whoever has the token if one is set, and otherwise this machine. */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { fromThisMachineHeader } from '../../../grader/contract/site-process.ts';
+import { fromThisMachineHeader } from '../../../contract/site-process.ts';
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 

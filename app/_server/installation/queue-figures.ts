@@ -1,6 +1,6 @@
 /** What waits for the judge, and what it has spent its time on. Ages are by the database's clock, the same for all machines. */
-import { judgingQueue } from '../../../grader/contract/queue.ts';
-import { budgetMs } from '../../../grader/contract/turns.ts';
+import { judgingQueue } from '../../../contract/queue.ts';
+import { budgetMs } from '../../../contract/turns.ts';
 import { database } from '../database.ts';
 
 export interface Queue {

@@ -6,10 +6,10 @@ import { fieldLimits } from '../../../content/katas/outage-postmortem/structure.
 import { currentActor } from '../account/session.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { type Done, removeText, undoText } from './keep-text.ts';
+import { type Done, removeText, undoText } from '../../../records/publication/keep-text.ts';
 import { mayManagePublications, signedOutMessage } from './policy.ts';
 import { verbatimOf } from './queries.ts';
-import { type Refused, refused } from './reading/report.ts';
+import { type Refused, refused } from '../../../records/publication/reading/report.ts';
 
 const quotationSchema = z.object({
   incident: z.string().max(fieldLimits.incident),

@@ -1,11 +1,12 @@
 /** What pages ask about publishers' texts. Only operators may read the texts themselves. */
 import { compareQuotation, type Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 import { findIncident, incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import type { WritingDetail } from '../review/queries.ts';
 import { mayManagePublications } from './policy.ts';
-import { selectOptionalText, type StoredText } from './stored-text.ts';
+import { selectOptionalText, type StoredText } from '../../../records/publication/stored-text.ts';
 
 export type PublicationRow = {
   incident: string;
@@ -64,7 +65,7 @@ export async function selectReportLengths(): Promise<Map<string, number | null>>
 /** Whether a line stands in the publisher's text as it is stored now. */
 export async function verbatimOf(incident: string, quotation: string): Promise<Verbatim> {
   const row = await database().publisherText.findUnique({ where: { incident }, select: { text: true } });
-  return compareQuotation(quotation, row === null ? undefined : new TextDecoder().decode(row.text));
+  return compareQuotation(quotation, row === null ? undefined : decodeText(row.text));
 }
 
 /**

@@ -4,10 +4,10 @@ import type { Actor } from '../account/actor.ts';
 import { boundedBytes } from '../bounded-body.ts';
 import { database } from '../database.ts';
 import { isSameOrigin } from '../same-origin.ts';
-import { type Done, type Doubted, keepText } from './keep-text.ts';
+import { type Done, type Doubted, keepText } from '../../../records/publication/keep-text.ts';
 import { mayManagePublications, signedOutMessage } from './policy.ts';
-import { readApart } from './reading/read-apart.ts';
-import { fileLimitBytes, fileTooLarge, type Refused, refused } from './reading/report.ts';
+import { readApart } from '../../../records/publication/reading/read-apart.ts';
+import { fileLimitBytes, fileTooLarge, type Refused, refused } from '../../../records/publication/reading/report.ts';
 
 export type Uploaded = Done | Doubted | Refused;
 

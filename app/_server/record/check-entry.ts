@@ -1,6 +1,6 @@
 /** Whether what a record of completion says is in the records still. Pure. */
-import { isGivenUp } from '../../../content/evidence.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../content/standing-record.ts';
+import { isGivenUp } from '../../../content/standing/evidence.ts';
+import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
 export type EntryCheck =

@@ -1,7 +1,7 @@
 /** Makes a learner's record of completion, and withdraws it. */
 import { randomBytes } from 'node:crypto';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';

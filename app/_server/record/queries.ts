@@ -1,5 +1,5 @@
 /** Records of completion, for their owners and for whoever has the link. */
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { listRecords } from '../standing/records.ts';

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { requiredKatas } from '../../../content/required-katas.ts';
+import { requiredKatas } from '../../../content/standing/required-katas.ts';
+import { encodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { database } from '../database.ts';
-import { encodeText } from '../review/texts.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { makeRecord, withdrawRecord } from './make-record.ts';
 import { selectOwnRecord, selectSharedRecord } from './queries.ts';
@@ -48,7 +48,7 @@ async function complete(actor: Actor) {
   await pass('logical-clocks', 2, 'from_memory');
   await pass('raft-election', 1, 'timed');
   const attemptId = await pass('idempotent-payments', 1, 'timed');
-  const argument = encodeText({ kind: 'argument', argument: 'word '.repeat(60) });
+  const argument = encodeWriting({ kind: 'argument', argument: 'word '.repeat(60) });
   await write({ kind: 'argument', kata: 'idempotent-payments', attemptId, text: argument, words: 60 });
   for (const [index, incident] of ['roblox-2021-10-28', 'github-2018-10-21'].entries()) {
     const analysis = { incident, answers, quotation: 'A line.', concepts: [] };
@@ -58,7 +58,7 @@ async function complete(actor: Actor) {
   }
   const sentences: string[] = [];
   for (const slug of requiredKatas) {
-    const text = encodeText({ kind: 'explanation', sentence: `What ${slug} comes down to.` });
+    const text = encodeWriting({ kind: 'explanation', sentence: `What ${slug} comes down to.` });
     sentences.push(await write({ kind: 'explanation', kata: slug, text, words: 5 }));
   }
   return { sentences };
@@ -99,7 +99,7 @@ it('says which entry is no longer as it was, and which is gone', async () => {
     const all = shared.record.requirements.flatMap(({ entries }) => entries.map(({ check }) => check));
     return { holds: shared.record.holds, not: all.filter((check) => check !== 'holds') };
   };
-  const text = encodeText({ kind: 'explanation', sentence: 'Something else.' });
+  const text = encodeWriting({ kind: 'explanation', sentence: 'Something else.' });
   await database().writing.update({ where: { id: sentences[0] }, data: { text } });
   expect(await checks()).toEqual({ holds: false, not: ['differs'] });
   await database().review.deleteMany({ where: { writingId: sentences[0] } });

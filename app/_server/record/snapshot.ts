@@ -6,8 +6,8 @@ import type {
   Evidence,
   RequirementStanding,
   Standing,
-} from '../../../content/standing.ts';
-import type { WritingRecord } from '../../../content/standing-record.ts';
+} from '../../../content/standing/standing.ts';
+import type { WritingRecord } from '../../../content/standing/standing-record.ts';
 
 const mode = z.enum(['timed', 'from-memory', 'practice']);
 

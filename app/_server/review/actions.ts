@@ -1,7 +1,7 @@
 'use server';
 /** What the pages of prose ask for. Refusals are values, so that nothing somebody wrote is lost to a redirect. */
 import { currentActor } from '../account/session.ts';
-import type { WritingHandedIn } from './hand-in.ts';
+import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import type { Reviewed } from './record-review.ts';

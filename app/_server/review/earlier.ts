@@ -1,4 +1,5 @@
 /** What a version that answers a return is an answer to. */
+import { decodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -6,8 +7,7 @@ import { maySeeWriting } from './policy.ts';
 import { detailsOf, withReviews } from './queries.ts';
 import type { ReviewDetail, WritingDetail } from './queries.ts';
 import { standpointOf } from './standpoint.ts';
-import { decodeText } from './texts.ts';
-import type { WritingText } from './texts.ts';
+import type { WritingText } from '../../../records/writing/texts.ts';
 
 export type EarlierVersion = { id: string; createdAt: Date; text: WritingText; reviews: ReviewDetail[] };
 
@@ -30,7 +30,7 @@ export async function listEarlierVersions(actor: Actor, { id }: Pick<WritingDeta
   return rows.map((row) => ({
     id: row.id,
     createdAt: row.createdAt,
-    text: decodeText(row.kind, row.text),
+    text: decodeWriting(row.kind, row.text),
     reviews: detailsOf(row),
   }));
 }

@@ -1,5 +1,5 @@
 /** What the page of a kata's explanation shows: what was handed in before, and the text that may be written now. */
-import type { DraftAnswer, LeisureText } from '../../../grader/contract/draft.ts';
+import type { DraftAnswer, LeisureText } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeKataTexts } from '../attempt/policy.ts';

@@ -1,15 +1,15 @@
 /** What is handed in outside a sitting: an explanation, which is written at leisure, and the answer to a return. */
 import { z } from 'zod';
-import { findExplanationTask } from '../../../content/explanations.ts';
+import { findExplanationTask } from '../../../content/prose/explanations.ts';
+import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { handInRefusal } from '../attempt/quota.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
-import { tell } from '../submission/queue.ts';
-import { handInWriting } from './hand-in.ts';
-import type { WritingHandedIn } from './hand-in.ts';
+import { handInWriting } from '../../../records/writing/hand-in.ts';
+import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
 import { dropLeisureDraft, leisureRevision, revisionField } from './leisure-drafts.ts';
 import { explanationOf, nextText, selectLatest } from './leisure.ts';
 import type { About } from './leisure.ts';

@@ -1,7 +1,7 @@
 /** Reviews and self-assessments that are not sent yet, on a database of their own. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { leisureName, type LeisureText, type Prose } from '../../../grader/contract/draft.ts';
+import { leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';

@@ -1,6 +1,6 @@
 /** A review or a self-assessment that is not sent yet: which text it is, for whom, and whether it still takes work. */
-import { leisureName } from '../../../grader/contract/draft.ts';
-import type { LeisureText } from '../../../grader/contract/draft.ts';
+import { leisureName } from '../../../contract/draft.ts';
+import type { LeisureText } from '../../../contract/draft.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectLatest } from './leisure.ts';

@@ -1,7 +1,7 @@
 /** Drafts of what is written outside an attempt, on a database of their own. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { draftSchema, leisureName, type LeisureText, type Prose } from '../../../grader/contract/draft.ts';
+import { draftSchema, leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { saveDraft } from '../attempt/drafts.ts';
 import { database } from '../database.ts';

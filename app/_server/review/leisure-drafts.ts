@@ -1,7 +1,7 @@
 /** Drafts of what is written outside an attempt: saved as those of attempts are, one row for each text, gone once it is handed in or sent. */
 import { z } from 'zod';
-import { leisureName, leisureSaveSchema } from '../../../grader/contract/draft.ts';
-import type { DraftAnswer, LeisureText } from '../../../grader/contract/draft.ts';
+import { leisureName, leisureSaveSchema } from '../../../contract/draft.ts';
+import type { DraftAnswer, LeisureText } from '../../../contract/draft.ts';
 import type { LeisureDraft, Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { refusalOf } from '../attempt/drafts.ts';
@@ -10,11 +10,11 @@ import { maySeeKataTexts } from '../attempt/policy.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { admitDraft } from '../attempt/quota.ts';
 import type { SaveOutcome } from '../attempt/save-outcome.ts';
-import { decodeProse, encodeProse, sameBytes } from '../attempt/text.ts';
-import { now } from '../clock.ts';
+import { decodeProse, encodeProse, sameBytes } from '../../../records/attempt/stored-prose.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { allowed } from '../decision.ts';
-import type { Decision } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 import { selectJudgementState } from './judgement.ts';
 import { selectProseState } from './leisure.ts';
 import type { LeisureState } from './leisure.ts';

@@ -1,6 +1,6 @@
 /** /api/drafts/leisure/[kind]/[of] as HTTP has it: PUT saves the draft of what is written outside an attempt, GET is for an editor that opens, or follows another one. */
-import { leisureTextSchema } from '../../../grader/contract/draft.ts';
-import type { LeisureText } from '../../../grader/contract/draft.ts';
+import { leisureTextSchema } from '../../../contract/draft.ts';
+import type { LeisureText } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { answerSave } from '../attempt/draft-request.ts';
 import { plain } from '../event-stream/stream-request.ts';

@@ -1,11 +1,11 @@
 /** Prose that is written outside an attempt, at leisure: an explanation, or the answer to a return. Which text it is, and whether it still takes work. */
-import { findExplanationTask } from '../../../content/explanations.ts';
-import { leisureName } from '../../../grader/contract/draft.ts';
-import type { LeisureText } from '../../../grader/contract/draft.ts';
+import { findExplanationTask } from '../../../content/prose/explanations.ts';
+import { leisureName } from '../../../contract/draft.ts';
+import type { LeisureText } from '../../../contract/draft.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { writingState } from './state.ts';
 import type { WritingState } from './state.ts';
-import type { WritingKind } from './texts.ts';
+import type { WritingKind } from '../../../records/writing/texts.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -1,7 +1,7 @@
 /** Who may judge prose, and who may see what it is judged by. Plain functions of plain values. */
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied } from '../decision.ts';
-import type { Decision } from '../decision.ts';
+import { allowed, denied } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 import type { WritingState } from './state.ts';
 
 /** How the one who asks stands to the writer of a text. */

@@ -1,20 +1,20 @@
 /** What pages ask about prose and its reviews. What one may not see is as unknown as what does not exist. */
 import { z } from 'zod';
-import type { Marks, Rubric } from '../../../content/rubric.ts';
-import { marksSchema } from '../../../content/rubric.ts';
+import type { Marks, Rubric } from '../../../content/prose/rubric.ts';
+import { marksSchema } from '../../../content/prose/rubric.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { decodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
-import { rubricOf } from './rubric-of.ts';
+import { rubricOf } from '../../../records/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
 import { writingState } from './state.ts';
 import type { ReviewRecord, WritingState } from './state.ts';
-import { decodeText } from './texts.ts';
-import type { WritingKind, WritingText } from './texts.ts';
+import type { WritingKind, WritingText } from '../../../records/writing/texts.ts';
 
 /** A remark stands beside a line of the rubric, or beside the whole (`''`). */
 export const remarksSchema = z
@@ -121,7 +121,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     state,
     own: row.accountId === actor.id,
     writer: row.account.name,
-    text: decodeText(row.kind, row.text),
+    text: decodeWriting(row.kind, row.text),
     used: attempt && {
       ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
       limitMs: attempt.limitSeconds === null ? null : attempt.limitSeconds * 1000,

@@ -1,16 +1,16 @@
 /** How a judgement is recorded. One at a time per writing, and never over one that its author had not seen. */
 import { z } from 'zod';
-import { assess, marksSchema } from '../../../content/rubric.ts';
+import { assess, marksSchema } from '../../../content/prose/rubric.ts';
+import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../change/keep-change.ts';
-import { now } from '../clock.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { tell } from '../submission/queue.ts';
 import { nextReview } from './judgement.ts';
 import { dropLeisureDraft, leisureRevision, revisionField } from './leisure-drafts.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { remarksSchema } from './queries.ts';
-import { rubricOf } from './rubric-of.ts';
+import { rubricOf } from '../../../records/writing/rubric-of.ts';
 import { cohortBetween, standpointOf } from './standpoint.ts';
 import { writingState } from './state.ts';
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { encodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
@@ -9,7 +10,6 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { handInExplanation } from './hand-in-again.ts';
 import { listWaiting, selectOptionalWriting } from './queries.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
-import { encodeText } from './texts.ts';
 
 withServerDatabase();
 
@@ -103,7 +103,10 @@ describe('the key of an analysis', () => {
   const incident = 'roblox-2021-10-28';
   const analysed = async (accountId: string): Promise<string> => {
     const answers = Array<string>(6).fill('An answer.') as [string, string, string, string, string, string];
-    const text = encodeText({ kind: 'analysis', analysis: { incident, answers, quotation: 'A line.', concepts: [] } });
+    const text = encodeWriting({
+      kind: 'analysis',
+      analysis: { incident, answers, quotation: 'A line.', concepts: [] },
+    });
     const about = { kind: 'analysis', kata: 'outage-postmortem', incident, words: 600, complete: true } as const;
     const { id } = await database().writing.create({ data: { ...about, accountId, text, createdAt: minute(2) } });
     return id;

@@ -4,7 +4,7 @@ import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { isOfCohort } from './policy.ts';
 import type { Standpoint } from './policy.ts';
-import type { WritingKind } from './texts.ts';
+import type { WritingKind } from '../../../records/writing/texts.ts';
 
 /** What a text is about, by whom, and since when. */
 type Judged = {

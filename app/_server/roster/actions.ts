@@ -1,11 +1,11 @@
 'use server';
 /** What the page of a cohort's people asks for. */
 import { z } from 'zod';
-import type { FormState } from '../account/form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { currentActor, requireActor } from '../account/session.ts';
 import type { Actor } from '../account/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { allowed, denied } from '../decision.ts';
+import { allowed, denied } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
 import { correctInvitation } from './correct-invitation.ts';

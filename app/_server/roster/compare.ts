@@ -1,5 +1,5 @@
 /** Who of a roster a cohort knows already: for the preview, and for the import itself. */
-import { plainEmail } from '../account/email-address.ts';
+import { plainEmail } from '../../../records/account/email-address.ts';
 import type { Person } from './person.ts';
 import type { RosterRow } from './row.ts';
 

@@ -1,7 +1,7 @@
 /** Mends a name or an address that was mistyped, for one person. Their link stays as it is. */
-import { plainEmail } from '../account/email-address.ts';
+import { plainEmail } from '../../../records/account/email-address.ts';
 import { nameSchema } from '../account/fields.ts';
-import { keepChange } from '../change/keep-change.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { isOpen } from './invitation.ts';

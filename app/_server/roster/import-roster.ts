@@ -1,13 +1,13 @@
 /** A roster becomes invitations, all of them or none. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { plainEmail } from '../account/email-address.ts';
+import { plainEmail } from '../../../records/account/email-address.ts';
+import { tell } from '../../../records/queue.ts';
 import { nameSchema } from '../account/fields.ts';
-import { keepChange } from '../change/keep-change.ts';
-import { now } from '../clock.ts';
-import { newJoinCode } from '../cohort/join-code.ts';
-import { personalLength } from '../cohort/typed-code.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { now } from '../../../records/clock.ts';
+import { newJoinCode } from '../../../records/cohort/join-code.ts';
+import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
-import { tell } from '../submission/queue.ts';
 import { compareRoster } from './compare.ts';
 import { nameFromAddress } from './name-from-address.ts';
 import type { Person } from './person.ts';

@@ -1,7 +1,7 @@
 /** Single invitations, as their cohort's instructors change them. */
-import { keepChange } from '../change/keep-change.ts';
-import { newJoinCode } from '../cohort/join-code.ts';
-import { personalLength } from '../cohort/typed-code.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { newJoinCode } from '../../../records/cohort/join-code.ts';
+import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
 
 export interface Invitation {

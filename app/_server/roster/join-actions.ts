@@ -3,10 +3,10 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema, newPasswordSchema } from '../account/fields.ts';
-import type { FormState } from '../account/form-state.ts';
+import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import { anybody } from '../account/visitor.ts';
-import { allowed } from '../decision.ts';
+import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
 import { inWords } from '../limit/in-words.ts';

@@ -1,7 +1,7 @@
 /** What the link of an invitation opens, told before anybody joins. */
 import type { Actor } from '../account/actor.ts';
-import { readJoinCode } from '../cohort/join-code.ts';
-import { personalLength } from '../cohort/typed-code.ts';
+import { readJoinCode } from '../../../records/cohort/join-code.ts';
+import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';

@@ -1,7 +1,7 @@
 /** Whom a link of an invitation lets in. */
 import type { Role } from '../cohort/policy.ts';
-import { allowed, denied } from '../decision.ts';
-import type { Decision } from '../decision.ts';
+import { allowed, denied } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 
 /** `invitation`: null where the link has no such code. `role`: of who is signed in, in its cohort. */
 export function mayAccept(invitation: { used: boolean; archived: boolean } | null, role: Role): Decision {

@@ -1,5 +1,5 @@
 /** What keeps a row from being imported: shown by the browser while it is mended, and asked again by the server. */
-import { plainEmail } from '../account/email-address.ts';
+import { plainEmail } from '../../../records/account/email-address.ts';
 import { emailSchema, nameSchema } from '../account/fields.ts';
 import type { RosterRow } from './row.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AttemptRecord, SubmissionRecord } from '../../../content/standing-record.ts';
+import type { AttemptRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
 import { afterDeadline, attempt, submission } from '../../../content/testing/standing-records.ts';
 import { accessToSolutions } from './policy.ts';
 

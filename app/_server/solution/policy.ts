@@ -1,6 +1,6 @@
 /** Who may see a kata's own solutions. The rule has no exception for instructors or operators. */
-import { isGivenUp } from '../../../content/evidence.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../content/standing-record.ts';
+import { isGivenUp } from '../../../content/standing/evidence.ts';
+import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
 
 export type SolutionAccess =
   /** `pass`: the latest one. */

@@ -3,9 +3,9 @@ import type { Kata } from '../../../content/kata.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectRecords } from '../standing/queries.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
-import { readSolutions, type KataSolution } from './read-solutions.ts';
+import { readSolutions, type KataSolution } from '../../../content/solution-files/read-solutions.ts';
 
-export type { KataSolution } from './read-solutions.ts';
+export type { KataSolution } from '../../../content/solution-files/read-solutions.ts';
 
 export type RefusedSolutions = Exclude<SolutionAccess, { kind: 'shown' }>;
 export type SeenSolutions = (SolutionAccess & { kind: 'shown'; solutions: KataSolution[] }) | RefusedSolutions;

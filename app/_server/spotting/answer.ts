@@ -5,7 +5,7 @@ import { judgeSpotting } from '../../../content/spotting/judge-spotting.ts';
 import { nextReturn, nextVignettes, type SpottingAnswer } from '../../../content/spotting/next-vignettes.ts';
 import type { Vignette } from '../../../content/spotting/vignette.ts';
 import { findVignette } from '../../../content/spotting/vignettes.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';

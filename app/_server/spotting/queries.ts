@@ -9,7 +9,7 @@ import {
   nextVignettes,
 } from '../../../content/spotting/next-vignettes.ts';
 import { vignetteFor, type VignetteQuestion } from '../../../content/spotting/vignettes.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 
 export type { VignetteQuestion } from '../../../content/spotting/vignettes.ts';

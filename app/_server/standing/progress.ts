@@ -1,12 +1,12 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their cohorts' dates. */
 import type { Kata } from '../../../content/kata.ts';
-import { nextBestStep } from '../../../content/next-best-step.ts';
-import { standingOf } from '../../../content/standard.ts';
-import type { NextBestStep, RequirementStanding, Standing } from '../../../content/standing.ts';
+import { nextBestStep } from '../../../content/standing/next-best-step.ts';
+import { standingOf } from '../../../content/standing/standard.ts';
+import type { NextBestStep, RequirementStanding, Standing } from '../../../content/standing/standing.ts';
 import type { Actor } from '../account/actor.ts';
 import { inOrderOfDates, isOwed, type NextDate } from '../assignment/next-date.ts';
 import { selectNextDates } from '../assignment/select-next-dates.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
 import { selectRecords } from './queries.ts';
 import type { LearnerRecords } from './records.ts';

@@ -1,6 +1,6 @@
 /** Where learners stand: never stored, computed anew from their records. */
-import { standingOf } from '../../../content/standard.ts';
-import type { Standing } from '../../../content/standing.ts';
+import { standingOf } from '../../../content/standing/standard.ts';
+import type { Standing } from '../../../content/standing/standing.ts';
 import { listRecords } from './records.ts';
 import type { LearnerRecords } from './records.ts';
 

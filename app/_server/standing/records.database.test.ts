@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { allOpen } from '../../../content/testing/standing-records.ts';
-import { standingOf } from '../../../content/standard.ts';
-import { graceMs } from '../../../grader/contract/attempt.ts';
-import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { standingOf } from '../../../content/standing/standard.ts';
+import { graceMs } from '../../../contract/attempt.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { encodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { encodeText } from '../review/texts.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listRecords } from './records.ts';
 import { selectRecords, selectStanding } from './queries.ts';
@@ -71,7 +71,7 @@ const explain = (actor: Actor, more: Partial<Prisma.WritingUncheckedCreateInput>
       accountId: actor.id,
       kind: 'explanation',
       kata: 'logical-clocks',
-      text: encodeText({ kind: 'explanation', sentence: 'Take the larger counter, then count the event.' }),
+      text: encodeWriting({ kind: 'explanation', sentence: 'Take the larger counter, then count the event.' }),
       words: 8,
       complete: true,
       createdAt: later(60),
@@ -234,7 +234,7 @@ describe('prose', () => {
     const attempt = await sit(actor, { kata: 'idempotent-payments', deadlineAt: later(30) });
     await handIn(actor, attempt, later(25));
     expect((await selectStanding(actor)).requirements[2]).toMatchObject({ state: 'partly' });
-    const text = encodeText({ kind: 'argument', argument: 'word '.repeat(50) });
+    const text = encodeWriting({ kind: 'argument', argument: 'word '.repeat(50) });
     const about = { kind: 'argument', kata: attempt.kata, attemptId: attempt.id, text, words: 50 } as const;
     await explain(actor, { ...about, createdAt: later(28) });
     expect((await selectStanding(actor)).requirements[2]).toMatchObject({ state: 'met' });

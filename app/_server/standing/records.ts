@@ -4,14 +4,14 @@ import type {
   StandingRecord,
   SubmissionRecord,
   WritingRecord,
-} from '../../../content/standing-record.ts';
+} from '../../../content/standing/standing-record.ts';
+import { decodeWriting } from '../../../records/writing/texts.ts';
 import { database } from '../database.ts';
-import { endOf, modeOf } from '../attempt/mode.ts';
+import { endOf, modeOf } from '../../../records/attempt/mode.ts';
 import type { Hiding } from '../attempt/policy.ts';
-import { usedMs } from '../attempt/state.ts';
+import { usedMs } from '../../../records/attempt/state.ts';
 import { isOfCohort } from '../review/policy.ts';
 import { writingState } from '../review/state.ts';
-import { decodeText } from '../review/texts.ts';
 
 export interface LearnerRecords {
   /** Every sitting, oldest first, those without anything handed in included. */
@@ -147,7 +147,7 @@ async function readWritings(ids: readonly string[]) {
 }
 
 function sentenceOf(bytes: Uint8Array): string | null {
-  const text = decodeText('explanation', bytes);
+  const text = decodeWriting('explanation', bytes);
   return text.kind === 'explanation' ? text.sentence : null;
 }
 

@@ -1,12 +1,12 @@
 /** From nothing to the first requirement by the roads that learners take: start, hand in, be judged, end. Only the judge's answer and the clock are ours. */
 import { expect, it } from 'vitest';
-import { graceMs } from '../../../grader/contract/attempt.ts';
-import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { graceMs } from '../../../contract/attempt.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { end } from '../attempt/end.ts';
 import { start } from '../attempt/start.ts';
-import { withClock } from '../clock.ts';
+import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

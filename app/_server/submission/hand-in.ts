@@ -1,15 +1,17 @@
 /** How a submission or a run begins: its row and its job are written in one transaction, so that there is never one without the other. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
-import type { JudgingJob } from '../../../grader/contract/queue.ts';
-import { unsavedMsSchema } from '../../../grader/contract/draft.ts';
-import { languageSchema, sourceLimitBytes } from '../../../grader/contract/request.ts';
+import { languageSchema } from '../../../contract/languages.ts';
+import type { JudgingJob } from '../../../contract/queue.ts';
+import { unsavedMsSchema } from '../../../contract/draft.ts';
+import { sourceLimitBytes } from '../../../contract/request.ts';
+import { encodeText } from '../../../contract/text/codec.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { measureArrival } from '../attempt/measure-arrival.ts';
+import { measureArrival } from '../../../records/attempt/measure-arrival.ts';
 import { attemptForWork } from '../attempt/open.ts';
 import { handInRefusal } from '../attempt/quota.ts';
-import { now } from '../clock.ts';
+import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
@@ -43,7 +45,7 @@ export async function handIn(kind: JudgingJob['kind'], actor: Actor | null, give
   if (kata === undefined) return refused('Kata not found.');
   const decision = mayHandIn(kata, language);
   if (decision.kind === 'denied') return refused(decision.message);
-  const source = new TextEncoder().encode(parsed.data.source);
+  const source = encodeText(parsed.data.source);
   // The judge would only reject it, and the record would keep it for good.
   if (source.byteLength > sourceLimitBytes)
     return refused(

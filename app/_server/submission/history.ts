@@ -1,5 +1,5 @@
 /** What stands around one submission in the history of the learner who handed it in. */
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listSubmissions } from './queries.ts';

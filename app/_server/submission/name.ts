@@ -1,5 +1,5 @@
 /** What tells one submission from another in a page's title. */
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { sightOfSubmission } from '../attempt/history-sight.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';

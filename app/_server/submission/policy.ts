@@ -1,9 +1,9 @@
 /** Who may see and do what with submissions and runs. */
 import type { Kata } from '../../../content/kata.ts';
-import type { Language } from '../../../grader/contract/request.ts';
+import { type Language } from '../../../contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied } from '../decision.ts';
-import type { Decision } from '../decision.ts';
+import { allowed, denied } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 
 /** One's own, and those of learners who share their work with this actor: `shared`, as cohort/sharing.ts finds it. */
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>

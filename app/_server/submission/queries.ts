@@ -1,16 +1,16 @@
 /** What pages ask about submissions. What one may not see is as unknown as what does not exist. */
 import { z } from 'zod';
-import type { SubmissionState } from '../../../grader/contract/progress.ts';
-import type { Language } from '../../../grader/contract/request.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { languageSchema, type Language } from '../../../contract/languages.ts';
+import type { SubmissionState } from '../../../contract/progress.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { HandedInBy } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
-import { modeOf } from '../attempt/mode.ts';
-import type { Mode } from '../attempt/mode.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import type { Mode } from '../../../records/attempt/mode.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
-import { inTime, usedMs } from '../attempt/state.ts';
+import { inTime, usedMs } from '../../../records/attempt/state.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { maySee } from './policy.ts';
@@ -67,7 +67,7 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
     owner: row.accountId,
     kata: row.kata,
     language: languageSchema.parse(row.language),
-    source: new TextDecoder('utf-8', { ignoreBOM: true }).decode(row.source),
+    source: decodeText(row.source),
     createdAt: row.createdAt,
     by: row.by,
     pastedPercent: row.pastedPercent,

@@ -1,10 +1,10 @@
 /** The site's end of the queue: it only ever sends. */
-import { fromPrisma, PgBoss } from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 import type { PrismaTransactionLike } from 'pg-boss';
-import { deadlineQueue, judgingChannel, judgingQueue } from '../../../grader/contract/queue.ts';
-import type { DeadlineJob, JudgingJob, PieceOfNews } from '../../../grader/contract/queue.ts';
+import type { DeadlineJob, JudgingJob } from '../../../contract/queue.ts';
 import { poolOptions } from '../../../prisma/connection.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { sendDeadline, sendJob } from '../../../records/queue.ts';
 import { databaseUrl } from '../database.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoQueue?: Promise<PgBoss> };
@@ -31,27 +31,15 @@ async function open(): Promise<PgBoss> {
   return boss.start();
 }
 
-/** Puts a job into the queue as part of `transaction`: it exists, and workers are told of it, if and when that commits. */
-export async function enqueue(transaction: Prisma.TransactionClient, job: JudgingJob): Promise<void> {
-  const boss = await queue();
-  const id = await boss.send(judgingQueue, job, { id: job.id, db: fromPrisma(transaction) });
-  if (id === null) throw new Error(`The queue rejected the job for ${job.kind} ${job.id}.`);
-  await tell(transaction, job);
-}
+/** Queues a submission or a run as part of `transaction`. */
+export const enqueue = async (transaction: Prisma.TransactionClient, job: JudgingJob): Promise<void> =>
+  sendJob(await queue(), transaction, job);
 
-/** Has an attempt looked at once `at` is past, by a worker, as part of `transaction`. */
-export async function enqueueDeadline(transaction: PrismaTransactionLike, job: DeadlineJob, at: Date): Promise<void> {
-  const boss = await queue();
-  const id = await boss.send(deadlineQueue, job, { startAfter: at, db: fromPrisma(transaction) });
-  if (id === null) throw new Error(`The queue rejected the deadline for attempt ${job.attempt}.`);
-}
+/** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
+export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: DeadlineJob, at: Date): Promise<void> =>
+  sendDeadline(await queue(), transaction, job, at);
 
-/** Tells every site process, if and when `transaction` commits. */
-export async function tell(transaction: Prisma.TransactionClient, news: PieceOfNews): Promise<void> {
-  await transaction.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify(news)})`;
-}
-
-/** Lets go of the queue, for whoever ends the process or the database. */
+/** Closes the queue's connection, before the process or the database ends. */
 export async function closeQueue(): Promise<void> {
   const open = shared.quorumDojoQueue;
   delete shared.quorumDojoQueue;

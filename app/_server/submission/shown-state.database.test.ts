@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { failedWith, passedWith, ruleThat } from '../../../grader/contract/testing/verdicts.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import { failedWith, passedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';

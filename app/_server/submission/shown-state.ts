@@ -1,6 +1,6 @@
 /** A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never leaves the server. */
-import type { SubmissionState } from '../../../grader/contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../grader/contract/verdict.ts';
+import type { SubmissionState } from '../../../contract/progress.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import type { Submission } from '../../../prisma/generated/client.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';

@@ -1,10 +1,10 @@
 /** Where a submission or a run stands, as its page is told: always read from the database, never from a notification. */
 import type { z } from 'zod';
-import { runStateSchema, submissionStateSchema } from '../../../grader/contract/progress.ts';
-import type { RunState, SubmissionState } from '../../../grader/contract/progress.ts';
-import { internalErrorReport, internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
-import { lineSql } from '../../../grader/contract/turns.ts';
-import type { InLine } from '../../../grader/contract/turns.ts';
+import { runStateSchema, submissionStateSchema } from '../../../contract/progress.ts';
+import type { RunState, SubmissionState } from '../../../contract/progress.ts';
+import { internalErrorReport, internalErrorVerdict } from '../../../contract/internal-error.ts';
+import { lineSql } from '../../../contract/turns.ts';
+import type { InLine } from '../../../contract/turns.ts';
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
 import type { Run, Submission } from '../../../prisma/generated/client.ts';
 

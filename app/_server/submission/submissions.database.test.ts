@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
-import { internalErrorVerdict } from '../../../grader/contract/internal-error.ts';
-import { budgetMs } from '../../../grader/contract/turns.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
+import { budgetMs } from '../../../contract/turns.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -2,6 +2,7 @@
  * What is left of an attempt, by the server's clock. Pure: the browser's own time of day is never believed, only how much time has passed
  * since the server last said what time it was.
  */
+import { counted } from '../../../contract/text/counted.ts';
 
 /** The server's time at one moment of this page's monotonic clock (`performance.now()`). All in milliseconds. */
 export interface ServerClock {
@@ -73,8 +74,6 @@ export function clockText(ms: number): string {
 /** What the timer shows. A second counts as left until it is over. */
 export const timerText = (countdown: Countdown): string =>
   countdown.kind === 'left' ? clockText(Math.ceil(countdown.leftMs / 1000) * 1000) : `+${clockText(countdown.overMs)}`;
-
-const counted = (value: number, noun: string) => `${value} ${noun}${value === 1 ? '' : 's'}`;
 
 /** "38 minutes 12 seconds", for those who hear it. */
 export function spokenText(ms: number): string {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { attemptsWithHints, dropHint, queueHint, readHints } from './hint-queue.ts';
 import { sendHints } from './send-hints.ts';
-import { FakeStorage } from './testing/fake-storage.ts';
+import { FakeStorage } from '../draft/testing/fake-storage.ts';
 
 const owner = { account: 'ada', attempt: 'one' };
 

@@ -1,6 +1,6 @@
 /** Hints that were opened and are not noted on the server yet: kept in this browser until they are. The storage is passed in. */
 import { z } from 'zod';
-import type { DraftStorage } from './local-copy.ts';
+import type { DraftStorage } from '../draft/local-copy.ts';
 
 const openedSchema = z.object({
   /** 1, 2, 3… */

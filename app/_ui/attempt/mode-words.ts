@@ -1,6 +1,6 @@
 /** What the three modes are called, and what each of them means, in the learner's words. */
-import { counted } from '../verdict/words.ts';
-import type { Mode, Sitting } from './sitting.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Mode, PageAttempt } from './page-attempt.ts';
 
 export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'Timed', 'from-memory': 'From memory' };
 
@@ -16,11 +16,11 @@ export function ordinal(number: number): string {
 }
 
 /** "Timed, third attempt" */
-export const attemptName = ({ mode, number }: Pick<Sitting, 'mode' | 'number'>): string =>
+export const attemptName = ({ mode, number }: Pick<PageAttempt, 'mode' | 'number'>): string =>
   `${modeNames[mode]}, ${ordinal(number)} attempt`;
 
 /** "10 min added by A. Okonkwo"; several are added up. Null where none were. */
-export function grantedText(grants: Sitting['minutesGranted']): string | null {
+export function grantedText(grants: PageAttempt['minutesGranted']): string | null {
   const minutes = grants.reduce((sum, grant) => sum + grant.minutes, 0);
   if (minutes === 0) return null;
   const names = [...new Set(grants.map(({ by }) => by))];

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { ButtonLook } from '../button.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
-import type { Mode } from './sitting.ts';
+import type { Mode } from './page-attempt.ts';
 import { AskForm, StartForm, type StartPost } from './start-form.tsx';
 
 export interface StartProps {

@@ -1,6 +1,6 @@
 /** Sends the hints that wait. What is sent twice is noted once. */
 import { attemptsWithHints, dropHint, readHints } from './hint-queue.ts';
-import type { Shelf } from './left-behind.ts';
+import type { Shelf } from '../draft/left-behind.ts';
 
 /** Notes one on the server; `kind` is `signed-out` where that is in the way. Rejects where there is no way. */
 export type NoteHint = (opened: { attempt: string; hint: number; openedMsAgo: number }) => Promise<{ kind: string }>;

@@ -5,7 +5,7 @@ import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { ModesList, type StartProps } from './modes-list.tsx';
 import { RefusalText } from './refusal-text.tsx';
-import type { Phase } from './sitting.ts';
+import type { Phase } from './page-attempt.ts';
 
 interface StartDialogProps extends StartProps {
   /** `open`: in practice. */

@@ -5,7 +5,7 @@
  */
 import type { ReactNode } from 'react';
 import { Button, type ButtonLook } from '../button.tsx';
-import type { Mode } from './sitting.ts';
+import type { Mode } from './page-attempt.ts';
 
 /** How a form reaches the server by itself. */
 export interface StartPost {

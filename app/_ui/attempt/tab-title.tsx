@@ -2,15 +2,15 @@
 /** Shows a running attempt's clock and verdict in its browser tab: "12 min left · Failed · Raft leader election". */
 import { useSelectedLayoutSegments } from 'next/navigation';
 import { memo, useEffect } from 'react';
-import type { SubmissionState } from '../../../grader/contract/progress.ts';
-import type { Followed } from '../verdict/errand.ts';
+import type { SubmissionState } from '../../../contract/progress.ts';
+import type { Followed } from '../verdict/job.ts';
 import type { PageClock } from './server-clock.ts';
-import { timingOf, type Sitting, type Timing } from './sitting.ts';
+import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import { tabClock, tabVerdict } from './tab-words.ts';
 import { useCountdown } from './use-countdown.ts';
 
 interface TabTitleProps {
-  sitting: Sitting;
+  sitting: PageAttempt;
   clock: PageClock | null;
   /** The submission that the verdict pane shows. */
   followed?: Followed<SubmissionState> | null;

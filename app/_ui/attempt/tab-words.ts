@@ -1,7 +1,7 @@
 /** What a browser tab says about a running attempt, in front of the page's title. Pure. */
-import type { SubmissionState } from '../../../grader/contract/progress.ts';
+import type { SubmissionState } from '../../../contract/progress.ts';
 import { outcomes } from '../status.tsx';
-import type { Followed } from '../verdict/errand.ts';
+import type { Followed } from '../verdict/job.ts';
 import { minutesLeft, type Countdown } from './countdown.ts';
 
 /** Whole minutes only, because a screen reader may read out every change of title. */

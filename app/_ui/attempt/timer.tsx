@@ -4,11 +4,11 @@ import { useEffect, useRef, useState } from 'react';
 import { clockText, saidAfter, spokenText, timerText, type Countdown } from './countdown.ts';
 import type { PageClock } from './server-clock.ts';
 import { grantedText } from './mode-words.ts';
-import { timingOf, type Sitting, type Timing } from './sitting.ts';
+import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import { useCountdown } from './use-countdown.ts';
 
 interface RuleProps {
-  sitting: Sitting;
+  sitting: PageAttempt;
   clock: PageClock | null;
 }
 

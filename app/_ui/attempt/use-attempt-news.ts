@@ -1,7 +1,7 @@
 'use client';
 /** What the server tells of an open attempt: granted minutes, its end, what other editors saved. */
 import { useState } from 'react';
-import { attemptNewsSchema, type AttemptNews } from '../../../grader/contract/attempt-events.ts';
+import { attemptNewsSchema, type AttemptNews } from '../../../contract/attempt-events.ts';
 import { useEventStream } from '../use-event-stream.ts';
 
 /** The last piece of news of attempt `id`, null before the first. */

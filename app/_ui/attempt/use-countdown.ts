@@ -1,11 +1,11 @@
 'use client';
 /** The page's clock and a countdown on it, joined to the browser. */
 import { useEffect, useRef, useState } from 'react';
-import { serverTimeSchema } from '../../../grader/contract/attempt-events.ts';
+import { serverTimeSchema } from '../../../contract/attempt-events.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
-import { saveAtDeadline } from './deadline-saves.ts';
+import { saveAtDeadline } from '../draft/deadline-saves.ts';
 import { createPageClock, type PageClock } from './server-clock.ts';
-import type { Timing } from './sitting.ts';
+import type { Timing } from './page-attempt.ts';
 
 /** A connection that died in a sleep never answers: it is given up, so that the next question has one of its own. */
 const patienceMs = 8000;

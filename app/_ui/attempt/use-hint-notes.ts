@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { queueHint, readHints } from './hint-queue.ts';
 import { sendHints, type NoteHint } from './send-hints.ts';
-import type { Sitting } from './sitting.ts';
+import type { PageAttempt } from './page-attempt.ts';
 
 export interface HintNotes {
   /** Numbers from 1: what the server has noted, and what waits in this browser. */
@@ -15,7 +15,7 @@ export interface HintNotes {
 const retryMs = 15_000;
 
 /** `sitting`: the attempt that hints are noted with; null where none is open. What waits of earlier ones is sent all the same. */
-export function useHintNotes(account: string, sitting: Pick<Sitting, 'id' | 'hintsOpened'> | null, note: NoteHint) {
+export function useHintNotes(account: string, sitting: Pick<PageAttempt, 'id' | 'hintsOpened'> | null, note: NoteHint) {
   const [waiting, setWaiting] = useState<readonly number[]>([]);
   const latest = useRef(note);
   useEffect(() => {

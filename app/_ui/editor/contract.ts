@@ -2,7 +2,7 @@
  * The kata's contract as the language service sees it: importable as './<slug>', and compared with what the solution exports.
  * Text in, text out; the texts are handed to the worker as extra libraries.
  */
-import type { Language } from '../../../grader/contract/request.ts';
+import { type Language } from '../../../contract/languages.ts';
 
 /** Where everything lives in the language service's imagined file system; one folder per language, so that './solution' is never two files. */
 export const folderOf = (language: Language): string => `file:///${language}`;

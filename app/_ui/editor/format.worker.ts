@@ -1,8 +1,8 @@
 /** Runs Prettier off the page's thread. Each question brings its own port for the answer. */
+import { languageSchema } from '../../../contract/languages.ts';
 import '../zod-without-eval.ts';
 import { z } from 'zod';
-import { formatSource } from '../../../content/format-source.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
+import { formatSource } from '../../../content/source/format-source.ts';
 
 const questionSchema = z.object({ source: z.string(), language: languageSchema, counted: z.string().nullable() });
 

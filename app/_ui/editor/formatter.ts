@@ -1,6 +1,6 @@
 /** Makes Prettier the formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the caret. Client only. */
-import type { Formatted } from '../../../content/format-source.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
+import type { Formatted } from '../../../content/source/format-source.ts';
+import { languageSchema } from '../../../contract/languages.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';
 import { monaco } from './monaco.ts';
 

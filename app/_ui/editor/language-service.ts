@@ -1,5 +1,5 @@
 /** TypeScript beside the editor: what it is told about a kata, and what it answers about a solution. Client only. */
-import type { Language } from '../../../grader/contract/request.ts';
+import { type Language } from '../../../contract/languages.ts';
 import {
   checkPath,
   checkText,

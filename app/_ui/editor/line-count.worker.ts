@@ -1,8 +1,8 @@
 /** Counts the lines of a function as the judge does, beside the typing: Prettier takes some milliseconds. */
+import { languageSchema } from '../../../contract/languages.ts';
 import '../zod-without-eval.ts';
 import { z } from 'zod';
-import { countLines } from '../../../content/line-count.ts';
-import { languageSchema } from '../../../grader/contract/request.ts';
+import { countLines } from '../../../content/source/line-count.ts';
 
 const questionSchema = z.object({ source: z.string(), language: languageSchema, name: z.string() });
 

@@ -1,6 +1,6 @@
 /** One Monaco editor over one model per language, behind the few verbs a workbench needs. Client only; loaded lazily by code-editor.tsx. */
 import { TabFocus } from 'monaco-editor/editor/browser/config/tabFocus.js';
-import type { Language } from '../../../grader/contract/request.ts';
+import { type Language } from '../../../contract/languages.ts';
 import { solutionPath } from './contract.ts';
 import type { FormatReport } from './format-report.ts';
 import { provideFormatter } from './formatter.ts';

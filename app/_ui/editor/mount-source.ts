@@ -1,5 +1,5 @@
 /** Monaco as a reader of one source, as tall as it is. Client only; loaded lazily by source-view.tsx. Whatever the source holds is drawn by the reader's own browser, and control characters as what they are. */
-import type { Language } from '../../../grader/contract/request.ts';
+import { type Language } from '../../../contract/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
 import { monaco, readLanguage } from './monaco.ts';
 

@@ -1,8 +1,8 @@
 'use client';
 /** The length of one function while somebody types, by the judge's own counting. */
 import { useEffect, useRef, useState } from 'react';
-import type { LineCount } from '../../../content/line-count.ts';
-import type { Language } from '../../../grader/contract/request.ts';
+import type { LineCount } from '../../../content/source/line-count.ts';
+import { type Language } from '../../../contract/languages.ts';
 
 /** Milliseconds without a keystroke after which it is counted. */
 const pauseMs = 150;

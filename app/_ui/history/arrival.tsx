@@ -1,6 +1,6 @@
 /** How the text of a submission arrived. Learners and instructors see the same words. */
 import { ClipboardPaste } from 'lucide-react';
-import { arrivalWords, isPasted } from '../../../content/arrival.ts';
+import { arrivalWords, isPasted } from '../../../content/attempt/arrival.ts';
 import { smallIcon } from '../icon.ts';
 
 /** Of a submission; nothing for one from before this was kept. */

@@ -1,8 +1,8 @@
 /** How an attempt came out, in two words and a glyph. */
 import { Check, Circle, CircleDot, CircleSlash, Hourglass } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
-import { isGivenUp } from '../../../content/evidence.ts';
-import type { AttemptMode } from '../../../content/standing-record.ts';
+import { isGivenUp } from '../../../content/standing/evidence.ts';
+import type { AttemptMode } from '../../../content/standing/standing-record.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { Status, type Tone } from '../status.tsx';
 

@@ -1,5 +1,5 @@
 /** The prose of a draft as plain text, to be read and compared: each field under its name, one answer after the other. */
-import type { Prose } from '../../../grader/contract/draft.ts';
+import type { Prose } from '../../../contract/draft.ts';
 
 export function proseText(prose: Prose | null): string {
   if (prose === null) return '';

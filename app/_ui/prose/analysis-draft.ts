@@ -1,7 +1,7 @@
 /** An analysis as a draft holds it, and back. Pure. A draft may come from another version of the page, or from nowhere good. */
 import { citedIn } from '../../../content/katas/outage-postmortem/citations.ts';
 import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
+import type { Prose } from '../../../contract/draft.ts';
 
 export const emptyAnalysis = (incident: string): Analysis => ({
   incident,

@@ -1,5 +1,5 @@
 /** The three marks of a rubric's line, and which line comes next. Pure. */
-import type { Mark, Marks, Rubric } from '../../../content/rubric.ts';
+import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
 
 /** In the order of the keys 1, 2 and 3. */
 export const markOrder: readonly Mark[] = ['met', 'partly', 'missing'];

@@ -1,12 +1,12 @@
 'use client';
 /** Two editors have changed one text: what is kept is chosen field by field. */
 import { useId, useState } from 'react';
-import type { DraftContent, OtherDraft } from '../attempt/draft-sync.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { DraftContent, OtherDraft } from '../draft/draft-sync.ts';
 import { RefusalText } from '../attempt/refusal-text.tsx';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
-import { counted } from '../verdict/words.ts';
 import { visibleText } from '../verdict/visible-text.ts';
 import { choiceOf, choices, differences, merge, type Choice } from './merge-texts.ts';
 import type { ProseShape } from './prose-shape.ts';

@@ -1,7 +1,7 @@
 /** The texts that a draft's prose is made of: what an editor shows, and what is chosen from where two have changed it. Pure. */
 import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
 import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
+import type { Prose } from '../../../contract/draft.ts';
 import { analysisOf, emptyAnalysis, proseOf, withAnswers } from './analysis-draft.ts';
 
 export interface ProseShape {

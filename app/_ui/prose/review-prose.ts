@@ -1,6 +1,6 @@
 /** A review, or a self-assessment, as a draft holds it, and back. Pure. A draft may come from another version of the page, or from nowhere good. */
-import { markSchema, type Mark, type Marks, type Rubric } from '../../../content/rubric.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
+import { markSchema, type Mark, type Marks, type Rubric } from '../../../content/prose/rubric.ts';
+import type { Prose } from '../../../contract/draft.ts';
 import { markNames, markOrder } from './marks.ts';
 import type { ProseShape } from './prose-shape.ts';
 

@@ -2,7 +2,7 @@
 /** A key line by line with its marks: set by whoever judges (`onMark`), or read. */
 import { Check, CircleDashed, Circle } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
-import type { Mark, Marks, Rubric } from '../../../content/rubric.ts';
+import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { Status, type Tone } from '../status.tsx';
 import { markNames, markOrder } from './marks.ts';
 import { ProseText } from './prose-text.tsx';

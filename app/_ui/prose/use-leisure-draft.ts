@@ -1,8 +1,8 @@
 'use client';
 /** The draft of what is written outside an attempt, prose or a judgement: it follows what is saved elsewhere, and is given away saved. */
 import { useEffect, useRef, useState } from 'react';
-import type { LeisureText, Prose } from '../../../grader/contract/draft.ts';
-import { savedElsewhere, type ServerDraft } from '../attempt/local-copy.ts';
+import type { LeisureText, Prose } from '../../../contract/draft.ts';
+import { savedElsewhere, type ServerDraft } from '../draft/local-copy.ts';
 import { useProseDraft } from './use-prose-draft.ts';
 
 export interface LeisureDraftSettings {

@@ -1,7 +1,7 @@
 'use client';
 /** 1, 2 and 3 mark the line that is looked at and go on to the next. Not while something is typed. */
 import { useLayoutEffect, useRef } from 'react';
-import type { Mark, Marks, Rubric } from '../../../content/rubric.ts';
+import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { isShortcut } from '../shell/shortcut.ts';
 import { markOrder, nextLine } from './marks.ts';
 

@@ -1,11 +1,11 @@
 'use client';
 /** Prose in an editor, and its draft: kept in this browser at every change and on the server after every pause. */
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { AttemptNews } from '../../../grader/contract/attempt-events.ts';
-import type { Prose } from '../../../grader/contract/draft.ts';
-import type { DraftContent } from '../attempt/draft-sync.ts';
-import type { CopyOwner, ServerDraft } from '../attempt/local-copy.ts';
-import { useDraft } from '../attempt/use-draft.ts';
+import type { AttemptNews } from '../../../contract/attempt-events.ts';
+import type { Prose } from '../../../contract/draft.ts';
+import type { DraftContent } from '../draft/draft-sync.ts';
+import type { CopyOwner, ServerDraft } from '../draft/local-copy.ts';
+import { useDraft } from '../draft/use-draft.ts';
 
 export interface ProseDraftSettings {
   owner: CopyOwner;

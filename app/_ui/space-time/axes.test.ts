@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Cut, Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Cut, Trace, TraceEvent } from '../../../contract/trace.ts';
 import { headsOf } from './heads.ts';
 import { placesOf } from './lane-order.ts';
 import { layoutSpaceTime } from './layout.ts';

@@ -1,5 +1,5 @@
 /** What of an execution a broken rule rests on: the past of its break and of all that its sentence cites, and who else led meanwhile. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { Segment } from './geometry.ts';
 import { type Causality, causalPast } from './happened-before.ts';
 import type { MessageLine } from './messages.ts';

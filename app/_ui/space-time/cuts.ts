@@ -1,5 +1,5 @@
 /** Partitions as bands between exactly the lanes that they divide, for exactly their time, with the sides by name. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { Box } from './geometry.ts';
 import { type Partition, partitionInWords, partitionsOf } from './partitions.ts';
 import type { TimeScale } from './time-scale.ts';

@@ -1,5 +1,5 @@
 /** The diagram in words, for those who do not see it: a sentence for the whole, and one per event. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { type Kata, kataOf } from '../story/kata.ts';
 import { moment } from '../story/moment.ts';
 import { type Names, namesOf } from '../story/names.ts';

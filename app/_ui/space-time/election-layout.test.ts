@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Trace, TraceEvent, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../contract/trace.ts';
 import { describeTrace, spokenEvent } from './describe.ts';
 import { causalPast, causality } from './happened-before.ts';
 import { layoutSpaceTime } from './layout.ts';

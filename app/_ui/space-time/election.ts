@@ -2,7 +2,7 @@
  * Two elections in a cluster of five, as a trace: node 1 is elected, leads, crashes; node 3 succeeds it. Not found by the judge but
  * composed, for the pages where one enters: each line below is one broadcast and what came of it.
  */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 
 interface Broadcast {
   at: number;

@@ -1,5 +1,5 @@
 /** The same story as text: what the screen reader hears, and what anybody can copy. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';
 import { causeNumber } from '../verdict/citations.ts';
 import { describeEvent, momentOf, outcomeOf } from './describe.ts';

@@ -1,5 +1,5 @@
 /** Three processes and four messages: what kata 1 is about, composed for the page that begins it. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 
 const send = (at: number, node: number, to: number, id: number): TraceEvent => ({
   at,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { causalPast, causality, relationsTo } from './happened-before.ts';
 
 const local = (node: number): TraceEvent => ({ at: 0, node, kind: 'local', state: {} });

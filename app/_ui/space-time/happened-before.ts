@@ -2,7 +2,7 @@
  * Lamport's relation over a trace: an event happened before another if it came earlier on the same node, or was the sending of what
  * the other received, and so on transitively. Total: a trace may be a learner's own, with receives that nothing sent.
  */
-import type { Trace, TraceEvent, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../contract/trace.ts';
 
 /** For each event its direct causes, as indices; `null` for what happens to the network and to no node. */
 export type Causality = readonly (readonly number[] | null)[];

@@ -1,5 +1,5 @@
 /** The lanes' names, in full where they fit beside one another, and none beyond the edge. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { Direction } from './sizes.ts';
 import { textWidth } from './text-width.ts';
 import { laneInShort, laneName } from './vocabulary.ts';

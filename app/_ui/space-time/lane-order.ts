@@ -2,7 +2,7 @@
  * The place of each lane from left to right. Requests stand beside what they share (A, store, B, processor), and the sides of a partition
  * are neighbours, as far as one order allows it for the whole trace.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { type Partition, partitionsOf } from './partitions.ts';
 
 /** More lanes than this have too many orders to try. */

@@ -1,5 +1,5 @@
 /** One node's line down the page: its role by stretch, where it was down, paused, or came back; on a store's, what it holds. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { Role } from './vocabulary.ts';
 import { playedByJudge, roleOf } from './vocabulary.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { election } from './election.ts';
 import { layoutSpaceTime } from './layout.ts';
 

@@ -3,7 +3,7 @@
  * picture exchanges the axes when it is drawn. The causal cone of a violation is the happened-before relation over process order and
  * messages, computed here and not taken from the trace.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';
 import type { Telling } from '../story/words.ts';

@@ -1,5 +1,5 @@
 /** The events of a trace as marks on their lanes. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { movesOf } from '../story/payments/moves.ts';
 import { causeNumber } from '../verdict/citations.ts';
 import type { Point } from './geometry.ts';

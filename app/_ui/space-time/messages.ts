@@ -1,5 +1,5 @@
 /** Each message as a line from its sending to where it ended: received, lost, or still under way when the trace ends. */
-import type { Trace, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceMessage } from '../../../contract/trace.ts';
 import { kataOf } from '../story/kata.ts';
 import { isAsked, isError, resultOf } from '../story/payments/calls.ts';
 import type { CutBand } from './cuts.ts';

@@ -1,5 +1,5 @@
 /** Which nodes could not reach one another, and when: the cuts of single links, put together again. */
-import type { Cut, Trace } from '../../../grader/contract/trace.ts';
+import type { Cut, Trace } from '../../../contract/trace.ts';
 import { nodeName } from './vocabulary.ts';
 
 /** A stretch of time in which the same links are cut. */

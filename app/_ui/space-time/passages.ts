@@ -2,7 +2,7 @@
  * The ways of messages through a trace: who sent each, who received it, and what became of the others. Nobody is told of a loss: where
  * the judge kept no note of arrivals, a message that is out for longer than any other was, and than is usual, is taken for lost.
  */
-import type { Trace, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceMessage } from '../../../contract/trace.ts';
 import { messagesSent } from './happened-before.ts';
 import { playedByJudge } from './vocabulary.ts';
 

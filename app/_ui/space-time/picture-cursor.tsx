@@ -1,7 +1,7 @@
 'use client';
 /** The present moment of the large picture: a veil over what comes later, its time on the axis, a ring, and what is under way. */
 import { useLayoutEffect, useRef } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { flightsAt, type Stop } from './cursor.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { penOf } from './pen.ts';

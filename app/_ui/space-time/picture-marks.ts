@@ -1,5 +1,5 @@
 /** Everything in a picture but its words: where lanes, events, messages and all other marks lie. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 import type { Telling } from '../story/words.ts';
 import { coneStrokes, rivalsOf } from './cone.ts';

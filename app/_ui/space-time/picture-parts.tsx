@@ -1,7 +1,7 @@
 'use client';
 /** What of the large picture does not move: the marks near the viewport with their targets, and the lanes' names. */
 import { type KeyboardEvent, memo, useMemo } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { kataOf } from '../story/kata.ts';
 import { moment } from '../story/moment.ts';
 import { namesOf } from '../story/names.ts';

@@ -1,6 +1,6 @@
 'use client';
 /** The words of the event that is pointed at, beside it, over whatever is there. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { kataOf } from '../story/kata.ts';
 import { moment } from '../story/moment.ts';
 import type { Telling } from '../story/words.ts';

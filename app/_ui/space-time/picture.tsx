@@ -4,7 +4,7 @@
  * present moment and the ring of the current event, and draws no mark anew. Only what is near the viewport is drawn at all.
  */
 import { startTransition, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { kataOf } from '../story/kata.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';

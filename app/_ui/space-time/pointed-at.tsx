@@ -1,5 +1,5 @@
 /** Below the diagram, at a fixed height: which event is pointed at, and how many others it knew of. Also the key to the three marks. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { describeEvent, momentOf, outcomeOf, spokenEvent } from './describe.ts';
 import { isElection } from '../story/kata.ts';
 import type { Relation } from './happened-before.ts';

@@ -1,5 +1,5 @@
 /** What the store of kata 3 holds, as strokes on its lane: a claim from when it was written, then the completed record. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { writesOf } from '../story/payments/records.ts';
 import type { RecordStroke } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';

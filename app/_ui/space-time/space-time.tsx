@@ -4,7 +4,7 @@
  * what it led to, and what is concurrent with it. Beside it stands the same story as a list.
  */
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { describeTrace, spokenEvent } from './describe.ts';
 import { Drawing } from './drawing.tsx';
 import { EventList } from './event-list.tsx';

@@ -1,6 +1,6 @@
 /** A counterexample at the size of a stamp: lanes, cone and the line where the rule broke, no words. */
 import { useId } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { describeTrace } from './describe.ts';
 import { Drawing } from './drawing.tsx';
 import { layoutSpaceTime } from './layout.ts';

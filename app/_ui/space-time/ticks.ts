@@ -2,7 +2,7 @@
  * The time axis: round moments, close enough to read any other by them. After a long while, as after a day in which a key expires, a
  * stretch begins with its moment in full and counts on from there.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { moment } from '../story/moment.ts';
 import type { Box, Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';

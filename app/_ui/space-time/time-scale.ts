@@ -2,7 +2,7 @@
  * Where on the page each moment lies. Time runs down, in proportion as long as that is readable: events of one lane never touch, a
  * message always falls, and a gap of more than six usual ones is cut short and marked. Where words need room, an event gets more of it.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
 import type { Causality } from './happened-before.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { laneInShort, laneName, playedByJudge } from './vocabulary.ts';
 
 const message = { id: 1, from: 1, to: 0, type: 'insert → true' };

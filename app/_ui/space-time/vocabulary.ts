@@ -2,7 +2,7 @@
  * What a trace's free-form parts mean to the drawing: which role a lane is in, whether a message grants or refuses, what a lane is
  * called. States and bodies are as a submission wrote them: anything at all may stand in them.
  */
-import type { Trace, TraceEvent, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../contract/trace.ts';
 import { kataOf } from '../story/kata.ts';
 import { namesOf } from '../story/names.ts';
 

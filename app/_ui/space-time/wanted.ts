@@ -1,5 +1,5 @@
 /** Which words a picture needs, in the order in which they matter: where the rule broke, what its sentence cites, partitions, causes. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { isUnreceived } from '../story/clocks/unreceived.ts';
 import type { Kata } from '../story/kata.ts';
 import type { MessageWords, Telling } from '../story/words.ts';

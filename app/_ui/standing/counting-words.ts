@@ -1,6 +1,6 @@
 /** Why something counts or does not, in a few words. Pure. */
-import type { Evidence, WhyNot } from '../../../content/standing.ts';
-import type { ReviewState } from '../../../content/standing-record.ts';
+import type { Evidence, WhyNot } from '../../../content/standing/standing.ts';
+import type { ReviewState } from '../../../content/standing/standing-record.ts';
 
 const reasons: Record<WhyNot, string> = {
   practice: 'practice, not counted',

@@ -1,6 +1,6 @@
 /** The standard's next step, where a piece of work ends. */
 import Link from 'next/link';
-import type { NextBestStep } from '../../../content/standing.ts';
+import type { NextBestStep } from '../../../content/standing/standing.ts';
 import { buttonClass } from '../button.tsx';
 
 interface NextStepNoteProps {

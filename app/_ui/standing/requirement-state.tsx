@@ -1,5 +1,5 @@
 /** A requirement's state as a glyph and a word: full, half, a node within the node, empty. The same signs as in the ring. */
-import type { RequirementStanding, RequirementState } from '../../../content/standing.ts';
+import type { RequirementStanding, RequirementState } from '../../../content/standing/standing.ts';
 
 /** Its node at `x`, `y`, in units of the drawing around it. */
 export function RequirementNode({

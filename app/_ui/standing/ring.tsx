@@ -1,5 +1,5 @@
 /** A standing as the mark: one node per requirement, neighbours that are both met joined. */
-import type { RequirementState, Standing } from '../../../content/standing.ts';
+import type { RequirementState, Standing } from '../../../content/standing/standing.ts';
 import { requirementWord, RequirementNode } from './requirement-state.tsx';
 import { layoutRing, ringSizes, type RingSize } from './ring-layout.ts';
 

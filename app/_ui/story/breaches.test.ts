@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readRules } from '../../../content/read-rules.ts';
+import { readRules } from '../../../content/kata-files/read-rules.ts';
 import { brokenClocks } from './clocks/broken.ts';
 import { brokenRoles } from './election/broken-roles.ts';
 import { brokenTerms } from './election/broken-terms.ts';

@@ -1,5 +1,5 @@
 /** Kata 3 as a table: one row per call, at the moment in which it takes effect. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { askInWords, isAsked, resultOf } from './payments/calls.ts';
 
 export interface CallRow {

@@ -1,5 +1,5 @@
 /** Which messages are under way after an event. */
-import type { Trace, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceMessage } from '../../../contract/trace.ts';
 import { messagesSent } from '../space-time/happened-before.ts';
 import { isUnreceived } from './clocks/unreceived.ts';
 import type { Kata } from './kata.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { linesOf } from './fold.ts';
 
 const state = (role: string): TraceEvent['state'] => ({ currentTerm: 1, votedFor: 0, state: role });

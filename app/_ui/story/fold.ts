@@ -1,5 +1,5 @@
 /** Folds what repeats itself and changes nothing, such as heartbeats, into one line. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { eventsAfterCutChanges } from './election/network.ts';
 import { idleness } from './idle.ts';
 import { kataOf } from './kata.ts';

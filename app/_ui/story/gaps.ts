@@ -1,5 +1,5 @@
 /** What a trace does not tell, as the judge had no room for it: said wherever the story goes on after it. */
-import type { Omitted, Trace } from '../../../grader/contract/trace.ts';
+import type { Omitted, Trace } from '../../../contract/trace.ts';
 import type { Line } from './lines.ts';
 import { inLine } from './reading.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { kataOf } from './kata.ts';
 import { stateReaderOf } from './state.ts';
 import { tellingOf } from './telling.ts';

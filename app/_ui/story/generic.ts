@@ -1,5 +1,5 @@
 /** Wording for a kata that has none of its own: each event shows its state's fields, and where the judge's ledger differs. */
-import type { TraceEvent } from '../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../contract/trace.ts';
 import { cellOf, fieldsOf } from '../verdict/trace-columns.ts';
 import type { KataTelling } from './kata-telling.ts';
 import { absence, type LaneState, lanesOf, laneStatesOf } from './lane-states.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { eventKinds, type Trace, type TraceEvent } from '../../../grader/contract/trace.ts';
+import { eventKinds, type Trace, type TraceEvent } from '../../../contract/trace.ts';
 import { brokenRoles } from './election/broken-roles.ts';
 import { callRowsOf } from './calls.ts';
 import { linesOf } from './fold.ts';

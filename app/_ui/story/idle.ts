@@ -1,5 +1,6 @@
 /** Which events only repeat what came before them, so that a reader need not see each one. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import type { Kata } from './kata.ts';
 import { namesOf } from './names.ts';
 import { isRequest } from './payments/calls.ts';
@@ -41,8 +42,6 @@ export const idleness: Readonly<Record<Kata, Idleness>> = {
   generic: { isIdle: () => false, leastFolded: Infinity, inWords: () => '' },
   source: { isIdle: () => false, leastFolded: Infinity, inWords: () => '' },
 };
-
-const counted = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
 
 /** A heartbeat, its answer, or a timer, after which the node stands as before. */
 function isOnlyHeartbeat({ kind, message, sent = [], state }: TraceEvent, earlier: TraceEvent): boolean {

@@ -1,5 +1,5 @@
 /** Which of the katas' languages a trace speaks. Only nodes of an election have ids of their own. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 
 export type Kata = 'clocks' | 'election' | 'payments' | 'source' | 'generic';
 

@@ -1,5 +1,5 @@
 /** The latest event of every lane at a moment, and the one before it: what a table with a column per node is made of. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { playedByJudge } from '../space-time/vocabulary.ts';
 import { eventsByLane, latestUpTo } from './on-lane.ts';
 import type { Scene } from './scene.ts';

@@ -1,5 +1,5 @@
 /** What lanes are called: by the nodes' own ids, by processes' numbers, by what they are. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { kataOf } from './kata.ts';
 import { clip } from './reading.ts';
 

@@ -1,5 +1,5 @@
 /** The events of each lane, so that what came before one is found without a search through all of them. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 
 /** For each event the one before it on the same lane, by index; −1 for a lane's first. */
 export function previousOnLane({ events }: Trace): Int32Array {

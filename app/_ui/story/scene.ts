@@ -1,5 +1,5 @@
 /** What the words of one event may need to know of the rest of the trace. Made once per trace. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { type Names, namesOf } from './names.ts';
 import { previousOnLane } from './on-lane.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { stateReaderOf } from './state.ts';
 import type { StatePart, StateView } from './state-view.ts';
 import { paidTwice } from './testing/paid-twice.ts';

@@ -1,5 +1,5 @@
 /** Everything that stands after an event, as tables. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { visibleText } from '../verdict/visible-text.ts';
 import { clocksState } from './clocks/state.ts';
 import { electionState } from './election/state.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { tellingOf } from './telling.ts';
 import { paidTwice, paidTwiceCited } from './testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from './testing/two-leaders.ts';

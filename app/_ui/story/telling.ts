@@ -1,5 +1,5 @@
 /** The words for one trace, whichever kata it is of. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { clocksTelling } from './clocks/telling.ts';
 import { electionTelling } from './election/telling.ts';
 import { genericTelling } from './generic.ts';

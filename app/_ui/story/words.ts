@@ -1,5 +1,5 @@
 /** What is said of an execution, at the lengths that the list, the picture and a screen reader need. Each kata has words of its own. */
-import type { TraceMessage } from '../../../grader/contract/trace.ts';
+import type { TraceMessage } from '../../../contract/trace.ts';
 
 export interface EventWords {
   /** What happened, as the list says it: "Receives RequestVote from node 0". */

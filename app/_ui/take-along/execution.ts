@@ -2,8 +2,8 @@
  * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace. docs/executions.md
  * describes the format; raise `version` when a reader of today's would misread tomorrow's.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
-import type { Counterexample } from '../../../grader/contract/verdict.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import type { Counterexample } from '../../../contract/verdict.ts';
 
 export const format = 'quorum-dojo-execution';
 export const version = 1;

@@ -3,7 +3,7 @@
  * second one parts several executions. Each event follows as two lines: its text, then its host and vector clock. This is the order
  * that ShiViz expects by default, so the log can also be pasted.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
 import { kataOf } from '../story/kata.ts';
 import { moment } from '../story/moment.ts';

@@ -1,4 +1,5 @@
 /** An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for each event. */
+import { counted } from '../../../contract/text/counted.ts';
 import { linesOf } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';
 import { kataOf } from '../story/kata.ts';
@@ -7,7 +8,6 @@ import { moment } from '../story/moment.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
 import { causeNumber, citedParts } from '../verdict/citations.ts';
-import { counted } from '../verdict/words.ts';
 import { type Shown, upToTheBreak } from '../viewer/execution.ts';
 import type { Execution } from './execution.ts';
 import { inOneLine } from './in-one-line.ts';

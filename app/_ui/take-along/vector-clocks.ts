@@ -2,7 +2,7 @@
  * A vector clock for every event of a trace, computed from what happened before what. Kata 1's submissions keep clocks of their own, and
  * those may be wrong.
  */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { causality, messagesSent } from '../space-time/happened-before.ts';
 
 export interface Stamped {

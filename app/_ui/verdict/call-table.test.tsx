@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { EventTable } from './event-table.tsx';
 
 const asked = { id: 0, from: 0, to: 1, type: 'insert', body: { key: 'k', record: { status: 'in_progress' } } };

@@ -1,5 +1,5 @@
 /** Kata 3's trace as a table: a row per call, when it took effect, who made it and what it was answered. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { type CallRow, callRowsOf } from '../story/calls.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';

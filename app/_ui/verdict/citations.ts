@@ -2,7 +2,7 @@
  * Puts the numbers of a violation's causes into its sentence: each event has one, counted in the order of the sentence. The judge says where
  * it names each; in older verdicts the words have to be found.
  */
-import type { Counterexample } from '../../../grader/contract/verdict.ts';
+import type { Counterexample } from '../../../contract/verdict.ts';
 import { mentionsOf } from './mentions.ts';
 
 export interface CitedCause {

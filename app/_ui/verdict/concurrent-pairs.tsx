@@ -2,8 +2,8 @@
 /** The pairs of concurrent events that the submission answered, folded because they are hundreds; pointing at one marks both of its rows. */
 import { ChevronRight } from 'lucide-react';
 import { useId, useState, type KeyboardEvent } from 'react';
+import { counted } from '../../../contract/text/counted.ts';
 import { smallIcon } from '../icon.ts';
-import { counted } from './words.ts';
 
 type Pair = readonly [number, number];
 

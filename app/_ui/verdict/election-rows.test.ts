@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../contract/trace.ts';
 import { electionRows, isUnsaved } from './election-rows.ts';
 
 const state = (currentTerm: number, votedFor: number | null, role = 'Follower') => ({ currentTerm, votedFor, state: role }); // prettier-ignore

@@ -1,5 +1,5 @@
 /** Kata 2's trace as rows of a table: what happened to whom, what was sent, and what the node holds in memory and on its disk. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { eventInShort, sentInShort } from '../story/election/in-short.ts';
 import { nodeName } from '../space-time/vocabulary.ts';
 import { visibleText } from './visible-text.ts';

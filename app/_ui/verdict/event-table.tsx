@@ -1,5 +1,5 @@
 /** A trace as a table, one dense row per event: what happened, and what the submission said of itself after it. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { isElection } from '../story/kata.ts';
 import type { Relation } from '../space-time/happened-before.ts';
 import { laneInShort, laneNoun } from '../space-time/vocabulary.ts';

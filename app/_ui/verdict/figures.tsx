@@ -1,8 +1,8 @@
 /** The row of numbers under a verdict's heading, and the table of what its schedules reached. */
 import type { ReactNode } from 'react';
-import type { RuleNotes } from '../../../grader/contract/progress.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
-import { violationsShown } from '../../../grader/contract/violations-shown.ts';
+import type { RuleNotes } from '../../../contract/progress.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
+import { violationsShown } from '../../../contract/violations-shown.ts';
 import { countRules } from './rule-groups.ts';
 import { count, coverageLabel } from './words.ts';
 

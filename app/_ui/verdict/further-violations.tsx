@@ -2,12 +2,12 @@
 /** Further broken rules, folded: their execution is drawn only once it is asked for. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
-import type { Violation } from '../../../grader/contract/verdict.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Violation } from '../../../contract/verdict.ts';
 import { smallIcon } from '../icon.ts';
 import type { LineLinks } from './ending-view.tsx';
 import { upToTheBreak } from './up-to.ts';
 import { ViolationView } from './violation-view.tsx';
-import { counted } from './words.ts';
 
 interface Links extends LineLinks {
   /** The submission's id. */

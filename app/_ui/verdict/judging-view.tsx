@@ -1,7 +1,7 @@
 /** While the judge is at it: how many are ahead, then how far it has explored. The verdict takes the same place. */
 import { CircleDashed } from 'lucide-react';
-import type { RunState, SubmissionState } from '../../../grader/contract/progress.ts';
-import { budgetMs } from '../../../grader/contract/turns.ts';
+import type { RunState, SubmissionState } from '../../../contract/progress.ts';
+import { budgetMs } from '../../../contract/turns.ts';
 import { Status } from '../status.tsx';
 import { count } from './words.ts';
 

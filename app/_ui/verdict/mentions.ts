@@ -1,5 +1,5 @@
 /** Finds in a sentence the words for the events that it cites, as the judge writes them: "at tick 7", "event 7", "at 168.4 ms", "at 2 min 30 s". */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { moment } from '../story/moment.ts';
 
 const anyMention = /\b(?:at tick \d+|event \d+|at (?:\d+ h(?: \d+ min)?|\d+ min(?: \d+ s)?|\d+(?:\.\d+)? m?s))\b/g;

@@ -1,5 +1,5 @@
 /** A pass's sample as the pane draws it. The viewer still steps through all of it. */
-import type { Trace, TraceEvent, TraceMessage } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../contract/trace.ts';
 import { isElection } from '../story/kata.ts';
 import { previousOnLane } from '../story/on-lane.ts';
 

@@ -1,5 +1,5 @@
 /** How two events stand to one another, and why: the way by which one could cause the other, or what each of the two lanes did not know yet. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { type Causality, causalPast } from '../space-time/happened-before.ts';
 import { kataOf } from '../story/kata.ts';
 import { moment } from '../story/moment.ts';

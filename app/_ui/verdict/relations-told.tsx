@@ -1,5 +1,5 @@
 /** The event that is pointed at, and how many others came before it, after it or beside it; for a second event, how the two stand to one another. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { describeEvent, momentOf } from '../space-time/describe.ts';
 import type { Causality, Relation } from '../space-time/happened-before.ts';
 import { pairInWords } from './pair-in-words.ts';

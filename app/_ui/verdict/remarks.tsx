@@ -1,5 +1,5 @@
 /** What may explain how a submission fares and broke no rule: a global that it reached for in vain. */
-import type { Remark } from '../../../grader/contract/verdict.ts';
+import type { Remark } from '../../../contract/verdict.ts';
 import { type LineLinks, Place } from './ending-view.tsx';
 import { visibleText } from './visible-text.ts';
 

@@ -1,6 +1,6 @@
 /** A verdict's rules, sorted for reading: what needs attention, or is news, comes first. */
-import type { RuleNotes } from '../../../grader/contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict } from '../../../grader/contract/verdict.ts';
+import type { RuleNotes } from '../../../contract/progress.ts';
+import { type RuleResult, rulesOf, type Verdict } from '../../../contract/verdict.ts';
 
 type Outcome = RuleResult['outcome'];
 

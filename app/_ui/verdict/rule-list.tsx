@@ -1,13 +1,13 @@
 /** Every rule of the suite by its title: broken, not reached or held. */
 import { Check, ChevronRight, CircleDashed, type LucideIcon } from 'lucide-react';
-import type { RuleNotes } from '../../../grader/contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../grader/contract/verdict.ts';
+import type { RuleNotes } from '../../../contract/progress.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { smallIcon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { type Tone, toneClass } from '../status.tsx';
 import { bonusesOf, type RuleGroup, ruleGroups } from './rule-groups.ts';
-import { counted } from './words.ts';
 
 type Outcome = RuleResult['outcome'];
 

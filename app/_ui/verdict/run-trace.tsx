@@ -4,7 +4,7 @@
  * it. A click or ↵ keeps the event, and a second one is then explained against it: by pointing at it, or by a click where nothing can point.
  */
 import { type SyntheticEvent, useMemo, useState } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { causality, relationsTo } from '../space-time/happened-before.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { ConcurrentPairs } from './concurrent-pairs.tsx';

@@ -2,7 +2,8 @@
 /** The report of a run: the trace as the learner's own code made it, printed and drawn, compared with no rule. */
 import { Play } from 'lucide-react';
 import { useMemo } from 'react';
-import type { RunReport } from '../../../grader/contract/run-report.ts';
+import type { RunReport } from '../../../contract/run-report.ts';
+import { counted } from '../../../contract/text/counted.ts';
 import { laneNoun } from '../space-time/vocabulary.ts';
 import { outcomes, Status } from '../status.tsx';
 import { leadersInWords } from '../story/election/leaders.ts';
@@ -14,7 +15,7 @@ import { Remarks } from './remarks.tsx';
 import { RunTrace } from './run-trace.tsx';
 import { withoutIdleTimers } from './up-to.ts';
 import { visibleText } from './visible-text.ts';
-import { counted, headingOf, seconds } from './words.ts';
+import { headingOf, seconds } from './words.ts';
 
 export interface RunViewProps extends LineLinks {
   report: RunReport;

@@ -1,5 +1,5 @@
 /** A trace as a table: which columns its states make, and what stands in a cell. States are as the submission reported them: any JSON. */
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { visibleText } from './visible-text.ts';
 
 /** One observable field. `judge`: what the judge's own books say, where that differs. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { upToTheBreak, withoutIdleTimers } from './up-to.ts';
 
 const event = (at: number, rest: Partial<TraceEvent> = {}): TraceEvent => ({ at, node: 0, kind: 'timer', state: { currentTerm: 1 }, ...rest }); // prettier-ignore

@@ -2,9 +2,9 @@
  * An execution as far as it tells why a rule broke. What came after the break is another story; a timer that fired and changed nothing,
  * as in a node that looks at the clock every few milliseconds, is none at all.
  */
-import { omittedAmong } from '../../../grader/contract/omitted.ts';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
-import type { Counterexample } from '../../../grader/contract/verdict.ts';
+import { omittedAmong } from '../../../contract/omitted.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
+import type { Counterexample } from '../../../contract/verdict.ts';
 import { isElection } from '../story/kata.ts';
 
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {

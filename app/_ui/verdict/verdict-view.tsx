@@ -1,8 +1,9 @@
 'use client';
 /** A verdict: every kind with its own heading, what it says, and what it rests on. */
 import { useMemo, useState } from 'react';
-import type { RuleNotes } from '../../../grader/contract/progress.ts';
-import type { Counterexample, Verdict } from '../../../grader/contract/verdict.ts';
+import type { RuleNotes } from '../../../contract/progress.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Counterexample, Verdict } from '../../../contract/verdict.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { crashName, sampleName } from '../viewer/execution.ts';
@@ -16,7 +17,7 @@ import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
 import { Bonuses, RuleList } from './rule-list.tsx';
 import { Execution, useTelling, ViolationView } from './violation-view.tsx';
-import { counted, headingOf, seconds, summarisePassed } from './words.ts';
+import { headingOf, seconds, summarisePassed } from './words.ts';
 
 export interface VerdictViewProps extends LineLinks {
   /** The submission's id, for the way to its executions. */

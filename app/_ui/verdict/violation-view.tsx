@@ -1,8 +1,9 @@
 'use client';
 /** One broken rule: its sentence with numbered causes, the shortest execution that breaks it, and what the submission said in it. */
 import { useMemo, useState } from 'react';
-import type { Trace } from '../../../grader/contract/trace.ts';
-import type { Counterexample, Violation } from '../../../grader/contract/verdict.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import type { Counterexample, Violation } from '../../../contract/verdict.ts';
 import { isElection } from '../story/kata.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { nodeName, playedByJudge } from '../space-time/vocabulary.ts';
@@ -13,7 +14,7 @@ import { type LineLinks, Place } from './ending-view.tsx';
 import { EventTable } from './event-table.tsx';
 import { isContradicted } from './trace-columns.ts';
 import { type Told, upToTheBreak } from './up-to.ts';
-import { counted, leftOut, nodesNamed } from './words.ts';
+import { leftOut, nodesNamed } from './words.ts';
 
 interface ViolationViewProps extends LineLinks {
   violation: Violation;

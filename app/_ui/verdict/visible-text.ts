@@ -2,7 +2,7 @@
  * Text that a submission printed or threw, made safe to look at: no terminal colours, no invisible characters that turn or hide what is read.
  * React escapes markup; this takes care of what remains dangerous to a reader, not to the page ("Trojan Source", CVE-2021-42574).
  */
-import { joinerInUse } from '../../../content/invisible-marks.ts';
+import { joinerInUse } from '../../../content/prose/invisible-marks.ts';
 
 /** CSI and OSC sequences and the two-character escapes of ECMA-48. */
 // eslint-disable-next-line no-control-regex -- these are what is looked for

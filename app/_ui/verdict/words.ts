@@ -1,14 +1,12 @@
 /** What a verdict is called and says in one sentence, for every kind. Numbers with their units; never how the suite finds anything. */
-import type { RunReport } from '../../../grader/contract/run-report.ts';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { RunReport } from '../../../contract/run-report.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import { visibleText } from './visible-text.ts';
 
 const number = new Intl.NumberFormat('en-GB');
 /** "1,204" */
 export const count = (value: number): string => number.format(value);
-/** "1 event", "3 events", "3 processes" */
-export const counted = (value: number, noun: string): string =>
-  `${count(value)} ${noun}${value === 1 ? '' : noun.endsWith('s') ? 'es' : 's'}`;
 /** "3 idle timers and 2 events after the violation" */
 export function leftOut(idle: number, after: number): string {
   const timers = idle > 0 ? [counted(idle, 'idle timer')] : [];

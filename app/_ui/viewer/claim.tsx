@@ -1,7 +1,7 @@
 'use client';
 /** What the execution shows: the rule and where it comes from, and what happened, with the numbers of its causes. */
 import { memo } from 'react';
-import type { RuleWords } from '../../../content/read-rules.ts';
+import type { RuleWords } from '../../../content/kata-files/read-rules.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';

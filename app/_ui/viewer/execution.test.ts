@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Counterexample, Verdict, Violation } from '../../../grader/contract/verdict.ts';
+import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
 import { executionOf, executionPath, firstExecution, shownOf } from './execution.ts';
 
 const provenance = {

@@ -1,6 +1,6 @@
 /** The executions that a verdict holds, and the names by which the viewer's address calls them. */
-import type { Trace } from '../../../grader/contract/trace.ts';
-import type { Counterexample, Verdict, Violation } from '../../../grader/contract/verdict.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
 import { kataOf } from '../story/kata.ts';
 import type { Execution as Taken } from '../take-along/execution.ts';
 

@@ -1,5 +1,5 @@
 /** All that the viewer says of an execution's events, made once for each. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { kataOf } from '../story/kata.ts';
 import { moment } from '../story/moment.ts';
 import { type Names, namesOf } from '../story/names.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TraceEvent } from '../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../contract/trace.ts';
 import type { Shown } from './execution.ts';
 import { paidTwice, paidTwiceCited } from '../story/testing/paid-twice.ts';
 import { allLines, shortLines, storyOf } from './shown-lines.ts';

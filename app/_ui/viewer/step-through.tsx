@@ -3,7 +3,7 @@
 import { StepForward } from 'lucide-react';
 import Link, { useLinkStatus } from 'next/link';
 import { useRouter } from 'next/navigation';
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import { buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import { useKeys } from '../shell/use-keys.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Trace, TraceEvent } from '../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { paidTwice } from '../story/testing/paid-twice.ts';
 import { alongLane, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';

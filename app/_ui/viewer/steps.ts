@@ -1,5 +1,5 @@
 /** Where a step leads. Pure: lines are those of the list, events are indices into the trace. */
-import type { Trace } from '../../../grader/contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import { messagesSent } from '../space-time/happened-before.ts';
 import type { Line } from '../story/lines.ts';
 import { isAsked } from '../story/payments/calls.ts';

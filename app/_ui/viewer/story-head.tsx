@@ -1,7 +1,7 @@
 'use client';
 /** Over the list: how many lines it has, and whether it tells all. */
 import { memo } from 'react';
-import { counted } from '../verdict/words.ts';
+import { counted } from '../../../contract/text/counted.ts';
 import type { Extent } from './shown-lines.ts';
 import type { Moves } from './use-stepping.ts';
 

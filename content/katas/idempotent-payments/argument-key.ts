@@ -1,4 +1,4 @@
-import type { Rubric } from '../../rubric.ts';
+import type { Rubric } from '../../prose/rubric.ts';
 
 /** What an argument for effectively-once processing must establish; the order is that of a request's life. */
 export const argumentKey: Rubric = {

@@ -1,4 +1,4 @@
-import type { Rubric } from '../../rubric.ts';
+import type { Rubric } from '../../prose/rubric.ts';
 
 /** The idempotency-key-header draft of the IETF, and the Amazon Builders’ Library on making retries safe. */
 export const explanationKey: Rubric = {

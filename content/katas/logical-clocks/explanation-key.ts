@@ -1,4 +1,4 @@
-import type { Rubric } from '../../rubric.ts';
+import type { Rubric } from '../../prose/rubric.ts';
 
 /** Lamport 1978, section 2 (the clock condition, IR1 and IR2). */
 export const explanationKey: Rubric = {

@@ -1,4 +1,4 @@
-import type { Rubric } from '../../rubric.ts';
+import type { Rubric } from '../../prose/rubric.ts';
 
 export const explanationKey: Rubric = {
   lines: [

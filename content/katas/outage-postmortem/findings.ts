@@ -1,4 +1,5 @@
 /** What a check of an analysis may find: each finding says what was looked at, how it stands, and what to do, in a sentence for the author. */
+import { counted } from '../../../contract/text/counted.ts';
 import { isConceptId } from '../../concepts/concept-ids.ts';
 import { standsIn } from './quotation.ts';
 
@@ -34,7 +35,6 @@ export type Finding = { blocks: boolean; message: string } & (
 );
 
 const figure = new Intl.NumberFormat('en');
-const counted = (count: number, one: string) => `${figure.format(count)} ${one}${count === 1 ? '' : 's'}`;
 const listed = new Intl.ListFormat('en', { type: 'conjunction' });
 
 /** What is said of a field that is longer than it may be; `unit` in the plural. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countWords } from '../../prose.ts';
-import { readKataTexts } from '../../read-kata.ts';
+import { countWords } from '../../prose/prose.ts';
+import { readKataTexts } from '../../kata-files/read-kata.ts';
 import { readExample } from '../../testing/prompt-example.ts';
 import { leastWordsPerAnswer, quotationWords, totalWords } from './findings.ts';
 import { incidents } from './incidents/incidents.ts';

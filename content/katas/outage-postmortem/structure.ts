@@ -3,7 +3,7 @@
  * server asks again when it is handed in, and both say the same. Form alone is judged here; whether an answer is right is for a review.
  */
 import { z } from 'zod';
-import { countWords } from '../../prose.ts';
+import { countWords } from '../../prose/prose.ts';
 import { withoutCitations } from './citations.ts';
 import {
   answersFinding,

@@ -1,4 +1,4 @@
-import type { Rubric } from '../../rubric.ts';
+import type { Rubric } from '../../prose/rubric.ts';
 
 /** Ongaro and Ousterhout 2014, figure 2 and section 5.2 (election safety). */
 export const explanationKey: Rubric = {

@@ -1,7 +1,7 @@
 /** A guest without walls, for tests of suites: the module as a function in this very process, evaluated anew by each call. */
 import { format } from 'node:util';
 import { transformSync } from 'esbuild';
-import type { Guest } from '../../contract/judge-session.ts';
+import type { Guest } from '../../../contract/judge-session.ts';
 import { isPromising } from '../../sandbox/guest-module.ts';
 
 type Instantiate = (module: { exports: Record<string, unknown> }) => void;

@@ -17,7 +17,8 @@ export function sandboxCode(): string[] {
 }
 
 /** Our own code that static checks may import. */
-export const staticSources = (): string[] => ['grader', 'content', 'package.json'].map((name) => join(root, name));
+export const staticSources = (): string[] =>
+  ['contract', 'grader', 'content', 'package.json'].map((name) => join(root, name));
 
 /** Every folder in which our imports find packages, also through links. A kata's static checks choose their own parsers. */
 export function packageFolders(): string[] {

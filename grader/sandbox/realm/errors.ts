@@ -2,7 +2,7 @@
  * Errors as hostile values: what was thrown is described without trusting it, and a stack shows the guest's own frames alone, so that
  * neither the judge's names nor its lines leak.
  */
-import type { Guest, Position } from '../../contract/judge-session.ts';
+import type { Guest, Position } from '../../../contract/judge-session.ts';
 import { guestFile } from '../guest-module.ts';
 
 const describedUnitsMax = 500;

@@ -2,7 +2,7 @@
  * The judge's side of the isolate. One function crosses the wall: it takes a command and returns a string of the judge's own making, so that
  * nothing of the guest's is ever copied out, and nothing that a microtask changes later can matter.
  */
-import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../contract/judge-session.ts';
+import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
 import { createGuest, createWarmGuest, textsOf, wrongKind, type GuestModule } from './guest.ts';

@@ -2,7 +2,7 @@
  * A submission's own realm in a warm isolate: a context that holds nothing of the judge's and ends with the submission. It is hardened
  * like any other, and also withholds every way to catch an error or to notice a frozen module (see warm/withheld.ts).
  */
-import type { GuestRealm } from '../../contract/judge-session.ts';
+import type { GuestRealm } from '../../../contract/judge-session.ts';
 import { bindingsKey } from '../guest-module.ts';
 import { withheldMethods } from '../warm/withheld.ts';
 import { freezeDeeply } from './freeze.ts';

@@ -1,5 +1,5 @@
 /** What a submission misses from the platform it knows: tells it what to use instead, and remembers that it reached for it. */
-import type { LocatedRemark } from '../../contract/judge-session.ts';
+import type { LocatedRemark } from '../../../contract/judge-session.ts';
 import { absentGlobals, absentHolder, type Want } from '../absent-globals.ts';
 import type { Errors } from './errors.ts';
 

@@ -1,6 +1,7 @@
 /** A judge that tells which way each submission took, for tests of the warm isolate. */
-import type { GradeRequest } from '../../contract/request.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import type { GradeRequest } from '../../../contract/request.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import { createJudge, type JudgeOptions } from '../../judge.ts';
 import { type Exchange, openSandboxProcess, type SandboxProcess } from '../sandbox-process.ts';
 
@@ -32,7 +33,7 @@ export function routedJudge(options: Partial<JudgeOptions> = {}): RoutedJudge {
       },
     };
   };
-  const judge = createJudge({ children: 1, openProcess, ...options });
+  const judge = createJudge({ katas: suiteFiles(), children: 1, openProcess, ...options });
   return {
     grade: async (request) => ({ verdict: { ...(await judge.grade(request)), elapsedMs: 0 }, ...routeOf(tries.pop()) }),
     close: () => judge.close(),

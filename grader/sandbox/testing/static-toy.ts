@@ -1,5 +1,5 @@
 /** Static checks of a few lines, for the tests of the thread they run in: what they do is what the source says. */
-import type { StaticChecks } from '../../contract/static-checks.ts';
+import type { StaticChecks } from '../../../contract/static-checks.ts';
 
 let spoilt = false;
 

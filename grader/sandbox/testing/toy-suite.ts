@@ -2,9 +2,9 @@
  * A suite of a few lines for the sandbox's own tests, with every kind of export and one place where the guest is handed a function.
  * Its contract: `class Counter { constructor(start); add(n): newTotal }`, `total(numbers, next): sum of numbers and of next()`, `label`, `steps`.
  */
-import type { Guest, JudgeSession, RunResult, SessionResult, Suite } from '../../contract/judge-session.ts';
-import type { Trace } from '../../contract/trace.ts';
-import type { Violation } from '../../contract/verdict.ts';
+import type { Guest, JudgeSession, RunResult, SessionResult, Suite } from '../../../contract/judge-session.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import type { Violation } from '../../../contract/verdict.ts';
 
 type Outcome =
   { kind: 'held' } | { kind: 'broke'; message: string } | ({ kind: 'crashed' } & ReturnType<Guest['describe']>);

@@ -1,6 +1,6 @@
 /** What the sandbox's tests judge with: the toy suite, and submissions that it passes. */
 import { fileURLToPath } from 'node:url';
-import type { JudgedKata } from '../../judge.ts';
+import { type JudgedKata } from '../../../contract/judged-kata.ts';
 
 export const toyKata: JudgedKata = {
   slug: 'toy',

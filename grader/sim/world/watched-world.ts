@@ -2,7 +2,7 @@
  * A world that records which code of the nodes did what, to find the line that broke a rule. Nodes run on the same stack as ever while their
  * messages and states are read: a call is recorded after that.
  */
-import type { Sights } from '../../contract/judge-session.ts';
+import type { Sights } from '../../../contract/judge-session.ts';
 import type { Flight, Observer, Protocol } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 import { World } from './world.ts';

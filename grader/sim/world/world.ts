@@ -4,7 +4,7 @@
  *
  * Nodes are the submission's. What they call only appends to `step`; nothing is checked before the handler has returned.
  */
-import type { GuestRealm } from '../../contract/judge-session.ts';
+import type { GuestRealm } from '../../../contract/judge-session.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';

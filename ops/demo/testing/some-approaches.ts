@@ -1,5 +1,5 @@
 /** Approaches that nobody had to judge: each mistake breaks one rule, and some break one more that they share. */
-import type { Verdict } from '../../../grader/contract/verdict.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
 import type { Approach, Program } from '../programs.ts';
 
 const violation = (invariant: string) => ({

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { shutLinkWords } from '../../../_server/account/link-words.ts';
-import { selectPasswordLink } from '../../../_server/account/password-link.ts';
+import { selectPasswordLink } from '../../../../records/account/password-link.ts';
 import { currentActor } from '../../../_server/account/session.ts';
 import { database } from '../../../_server/database.ts';
 import { linkToken } from '../../../_server/link-token.ts';

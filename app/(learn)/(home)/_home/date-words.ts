@@ -1,6 +1,6 @@
 /** A cohort's date in the words of somebody who may live by another clock. Pure. */
 import type { DateAt } from '../../../_server/assignment/next-date.ts';
-import { nearDayWords, timeOf, wallWords, weekdayOf } from '../../../_server/assignment/wall.ts';
+import { nearDayWords, timeOf, wallWords, weekdayOf } from '../../../../records/cohort/wall-time.ts';
 import { placeOf } from '../../../_server/assignment/zones.ts';
 
 export interface DateWords {

@@ -3,10 +3,10 @@ import { Clock, Hourglass } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import { Status } from '../../../_ui/status.tsx';
 import { dueWords } from './due-words.ts';
-import { languageNames } from '../../katas/[slug]/language-names.ts';
 import type { KataSummary } from './kata-summary.ts';
 
 interface DueCellProps {
@@ -61,7 +61,7 @@ export function DueCell({ kata, summary, now, dated }: DueCellProps) {
       )}
       {otherLanguage && (
         <Link className="mt-0.5 text-12" href={`/katas/${kata.slug}?start=timed&language=${otherLanguage}`}>
-          Repeat in {languageNames[otherLanguage]}
+          Repeat in {languageRecords[otherLanguage].name}
         </Link>
       )}
     </>

@@ -3,7 +3,7 @@
 import { CalendarClock, Clock } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import type { DateAt, NextDate } from '../../../_server/assignment/next-date.ts';
-import { ownWall } from '../../../_server/assignment/wall.ts';
+import { ownWall } from '../../../../records/cohort/wall-time.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { Status } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';

@@ -2,12 +2,12 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import { requiredKatas } from '../../../../content/required-katas.ts';
+import { requiredKatas } from '../../../../content/standing/required-katas.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { AttemptsChart } from '../../../_ui/standing/attempts-chart.tsx';
 import { DueCell } from './due-cell.tsx';
-import { languageNames } from '../../katas/[slug]/language-names.ts';
 import type { KataSummary } from './kata-summary.ts';
 
 const columns =
@@ -42,7 +42,7 @@ export function KataRow({ kata, number, summary, now, children }: KataRowProps) 
         </h2>
         <p className="mt-0.5 text-13 text-ink-2">{kata.summary}</p>
         <p className="mt-0.5 text-12 text-ink-3">
-          {kata.languages.length > 0 ? kata.languages.map((one) => languageNames[one]).join(', ') : 'Prose'}
+          {kata.languages.length > 0 ? kata.languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
           {!requiredKatas.includes(kata.slug) && ' · Optional'}
           {kata.languages.length > 0 && summary.passed > 0 && !summary.running && (
             <>

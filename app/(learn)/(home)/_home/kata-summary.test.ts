@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AttemptRecord, StandingRecord } from '../../../../content/standing-record.ts';
+import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
 import {
   accepted,
   allOpen,

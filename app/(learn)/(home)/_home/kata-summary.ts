@@ -1,11 +1,16 @@
 /** One kata in a learner's record, computed from the attempts alone: how often, how fast, and when again. Pure. */
-import { analysesOf, attemptsOf, isGivenUp } from '../../../../content/evidence.ts';
+import { analysesOf, attemptsOf, isGivenUp } from '../../../../content/standing/evidence.ts';
 import type { Kata } from '../../../../content/kata.ts';
-import { ratingOf, repetition, type Repetition, type RepetitionResult } from '../../../../content/repetition.ts';
-import type { AttemptRecord, StandingRecord } from '../../../../content/standing-record.ts';
-import type { AnalysisEvidence, AttemptEvidence } from '../../../../content/standing.ts';
-import { arrivedInTime } from '../../../../grader/contract/attempt.ts';
-import type { Language } from '../../../../grader/contract/request.ts';
+import {
+  ratingOf,
+  repetition,
+  type Repetition,
+  type RepetitionResult,
+} from '../../../../content/standing/repetition.ts';
+import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
+import type { AnalysisEvidence, AttemptEvidence } from '../../../../content/standing/standing.ts';
+import { arrivedInTime } from '../../../../contract/attempt.ts';
+import { type Language } from '../../../../contract/languages.ts';
 import type { ChartAttempt } from '../../../_ui/standing/chart-layout.ts';
 
 export interface KataSummary {

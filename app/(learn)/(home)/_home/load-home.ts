@@ -1,12 +1,12 @@
 /** What home shows, all of it computed from one reading of the learner's records. */
 import type { Kata } from '../../../../content/kata.ts';
-import { nextBestStep } from '../../../../content/next-best-step.ts';
-import type { StandingRecord } from '../../../../content/standing-record.ts';
-import type { Standing } from '../../../../content/standing.ts';
-import type { Violation } from '../../../../grader/contract/verdict.ts';
+import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
+import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
+import type { Standing } from '../../../../content/standing/standing.ts';
+import type { Violation } from '../../../../contract/verdict.ts';
 import type { Actor } from '../../../_server/account/actor.ts';
 import type { NextDate } from '../../../_server/assignment/next-date.ts';
-import { now } from '../../../_server/clock.ts';
+import { now } from '../../../../records/clock.ts';
 import { selectOwnRecord } from '../../../_server/record/queries.ts';
 import { selectProgress } from '../../../_server/standing/progress.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';

@@ -1,7 +1,7 @@
 /** The one thing to do next, and the only filled button of the page. */
 import Link from 'next/link';
 import { buttonClass } from '../../../_ui/button.tsx';
-import type { Violation } from '../../../../grader/contract/verdict.ts';
+import type { Violation } from '../../../../contract/verdict.ts';
 import { exchange } from '../../../_ui/space-time/exchange.ts';
 import { SpaceTimeThumbnail } from '../../../_ui/space-time/thumbnail.tsx';
 import { Seal } from '../../../_ui/standing/seal.tsx';

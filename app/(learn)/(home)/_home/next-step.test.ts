@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { standingOf } from '../../../../content/standard.ts';
-import type { AttemptRecord, StandingRecord } from '../../../../content/standing-record.ts';
+import { standingOf } from '../../../../content/standing/standard.ts';
+import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
 import {
   accepted,
   allOpen,

@@ -1,7 +1,7 @@
 /** What somebody should do next: what runs or is being judged first, then what brings their standing on, then what is due. Pure. */
 import type { Kata } from '../../../../content/kata.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../../content/standing-record.ts';
-import type { NextBestStep } from '../../../../content/standing.ts';
+import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../../content/standing/standing-record.ts';
+import type { NextBestStep } from '../../../../content/standing/standing.ts';
 import type { KataSummary } from './kata-summary.ts';
 
 export type NextStep =

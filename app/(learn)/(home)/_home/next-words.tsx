@@ -1,7 +1,7 @@
 /** What the panel says and offers for each next step. */
 import type { ReactNode } from 'react';
-import type { SubmissionRecord } from '../../../../content/standing-record.ts';
-import type { Violation } from '../../../../grader/contract/verdict.ts';
+import type { SubmissionRecord } from '../../../../content/standing/standing-record.ts';
+import type { Violation } from '../../../../contract/verdict.ts';
 import type { ButtonLook } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import type { NextStep } from './next-step.ts';

@@ -1,6 +1,6 @@
 /** What Recent lists: each text, and each attempt once, however many submissions it had. Pure. */
-import { attemptsOf, isGivenUp } from '../../../../content/evidence.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing-record.ts';
+import { attemptsOf, isGivenUp } from '../../../../content/standing/evidence.ts';
+import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing/standing-record.ts';
 import { reasonWords } from '../../../_ui/standing/counting-words.ts';
 
 export interface RecentAttempt {

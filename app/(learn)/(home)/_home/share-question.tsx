@@ -3,7 +3,7 @@
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
-import { idle, type FormState } from '../../../_server/account/form-state.ts';
+import { idle, type FormState } from '../../../../contract/form-state.ts';
 import { answerSharingByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { SeenList } from '../../../_ui/sharing/seen-list.tsx';

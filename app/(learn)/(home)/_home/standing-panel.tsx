@@ -1,6 +1,6 @@
 /** The standing in small, beside the katas. */
 import Link from 'next/link';
-import { awaited, type Standing } from '../../../../content/standing.ts';
+import { awaited, type Standing } from '../../../../content/standing/standing.ts';
 import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
 

@@ -1,10 +1,10 @@
 /** An event of an attempt as a line of its timeline. Pure. */
-import { arrivalWord } from '../../../../content/arrival.ts';
+import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../content/catalogue.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { Timeline, TimelineEvent } from '../../../_server/attempt/timeline.ts';
 import type { TimelineItem } from '../../../_ui/history/timeline-item.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
-import { languageNames } from '../../katas/[slug]/language-names.ts';
 
 type Of = Pick<Timeline, 'id' | 'kata' | 'deadlineAt'>;
 
@@ -27,7 +27,7 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
         id: `d${event.revision}`,
         glyph: { kind: 'draft' },
         title: `Draft ${event.revision}`,
-        detail: severalLanguages(timeline.kata) && event.language ? languageNames[event.language] : '',
+        detail: severalLanguages(timeline.kata) && event.language ? languageRecords[event.language].name : '',
         figures: sizeOf(event),
         href: `/attempts/${timeline.id}/drafts/${event.revision}`,
         comparable: true,

@@ -5,7 +5,7 @@ import { findKata } from '../../../../content/catalogue.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { sightOfAttempt } from '../../../_server/attempt/history-sight.ts';
 import { selectOptionalTimeline } from '../../../_server/attempt/timeline.ts';
-import { now } from '../../../_server/clock.ts';
+import { now } from '../../../../records/clock.ts';
 import { selectWorkOwner } from '../../../_server/cohort/sharing.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';

@@ -2,13 +2,13 @@
  * What an address names, to be compared: `d12` a draft of the attempt itself by its revision, `ID.d12` one of another attempt of the same
  * kata, else a submission by its id. Server only.
  */
+import { type Language } from '../../../../contract/languages.ts';
 import type { Actor } from '../../../_server/account/session.ts';
 import { selectOptionalDraft } from '../../../_server/attempt/history.ts';
 import { sightOfAttempt } from '../../../_server/attempt/history-sight.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
-import type { Language } from '../../../../grader/contract/request.ts';
-import type { Prose } from '../../../../grader/contract/draft.ts';
-import type { Verdict } from '../../../../grader/contract/verdict.ts';
+import type { Prose } from '../../../../contract/draft.ts';
+import type { Verdict } from '../../../../contract/verdict.ts';
 
 export interface Side {
   id: string;

@@ -2,16 +2,16 @@
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import Link from 'next/link';
 import { findKata } from '../../../../content/catalogue.ts';
-import { arrivalWord } from '../../../../content/arrival.ts';
+import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import type { HistoryEntry } from '../../../_server/attempt/history-page.ts';
 import { modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
 import { Status, type StatusProps } from '../../../_ui/status.tsx';
-import { counted } from '../../../_ui/verdict/words.ts';
-import { languageNames } from '../../katas/[slug]/language-names.ts';
 
 export const heads = [
   { name: 'Outcome', figures: false },
@@ -35,7 +35,7 @@ function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
   const prose = findKata(kata)?.languages.length === 0;
   const how = [
     modeNames[mode],
-    language && languageNames[language],
+    language && languageRecords[language].name,
     state.kind === 'open' && passed && 'passed',
     passed && arrivalWord(passed.pastedPercent),
   ];

@@ -2,11 +2,11 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
-import { findExplanationTask } from '../../../../content/explanations.ts';
-import { leisureName } from '../../../../grader/contract/draft.ts';
+import { findExplanationTask } from '../../../../content/prose/explanations.ts';
+import { leisureName } from '../../../../contract/draft.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectExplanationPage } from '../../../_server/review/explanation-page.ts';
-import { otherDraft } from '../../../_ui/attempt/save-draft.ts';
+import { otherDraft } from '../../../_ui/draft/save-draft.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Earlier } from './_explain/earlier.tsx';
 import { SentenceForm } from './_explain/sentence-form.tsx';

@@ -1,5 +1,5 @@
 /** A field for a join code or a link. A plain form, so that it works before the page's scripts have loaded. */
-import { typedCodeLimit } from '../../../_server/cohort/typed-code.ts';
+import { typedCodeLimit } from '../../../../records/cohort/typed-code.ts';
 import { Button } from '../../../_ui/button.tsx';
 
 export function CodeField() {

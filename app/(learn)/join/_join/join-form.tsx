@@ -2,7 +2,7 @@
 /** Asks before anybody joins, and says what became of it. */
 import Link from 'next/link';
 import { type ReactNode, useActionState } from 'react';
-import { idle } from '../../../_server/account/form-state.ts';
+import { idle } from '../../../../contract/form-state.ts';
 import { joinCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button, buttonClass } from '../../../_ui/button.tsx';
 import { Joined } from './joined.tsx';

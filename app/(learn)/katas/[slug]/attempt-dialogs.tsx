@@ -1,17 +1,17 @@
 'use client';
 /** What the workbench asks around an attempt: how it ends, what begins next, which of two drafts is kept. */
 import type { Kata } from '../../../../content/kata.ts';
-import { checkArgument } from '../../../../content/argument.ts';
-import { isGivenUp } from '../../../../content/evidence.ts';
-import { requiredKatas } from '../../../../content/required-katas.ts';
+import { checkArgument } from '../../../../content/prose/argument.ts';
+import { isGivenUp } from '../../../../content/standing/evidence.ts';
+import { requiredKatas } from '../../../../content/standing/required-katas.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { DivergedDialog } from '../../../_ui/attempt/diverged-dialog.tsx';
+import { DivergedDialog } from '../../../_ui/draft/diverged-dialog.tsx';
 import { EndDialog, type EndAs } from '../../../_ui/attempt/end-dialog.tsx';
 import { StartDialog } from '../../../_ui/attempt/start-dialog.tsx';
-import { unsavedWords } from '../../../_ui/attempt/unsaved-words.ts';
-import type { Mode } from '../../../_ui/attempt/sitting.ts';
+import { unsavedWords } from '../../../_ui/draft/unsaved-words.ts';
+import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
 import { lacksArgument } from './lacks-argument.ts';
 import type { AttemptInHand } from './use-attempt.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
@@ -40,9 +40,9 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
     onAsk(null);
   };
   /** Saves what is left to save; answers with why that could not be done, or null. */
-  const saveFor = async (errand: EndAs | Mode): Promise<string | null> => {
+  const saveFor = async (job: EndAs | Mode): Promise<string | null> => {
     attempt.clearRefusal();
-    setSavingFor(errand);
+    setSavingFor(job);
     const sync = await draft.keeper?.flush();
     setSavingFor(null);
     return sync ? unsavedWords(sync) : null;
@@ -99,7 +99,7 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
   return null;
 }
 
-const isEnd = (errand: EndAs | Mode | null): errand is EndAs => errand === 'handed-in' || errand === 'abandoned';
+const isEnd = (job: EndAs | Mode | null): job is EndAs => job === 'handed-in' || job === 'abandoned';
 
 function standingOf(kata: Kata, row: AttemptRow | null, solution: Solution): string {
   const code = row?.passed ? 'This attempt has a passing submission.' : 'This attempt has no passing submission yet.';

@@ -2,8 +2,8 @@
 /** Under the editor: where the caret is, how long the counted function is, vim's mode, what the language service says, and where Tab goes. */
 import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import type { LineCount } from '../../../../content/line-count.ts';
-import { lineLimitOf, type LineLimit } from '../../../../content/line-limit.ts';
+import type { LineCount } from '../../../../content/source/line-count.ts';
+import { lineLimitOf, type LineLimit } from '../../../../content/source/line-limit.ts';
 import { describeTypes } from '../../../_ui/editor/type-state.ts';
 import { useLineCount } from '../../../_ui/editor/use-line-count.ts';
 import type { Solution } from './use-solution.ts';

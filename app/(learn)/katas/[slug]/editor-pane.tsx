@@ -3,7 +3,7 @@
 import { ChevronDown, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import { languageSchema, type Language } from '../../../../grader/contract/request.ts';
+import { languageSchema, type Language, fileNameIn, languageRecords } from '../../../../contract/languages.ts';
 import { ArgumentEditor } from '../../../_ui/attempt/argument-editor.tsx';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { CodeEditor } from '../../../_ui/editor/code-editor.tsx';
@@ -11,7 +11,6 @@ import { smallIcon } from '../../../_ui/icon.ts';
 import { panelItem } from '../../../_ui/shell/disclosure.tsx';
 import { EditorFoot } from './editor-foot.tsx';
 import { EditorMenu } from './editor-menu.tsx';
-import { fileNames, languageNames } from './language-names.ts';
 import { ResetDialog } from './reset-dialog.tsx';
 import { TypesLine } from './types-line.tsx';
 import { useEditorMenu } from './use-editor-menu.ts';
@@ -54,7 +53,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
         {inCode && <LanguageSelect languages={kata.languages} solution={solution} />}
         <span className="grow truncate text-12 text-ink-3">
           <span className="max-wide:hidden" translate="no">
-            {inCode && fileNames[language]}
+            {inCode && fileNameIn(language, 'solution')}
           </span>
         </span>
         {inCode && (
@@ -93,7 +92,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
       )}
       {asking && (
         <ResetDialog
-          file={fileNames[language]}
+          file={fileNameIn(language, 'solution')}
           beginning={beginning}
           onReset={reset}
           onClose={() => setAsking(false)}
@@ -114,7 +113,7 @@ function LanguageSelect({ languages, solution }: { languages: readonly Language[
       >
         {languages.map((name) => (
           <option key={name} value={name}>
-            {languageNames[name]}
+            {languageRecords[name].name}
           </option>
         ))}
       </select>

@@ -1,6 +1,6 @@
-import { checkArgument } from '../../../../content/argument.ts';
+import { checkArgument } from '../../../../content/prose/argument.ts';
 import type { Kata } from '../../../../content/kata.ts';
-import type { Prose } from '../../../../grader/contract/draft.ts';
+import type { Prose } from '../../../../contract/draft.ts';
 import { argumentOf } from './use-solution.ts';
 
 /** The kata asks for an argument, and it is not ready: ending the attempt now would waste a pass. */

@@ -15,7 +15,7 @@ import { layoutCookie, readLayout } from './pane-layout.ts';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown } from './select-shown.ts';
-import { sittingOf, workOf } from './sitting-of.ts';
+import { pageAttemptOf, workOf } from './page-attempt-of.ts';
 import { Workbench } from './workbench.tsx';
 
 interface WorkbenchPageProps {
@@ -57,7 +57,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
     <Workbench
       account={actor.id}
       kata={kata}
-      sitting={attempt && sittingOf(kata, attempt)}
+      sitting={attempt && pageAttemptOf(kata, attempt)}
       work={workOf(kata, attempt?.draft ? work : { ...work, language: asked.language ?? work.language })}
       starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
       api={shown?.api ?? ''}

@@ -1,14 +1,14 @@
 'use client';
 /** Chooses the pane in front on a phone, and the pane beside the code on a tablet. CSS shows one switch or neither. */
-import type { SubmissionState } from '../../../../grader/contract/progress.ts';
+import type { SubmissionState } from '../../../../contract/progress.ts';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
-import type { Errand } from '../../../_ui/verdict/errand.ts';
+import type { Job } from '../../../_ui/verdict/job.ts';
 import { useSidePane, type PaneName } from './panes.tsx';
 
 interface PaneSwitchProps {
   front: PaneName;
   onFront(pane: PaneName): void;
-  submission: Errand<SubmissionState>;
+  submission: Job<SubmissionState>;
   /** What the middle pane is called. */
   codeName: string;
 }

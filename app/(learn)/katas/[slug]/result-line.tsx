@@ -2,13 +2,13 @@
 /** Above the verdict: what the attempt has come to, once it has passed, and what is still to do. */
 import Link from 'next/link';
 import type { Kata } from '../../../../content/kata.ts';
-import { checkArgument } from '../../../../content/argument.ts';
-import type { Prose } from '../../../../grader/contract/draft.ts';
-import type { SubmissionState } from '../../../../grader/contract/progress.ts';
+import { checkArgument } from '../../../../content/prose/argument.ts';
+import type { Prose } from '../../../../contract/draft.ts';
+import type { SubmissionState } from '../../../../contract/progress.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
-import type { Followed } from '../../../_ui/verdict/errand.ts';
+import type { Followed } from '../../../_ui/verdict/job.ts';
 import { passedSentence } from './result.ts';
 import type { Onward } from './select-onward.ts';
 import { argumentOf } from './use-solution.ts';

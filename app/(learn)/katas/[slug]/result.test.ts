@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requirementsOf } from '../../../../content/standard.ts';
+import { requirementsOf } from '../../../../content/standing/standard.ts';
 import { argument, attempt, submission } from '../../../../content/testing/standing-records.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';

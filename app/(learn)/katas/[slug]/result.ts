@@ -1,6 +1,7 @@
 /** What an attempt has come to, in a sentence. Pure. */
-import { isGivenUp } from '../../../../content/evidence.ts';
-import type { RequirementStanding, WhyNot } from '../../../../content/standing.ts';
+import { isGivenUp } from '../../../../content/standing/evidence.ts';
+import type { RequirementStanding, WhyNot } from '../../../../content/standing/standing.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { ordinal } from '../../../_ui/attempt/mode-words.ts';
@@ -10,8 +11,6 @@ export const attemptsMax = 200;
 
 const wasGivenUp = ({ mode, state }: AttemptRow): boolean =>
   isGivenUp({ mode, end: state.kind === 'ended' ? state.end : null });
-
-const counted = (value: number, noun: string) => `${value} ${noun}${value === 1 ? '' : 's'}`;
 
 /** Attempts that count: with a clock, passed within its limit, and not given up. Milliseconds of the quickest; null where there is none. */
 export function personalBestMs(attempts: readonly AttemptRow[]): number | null {

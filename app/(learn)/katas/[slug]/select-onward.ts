@@ -1,6 +1,6 @@
 /** Where the workbench leads after a pass, or once an attempt has ended. Server only. */
-import { nextBestStep } from '../../../../content/next-best-step.ts';
-import type { NextBestStep, RequirementState } from '../../../../content/standing.ts';
+import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
+import type { NextBestStep, RequirementState } from '../../../../content/standing/standing.ts';
 import type { Actor } from '../../../_server/account/actor.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { accessToSolutions } from '../../../_server/solution/policy.ts';

@@ -1,8 +1,8 @@
 /** Which submission the workbench shows: the one its address names, else the newest. Server only. */
 import type { Actor } from '../../../_server/account/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '../../../_server/submission/queries.ts';
-import type { SubmissionState } from '../../../../grader/contract/progress.ts';
-import type { Followed } from '../../../_ui/verdict/errand.ts';
+import type { SubmissionState } from '../../../../contract/progress.ts';
+import type { Followed } from '../../../_ui/verdict/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;
 export type Shown =

@@ -3,19 +3,19 @@
 import Link from 'next/link';
 import { useActionState, useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import { requiredKatas } from '../../../../content/required-katas.ts';
+import { requiredKatas } from '../../../../content/standing/required-katas.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { LeftList } from '../../../_ui/attempt/left-list.tsx';
+import { LeftList } from '../../../_ui/draft/left-list.tsx';
 import { attemptName, extraText, modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
 import type { Asked } from './asked.ts';
-import { useLeftBehind, type CompareCopy } from '../../../_ui/attempt/use-left-behind.ts';
-import type { Mode } from '../../../_ui/attempt/sitting.ts';
+import { useLeftBehind, type CompareCopy } from '../../../_ui/draft/use-left-behind.ts';
+import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
-import { languageNames } from './language-names.ts';
 import { endSentence, passedSentence, personalBestMs } from './result.ts';
 import type { Onward } from './select-onward.ts';
 import type { AttemptInHand } from './use-attempt.ts';
@@ -108,7 +108,7 @@ export function StartPanel({
             {kata.title} has a time limit of {kata.limitMinutes} minutes{extraText(extraMinutes)}.
             {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`} The clock runs on the server. Your work is
             saved as you type and submitted when time is up, even if you close the browser.
-            {asked.language && ` The editor opens in ${languageNames[asked.language]}.`}
+            {asked.language && ` The editor opens in ${languageRecords[asked.language].name}.`}
           </p>
           {refusal && (
             <p className="note note-ochre mt-3" role="alert">

@@ -2,13 +2,14 @@
 /** A learner's submissions to this kata, newest first; each opens its verdict in this pane. */
 import Link from 'next/link';
 import { z } from 'zod';
-import { resources } from '../../../../grader/contract/verdict.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
+import { counted } from '../../../../contract/text/counted.ts';
+import { resources } from '../../../../contract/verdict.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import { outcomes, Status } from '../../../_ui/status.tsx';
 import { LocalTime } from '../../../_ui/verdict/local-time.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { counted, exhaustedHeadings } from '../../../_ui/verdict/words.ts';
-import { languageNames } from './language-names.ts';
+import { exhaustedHeadings } from '../../../_ui/verdict/words.ts';
 
 const resourceSchema = z.enum(resources);
 
@@ -47,7 +48,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
                 className={`truncate ${outcome === 'failed' ? 'invariant' : ''}`}
                 translate={outcome === 'failed' ? 'no' : undefined}
               >
-                {headline && outcome !== 'exhausted' ? visibleText(headline) : languageNames[language]}
+                {headline && outcome !== 'exhausted' ? visibleText(headline) : languageRecords[language].name}
               </span>
               <span className="num">
                 {schedules > 0 && `${counted(schedules, 'schedule')}, `}

@@ -1,7 +1,8 @@
 'use client';
 /** A line of constant height under the editor: how formatting went, what is in the way of the work, or what the exports lack. */
 import { Info } from 'lucide-react';
-import { sourceLimitBytes } from '../../../../grader/contract/request.ts';
+import { sourceLimitBytes } from '../../../../contract/request.ts';
+import { byteLength } from '../../../../contract/text/codec.ts';
 import { describeFormat } from '../../../_ui/editor/format-report.ts';
 import { describeContract, describeTypes } from '../../../_ui/editor/type-state.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
@@ -44,7 +45,7 @@ export function TypesLine({ solution, vimFailed }: TypesLineProps) {
 function obstacleTo({ pasteRefused, source, recovered, draft }: Solution, vimFailed: boolean): string | null {
   if (pasteRefused) return 'Pasting is disabled in this attempt.';
   if (vimFailed) return 'Couldn’t load vim keys. Check your connection and reload.';
-  const bytes = new TextEncoder().encode(source ?? '').byteLength;
+  const bytes = byteLength(source ?? '');
   if (bytes > sourceLimitBytes)
     return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit.`;
   if (recovered && draft.kept.sync.kind !== 'diverged') return 'Restored unsaved changes from this browser.';

@@ -1,9 +1,9 @@
 'use client';
 /** The attempt that the workbench shows, and what is done with it: begun, ended, told of. */
 import { useRef, useState } from 'react';
-import type { AttemptNews } from '../../../../grader/contract/attempt-events.ts';
+import type { AttemptNews } from '../../../../contract/attempt-events.ts';
 import type { EndAs } from '../../../_ui/attempt/end-dialog.tsx';
-import { afterNews, phaseOf, type Mode, type Sitting } from '../../../_ui/attempt/sitting.ts';
+import { afterNews, phaseOf, type Mode, type PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import { useAttemptNews } from '../../../_ui/attempt/use-attempt-news.ts';
 import { useServerClock } from '../../../_ui/attempt/use-countdown.ts';
 import { useRefresh } from '../../../_ui/use-refresh.ts';
@@ -20,7 +20,7 @@ export interface AttemptActions {
 export interface AttemptSettings {
   kata: string;
   /** As the page was made; null where no attempt takes work. */
-  given: Sitting | null;
+  given: PageAttempt | null;
   /** How it stood when the editor opened, which may be long after that; null before. */
   told: AttemptNews | null;
   actions: AttemptActions;

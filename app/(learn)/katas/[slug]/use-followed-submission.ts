@@ -1,9 +1,9 @@
 'use client';
 /** What follows from the submission in view, outside its own pane: the address, the list, and remarks in the editor. */
 import { useEffect, useRef } from 'react';
-import type { SubmissionState } from '../../../../grader/contract/progress.ts';
+import type { SubmissionState } from '../../../../contract/progress.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
-import type { Followed } from '../../../_ui/verdict/errand.ts';
+import type { Followed } from '../../../_ui/verdict/job.ts';
 import { explainEnding, headingOf, lineOf } from '../../../_ui/verdict/words.ts';
 import type { ShownSubmission } from './select-shown.ts';
 import type { Solution } from './use-solution.ts';

@@ -1,14 +1,14 @@
 'use client';
 /** The learner's work in the editor: one source per language, what is written beside them, and whether all of it is safe. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { lineLimitOf } from '../../../../content/line-limit.ts';
-import type { AttemptNews } from '../../../../grader/contract/attempt-events.ts';
-import type { Prose } from '../../../../grader/contract/draft.ts';
-import type { Language } from '../../../../grader/contract/request.ts';
-import type { DraftContent } from '../../../_ui/attempt/draft-sync.ts';
-import type { CopyOwner, ServerDraft } from '../../../_ui/attempt/local-copy.ts';
-import type { Work } from '../../../_ui/attempt/open-draft.ts';
-import { useDraft } from '../../../_ui/attempt/use-draft.ts';
+import { lineLimitOf } from '../../../../content/source/line-limit.ts';
+import type { AttemptNews } from '../../../../contract/attempt-events.ts';
+import type { Prose } from '../../../../contract/draft.ts';
+import { type Language } from '../../../../contract/languages.ts';
+import type { DraftContent } from '../../../_ui/draft/draft-sync.ts';
+import type { CopyOwner, ServerDraft } from '../../../_ui/draft/local-copy.ts';
+import type { Work } from '../../../_ui/draft/open-draft.ts';
+import { useDraft } from '../../../_ui/draft/use-draft.ts';
 import { standInContract } from '../../../_ui/editor/contract.ts';
 import type { FormatReport } from '../../../_ui/editor/format-report.ts';
 import type { EditorHandle, EditorOptions } from '../../../_ui/editor/mount-editor.ts';

@@ -2,15 +2,15 @@
 /** What the judge said: the verdict, the last run, and every submission before. */
 import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
-import type { RunState, SubmissionState } from '../../../../grader/contract/progress.ts';
+import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { icon } from '../../../_ui/icon.ts';
-import type { Errand } from '../../../_ui/verdict/errand.ts';
+import type { Job } from '../../../_ui/verdict/job.ts';
 import { RunView } from '../../../_ui/verdict/run-view.tsx';
 import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
-import { ErrandView, type LinksOf } from './errand-view.tsx';
+import { JobView, type LinksOf } from './job-view.tsx';
 import type { Dock } from './pane-layout.ts';
 import { SubmissionsList } from './submissions-list.tsx';
 import { Tabs } from './tabs.tsx';
@@ -20,8 +20,8 @@ export type VerdictTab = 'verdict' | 'run' | 'submissions';
 interface VerdictPaneProps {
   tab: VerdictTab;
   onTab(tab: VerdictTab): void;
-  submission: Errand<SubmissionState>;
-  run: Errand<RunState>;
+  submission: Job<SubmissionState>;
+  run: Job<RunState>;
   /** What the attempt has come to. */
   result: ReactNode;
   submissions: readonly SubmissionRow[];
@@ -40,8 +40,8 @@ export function VerdictPane(props: VerdictPaneProps) {
   const { followed } = submission;
   useStepThroughKey(followed?.subject.id, followed?.state.kind === 'done' ? followed.state.verdict : null);
   const verdict = (
-    <ErrandView
-      errand={submission}
+    <JobView
+      job={submission}
       linksOf={linksOf}
       onAgain={rest.onSubmitAgain}
       empty={`Submit your code to test it against ${schedules.toLocaleString('en')} schedules. If it breaks a rule, the shortest counterexample found appears here.`}
@@ -59,8 +59,8 @@ export function VerdictPane(props: VerdictPaneProps) {
     />
   );
   const report = (
-    <ErrandView
-      errand={run}
+    <JobView
+      job={run}
       linksOf={linksOf}
       onAgain={rest.onRunAgain}
       empty="Run executes the visible scenario once in the judge’s sandbox and prints its events. A run isn’t judged or recorded."
@@ -123,7 +123,7 @@ function DockButton({ dock, onDock }: { dock: Dock; onDock(dock: Dock): void }) 
 }
 
 /** What the verdict rests on: enough to ask for the same one again. */
-function Provenance({ submission: { followed } }: { submission: Errand<SubmissionState> }) {
+function Provenance({ submission: { followed } }: { submission: Job<SubmissionState> }) {
   const verdict = followed?.state.kind === 'done' ? followed.state.verdict : null;
   return (
     <p className="pane-foot font-mono" translate="no">

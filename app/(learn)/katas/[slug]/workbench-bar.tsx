@@ -2,11 +2,11 @@
 /** The workbench's own bar: where one is, whether the work is safe, what time is left, and what to do with it. */
 import { ChevronRight, Play } from 'lucide-react';
 import Link from 'next/link';
-import type { Kept } from '../../../_ui/attempt/draft-keeper.ts';
+import type { Kept } from '../../../_ui/draft/draft-keeper.ts';
 import { attemptName } from '../../../_ui/attempt/mode-words.ts';
-import { OfflineBar } from '../../../_ui/attempt/offline-bar.tsx';
-import { SavedState } from '../../../_ui/attempt/saved-state.tsx';
-import type { Phase, Sitting } from '../../../_ui/attempt/sitting.ts';
+import { OfflineBar } from '../../../_ui/draft/offline-bar.tsx';
+import { SavedState } from '../../../_ui/draft/saved-state.tsx';
+import type { Phase, PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import type { PageClock } from '../../../_ui/attempt/server-clock.ts';
 import { Timer, TimeRule } from '../../../_ui/attempt/timer.tsx';
 import { Button } from '../../../_ui/button.tsx';
@@ -28,7 +28,7 @@ export interface Doing {
 
 /** The attempt in the bar; null while none is open. */
 export interface InBar {
-  sitting: Sitting;
+  sitting: PageAttempt;
   phase: Phase;
   clock: PageClock | null;
   kept: Kept;

@@ -3,26 +3,26 @@
 import { flushSync } from 'react-dom';
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import type { AttemptNews } from '../../../../grader/contract/attempt-events.ts';
-import type { Language } from '../../../../grader/contract/request.ts';
+import type { AttemptNews } from '../../../../contract/attempt-events.ts';
+import { type Language } from '../../../../contract/languages.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '../../../_ui/attempt/use-arrival-focus.ts';
-import { isFromMemory, timingOf, type Sitting } from '../../../_ui/attempt/sitting.ts';
+import { isFromMemory, timingOf, type PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useDeadlineSaves } from '../../../_ui/attempt/use-countdown.ts';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
 import { useHintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
-import { unsavedFor } from '../../../_ui/attempt/draft-sync.ts';
-import type { CompareCopy } from '../../../_ui/attempt/use-left-behind.ts';
-import type { Work } from '../../../_ui/attempt/open-draft.ts';
+import { unsavedFor } from '../../../_ui/draft/draft-sync.ts';
+import type { CompareCopy } from '../../../_ui/draft/use-left-behind.ts';
+import type { Work } from '../../../_ui/draft/open-draft.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
-import type { Subject } from '../../../_ui/verdict/errand.ts';
+import type { Subject } from '../../../_ui/verdict/job.ts';
 import type { Asked } from './asked.ts';
 import { AttemptDialogs, type Asking } from './attempt-dialogs.tsx';
 import { EditorPane } from './editor-pane.tsx';
-import type { SubjectLinks } from './errand-view.tsx';
+import type { SubjectLinks } from './job-view.tsx';
 import type { PaneLayout } from './pane-layout.ts';
 import { PaneSwitch } from './pane-switch.tsx';
 import { Panes, type PaneName } from './panes.tsx';
@@ -34,7 +34,7 @@ import type { ShownSubmission } from './select-shown.ts';
 import { StartPanel, type PostStart } from './start-panel.tsx';
 import { useAttempt, type AttemptActions } from './use-attempt.ts';
 import { useRemarks } from './use-followed-submission.ts';
-import { useJudging, type JudgingActions } from './use-judging.ts';
+import { useJobs, type JobActions } from './use-jobs.ts';
 import { useShortcuts } from './use-shortcuts.ts';
 import { useSolution } from './use-solution.ts';
 import { VerdictPane, type VerdictTab } from './verdict-pane.tsx';
@@ -44,7 +44,7 @@ export interface WorkbenchProps {
   account: string;
   kata: Kata;
   /** The attempt that takes work; null while none does. */
-  sitting: Sitting | null;
+  sitting: PageAttempt | null;
   /** What the editor opens with. */
   work: Work;
   starters: Partial<Record<Language, string>>;
@@ -65,7 +65,7 @@ export interface WorkbenchProps {
   named: boolean;
   submissions: readonly SubmissionRow[];
   actions: AttemptActions &
-    JudgingActions & {
+    JobActions & {
       openHint: NoteHint;
       compareCopy: CompareCopy;
       postStart: PostStart;
@@ -112,7 +112,7 @@ function Bench({ account, kata, actions, arrivals, ...props }: WorkbenchProps & 
     actions,
     onNews: (news) => void solution.draft.follow(news.draft),
   });
-  const judging = useJudging({ shown: props.shown, named: props.named, actions });
+  const judging = useJobs({ shown: props.shown, named: props.named, actions });
   useRemarks(solution, judging.submission.followed);
 
   const sitting = attempt.sitting;
@@ -234,7 +234,7 @@ function Bench({ account, kata, actions, arrivals, ...props }: WorkbenchProps & 
               tab={tab}
               onTab={setTab}
               submission={judging.submission}
-              run={judging.runErrand}
+              run={judging.runJob}
               result={
                 <ResultLine
                   row={row}

@@ -4,7 +4,7 @@ import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
 import { incidents } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { readKataTexts } from '../../../../content/read-kata.ts';
+import { readKataTexts } from '../../../../content/kata-files/read-kata.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOpenAttempt } from '../../../_server/attempt/queries.ts';
 import { selectReportLengths } from '../../../_server/publication/queries.ts';

@@ -2,7 +2,7 @@
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { arrivalWord } from '../../../../content/arrival.ts';
+import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../content/catalogue.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import {
@@ -12,14 +12,14 @@ import {
   type Counting,
   type Evidence,
   type ExplanationEvidence,
-} from '../../../../content/standing.ts';
-import type { WritingRecord } from '../../../../content/standing-record.ts';
+} from '../../../../content/standing/standing.ts';
+import type { WritingRecord } from '../../../../content/standing/standing-record.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
 import { OutcomeStatus, Status } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { languageNames } from '../../katas/[slug]/language-names.ts';
 
 export function EvidenceRow({ evidence }: { evidence: Evidence }) {
   switch (evidence.kind) {
@@ -38,7 +38,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   const failed = !givenUp && submission.outcome === 'failed' && submission.headline;
   const details = [
     attempt.mode === 'from-memory' && 'from memory',
-    submission.outcome === 'passed' && languageNames[submission.language],
+    submission.outcome === 'passed' && languageRecords[submission.language].name,
     submission.outcome === 'passed' && arrivalWord(submission.pastedPercent),
     !failed && reasonWords(evidence),
   ].filter(Boolean);

@@ -1,5 +1,5 @@
 /** What can be done with one's record of completion: the place for it beside the ring. */
-import type { Standing } from '../../../../content/standing.ts';
+import type { Standing } from '../../../../content/standing/standing.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOwnRecord } from '../../../_server/record/queries.ts';
 import { MakeRecord } from './make-record.tsx';

@@ -1,6 +1,6 @@
 /** One requirement: its sentence, what is missing of it, and the records that speak for it. */
 import Link from 'next/link';
-import type { Evidence, RequirementStanding } from '../../../../content/standing.ts';
+import type { Evidence, RequirementStanding } from '../../../../content/standing/standing.ts';
 import { RequirementStatus } from '../../../_ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
 

@@ -1,7 +1,7 @@
 /** The whole at a glance: the ring, what to do next, what lies beyond the standard. */
 import { Circle, CircleCheck } from 'lucide-react';
 import Link from 'next/link';
-import type { Distinction, Standing } from '../../../../content/standing.ts';
+import type { Distinction, Standing } from '../../../../content/standing/standing.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { Moment } from '../../../_ui/moment.tsx';

@@ -1,5 +1,6 @@
 /** When, in what and how a submission was handed in, and what help there was: beside the result, and never part of it. */
 import Link from 'next/link';
+import { languageRecords } from '../../../../contract/languages.ts';
 import type { Surroundings } from '../../../_server/submission/history.ts';
 import type { SubmissionDetail } from '../../../_server/submission/queries.ts';
 import { modeNames } from '../../../_ui/attempt/mode-words.ts';
@@ -9,7 +10,6 @@ import { spanText } from '../../../_ui/history/time-words.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import { outcomes } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { languageNames } from '../../katas/[slug]/language-names.ts';
 
 interface SubmissionFactsProps {
   submission: SubmissionDetail;
@@ -28,7 +28,7 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
         <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>
       </Fact>
       <Fact name="Mode">{modeNames[attempt.mode]}</Fact>
-      <Fact name="Language">{languageNames[language]}</Fact>
+      <Fact name="Language">{languageRecords[language].name}</Fact>
       <Fact name="Time used">
         {spanText(attempt.usedMs)}
         {limitMs !== null && <span className="unit"> of {spanText(limitMs)}</span>}

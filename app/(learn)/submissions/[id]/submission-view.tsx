@@ -1,12 +1,12 @@
 'use client';
 /** A submission as it was: its source, and the verdict beside it; or how far the judge has come, if it is not there yet. */
 import { useCallback, useState } from 'react';
-import type { SubmissionState } from '../../../../grader/contract/progress.ts';
+import type { SubmissionState } from '../../../../contract/progress.ts';
 import type { SourceHandle } from '../../../_ui/editor/mount-source.ts';
 import { SourceView } from '../../../_ui/editor/source-view.tsx';
-import type { Subject } from '../../../_ui/verdict/errand.ts';
+import type { Subject } from '../../../_ui/verdict/job.ts';
 import { JudgingView } from '../../../_ui/verdict/judging-view.tsx';
-import { useJudging } from '../../../_ui/verdict/use-judging.ts';
+import { useSubmission } from '../../../_ui/verdict/use-submission.ts';
 import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
 import { PrintedSource } from './printed-source.tsx';
@@ -21,7 +21,7 @@ interface SubmissionViewProps {
 
 export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps) {
   const { id, language, source, createdAt } = subject;
-  const followed = useJudging(subject, state);
+  const followed = useSubmission(subject, state);
   useStepThroughKey(id, followed.state.kind === 'done' ? followed.state.verdict : null);
   const [handle, setHandle] = useState<SourceHandle | null>(null);
   const reveal = useCallback((line: number, column?: number) => handle?.reveal(line, column), [handle]);

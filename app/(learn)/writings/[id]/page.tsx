@@ -7,7 +7,7 @@ import { submitSelfAssessment } from '../../../_server/review/actions.ts';
 import { selectOptionalLeisureDraft } from '../../../_server/review/leisure-drafts.ts';
 import { selectOptionalWriting, type WritingDetail } from '../../../_server/review/queries.ts';
 import { selectNextStep } from '../../../_server/standing/progress.ts';
-import { otherDraft } from '../../../_ui/attempt/save-draft.ts';
+import { otherDraft } from '../../../_ui/draft/save-draft.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';

@@ -1,7 +1,7 @@
 /** A cohort: who stands where, who is stuck and on what, and who is at work now. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { now } from '../../../_server/clock.ts';
+import { now } from '../../../../records/clock.ts';
 import { listAtWork } from '../../../_server/cohort/at-work.ts';
 import { selectFirstSteps } from '../../../_server/cohort/first-steps.ts';
 import { selectOptionalPulse } from '../../../_server/cohort/pulse.ts';

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import { countdownAt, timerText } from '../../../_ui/attempt/countdown.ts';
 import { modeNames } from '../../../_ui/attempt/mode-words.ts';
-import type { Mode } from '../../../_ui/attempt/sitting.ts';
+import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { GrantMinutes } from './grant-minutes.tsx';

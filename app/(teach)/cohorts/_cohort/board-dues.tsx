@@ -1,6 +1,6 @@
 /** When a cohort's katas are due, in the few words that a board has room for. */
 import type { BoardDue } from '../../../_server/cohort/board.ts';
-import { shortDay, wallWords } from '../../../_server/assignment/wall.ts';
+import { shortDay, wallWords } from '../../../../records/cohort/wall-time.ts';
 import { placeOf } from '../../../_server/assignment/zones.ts';
 import { requirementColumns } from './board-view.ts';
 

@@ -1,7 +1,7 @@
 /** Who of a cohort is shown, the field that finds a name, and what makes somebody stuck. */
 import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
-import { stuckRules } from '../../../../content/stuck-words.ts';
+import { stuckRules } from '../../../../content/trouble/stuck-words.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { Tip } from '../../../_ui/tip.tsx';

@@ -1,6 +1,6 @@
 /** The board's head: what each column is, how many have met it, and the buttons that sort by it. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { standard } from '../../../../content/standard.ts';
+import { standard } from '../../../../content/standing/standard.ts';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import type { DueWords } from './board-dues.tsx';

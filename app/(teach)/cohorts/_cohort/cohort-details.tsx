@@ -2,7 +2,7 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '../../../_server/cohort/actions.ts';
-import { showJoinCode } from '../../../_server/cohort/join-code.ts';
+import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { AskFirst } from '../../../_ui/ask-first.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';

@@ -1,10 +1,10 @@
 /** A cohort's name, how many learn in it, and what an instructor does next. */
 import Link from 'next/link';
-import { showJoinCode } from '../../../_server/cohort/join-code.ts';
+import { counted } from '../../../../contract/text/counted.ts';
+import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
 import { ExportMenu } from './export-menu.tsx';
 
 /** `waiting`: how much waits for this instructor's review. */

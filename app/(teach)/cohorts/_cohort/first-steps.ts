@@ -1,8 +1,8 @@
 /** A new cohort explains itself: what there is to do before the first day. */
+import { counted } from '../../../../contract/text/counted.ts';
 import type { FirstSteps } from '../../../_server/cohort/first-steps.ts';
 import type { Step } from '../../../_ui/checklist.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
 
 /** `learners`: how many have joined, by their own link or by the code. */
 export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): Step[] {

@@ -1,7 +1,7 @@
 'use client';
 /** A name, and there is a cohort: its dates are in the zone of the browser that made it, until somebody chooses another. */
 import { useActionState, useId } from 'react';
-import { idle } from '../../../_server/account/form-state.ts';
+import { idle } from '../../../../contract/form-state.ts';
 import { makeCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
 

@@ -1,7 +1,7 @@
 'use client';
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
-import { type FormState, idle } from '../../../_server/account/form-state.ts';
+import { type FormState, idle } from '../../../../contract/form-state.ts';
 import { renameCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { Held } from '../../../_ui/status.tsx';

@@ -1,8 +1,8 @@
 /** How long learners took to pass each kata: a dot for each, the median, and the limit. The label says the same in words. */
 import { findKata } from '../../../../content/catalogue.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { KataTimes } from '../../../_server/cohort/board.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 
 const shortNames: Record<string, string> = {

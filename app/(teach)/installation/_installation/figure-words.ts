@@ -1,8 +1,5 @@
 /** Numbers as the operator's page writes them. */
 
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en-GB')} ${count === 1 ? one : many}`;
-
 /** 0.4 s, 45 s, 3 min, 5 h, 9 days: the number and its unit. */
 export function spanParts(seconds: number): [string, string] {
   if (seconds < 9.95) return [seconds === 0 ? '0' : seconds.toFixed(1), 's'];

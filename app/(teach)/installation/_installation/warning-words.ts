@@ -1,9 +1,10 @@
 /** Each warning in words: what is wrong, what follows from it, and one thing to do. */
-import { commandLine } from '../../../../grader/contract/command-line.ts';
+import { commandLine } from '../../../../contract/command/command-line.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { Warning } from '../../../_server/installation/warnings.ts';
 import { freeWords } from '../../../_ui/disk/disk-words.ts';
 import { causeWords } from './cause-words.ts';
-import { counted, spanWords } from './figure-words.ts';
+import { spanWords } from './figure-words.ts';
 
 export type WarningWords = { title: string; detail: string } & (
   { fix: string; command?: string } | { link: string; href: string }

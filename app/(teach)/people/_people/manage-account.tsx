@@ -2,7 +2,7 @@
 /** What an operator can do with somebody's account. It says whose it is and what follows, so that nothing happens to the wrong person. */
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
-import { type FormState, idle } from '../../../_server/account/form-state.ts';
+import { type FormState, idle } from '../../../../contract/form-state.ts';
 import {
   dismissOperatorByForm,
   makeOperatorByForm,

@@ -3,7 +3,7 @@
 import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
-import { type FormState, idle } from '../../../_server/account/form-state.ts';
+import { type FormState, idle } from '../../../../contract/form-state.ts';
 import { makePasswordLinkByForm } from '../../../_server/account/people-actions.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { copyText } from '../../../_ui/copy-text.ts';

@@ -1,13 +1,13 @@
 /** Prose of a learner, to be judged. One's own does not exist here, whatever the address. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { now } from '../../../_server/clock.ts';
+import { now } from '../../../../records/clock.ts';
 import { quotedIn } from '../../../_server/publication/queries.ts';
 import { listEarlierVersions } from '../../../_server/review/earlier.ts';
 import { selectUnsentReview } from '../../../_server/review/judgement-page.ts';
 import { listWaiting, selectOptionalWriting } from '../../../_server/review/queries.ts';
 import { requireTeacher } from '../../../_server/review/teaching.ts';
-import { otherDraft } from '../../../_ui/attempt/save-draft.ts';
+import { otherDraft } from '../../../_ui/draft/save-draft.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';

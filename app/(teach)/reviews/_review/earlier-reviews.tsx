@@ -1,11 +1,11 @@
 /** What others said before: of this version, and of those that it answers to. */
 import { Check, RotateCcw } from 'lucide-react';
-import type { Marks, Rubric } from '../../../../content/rubric.ts';
+import type { Marks, Rubric } from '../../../../content/prose/rubric.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { ReviewDetail } from '../../../_server/review/queries.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import { Status } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
 
 export type EarlierReview = ReviewDetail & {
   /** Of which version: this one, or one before. */

@@ -2,7 +2,7 @@
 /** The key with the marks, and what others said before. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import type { Mark, Marks, Rubric } from '../../../../content/rubric.ts';
+import type { Mark, Marks, Rubric } from '../../../../content/prose/rubric.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
 import { RubricMarks } from '../../../_ui/prose/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';

@@ -1,11 +1,11 @@
 'use client';
 /** Asks for the reasons before something is returned. What is typed is part of the draft, and survives closing it. */
 import { useId, type KeyboardEvent } from 'react';
+import { counted } from '../../../../contract/text/counted.ts';
 import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
 
 interface ReturnDialogProps {
   reasons: string;

@@ -2,13 +2,13 @@
 /** The queue, the text with remarks in its margin, and the key with the marks; below the fold one of them at a time. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState, type ReactNode } from 'react';
-import type { Rubric } from '../../../../content/rubric.ts';
-import type { LeisureText } from '../../../../grader/contract/draft.ts';
+import type { Rubric } from '../../../../content/prose/rubric.ts';
+import type { LeisureText } from '../../../../contract/draft.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
-import type { ServerDraft } from '../../../_ui/attempt/local-copy.ts';
-import { OfflineBar } from '../../../_ui/attempt/offline-bar.tsx';
+import type { ServerDraft } from '../../../_ui/draft/local-copy.ts';
+import { OfflineBar } from '../../../_ui/draft/offline-bar.tsx';
 import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
-import { SavedState } from '../../../_ui/attempt/saved-state.tsx';
+import { SavedState } from '../../../_ui/draft/saved-state.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { LeisureNotes } from '../../../_ui/prose/leisure-notes.tsx';
 import { markedCount } from '../../../_ui/prose/marks.ts';

@@ -1,13 +1,13 @@
 'use client';
 /** What was handed in, or what changed in it since the version before. */
 import { useState, type ReactNode } from 'react';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import { usedText } from '../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../_ui/prose/writing-text.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
-import { counted } from '../../../_ui/verdict/words.ts';
 
 interface TextPaneProps {
   behind: boolean;

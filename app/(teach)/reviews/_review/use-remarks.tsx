@@ -1,7 +1,7 @@
 'use client';
 /** The marks and remarks of a review that is being written, and the field of each remark for the pane that it belongs to. */
 import type { ReactNode } from 'react';
-import type { Mark, Rubric } from '../../../../content/rubric.ts';
+import type { Mark, Rubric } from '../../../../content/prose/rubric.ts';
 import type { ReviewDraft } from '../../../_ui/prose/review-prose.ts';
 import { RemarkField } from './remark-field.tsx';
 

@@ -1,5 +1,5 @@
 /** A cell as it was meant. */
-import { withoutInvisibleMarks } from '../../../../content/invisible-marks.ts';
+import { withoutInvisibleMarks } from '../../../../content/prose/invisible-marks.ts';
 
 /** White space as single spaces, and without what keeps a spreadsheet from computing: `="0012"` and an apostrophe in front. */
 export const tidy = (cell: string): string =>

@@ -1,6 +1,6 @@
 /** A file's bytes as text. iconv-lite and not TextDecoder, which in some versions of Node reads windows-1252 as Latin 1. */
 import iconv from 'iconv-lite';
-import { evidentUnicode } from '../../file/unicode.ts';
+import { evidentUnicode } from '../../../../records/file/unicode.ts';
 import type { LegacyEncoding } from '../row.ts';
 
 export interface Decoded {

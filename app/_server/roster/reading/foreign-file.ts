@@ -1,5 +1,5 @@
 /** Files that people take for a CSV, by what they are, with the way to one. */
-import { type Format, formatOf } from '../../file/format.ts';
+import { type Format, formatOf } from '../../../../records/file/format.ts';
 
 const copyInstead = 'Or copy the columns and paste them here.';
 const save = (program: string, what: string, how: string) => `This is ${what}. In ${program}, ${how}. ${copyInstead}`;

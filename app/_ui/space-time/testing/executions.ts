@@ -1,5 +1,5 @@
 /** Small executions that need every sign of the picture's grammar, composed as the judge would write them. */
-import type { Trace, TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 
 export interface Told {
   trace: Trace;

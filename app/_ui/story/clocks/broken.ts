@@ -2,7 +2,7 @@
  * Kata 1's rules. What is wrong is often not in the trace, but in what `verify()` or `concurrentPairs()` answered, or in many runs taken
  * together: then the words here are all that the picture has.
  */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { breach, type Breach, type Breaches } from '../breach.ts';
 import { numberIn, numbersIn } from '../reading.ts';
 import { stampInShort, vectorIn } from './stamps.ts';

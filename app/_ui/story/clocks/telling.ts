@@ -1,5 +1,5 @@
 /** Kata 1 in words: what a process did, and its clocks after it beside what they should be. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { brokenClocks } from './broken.ts';
 import { lamportIn, lamportInShort, stampInFull, stampInShort, vectorIn } from './stamps.ts';
 import { isUnreceived } from './unreceived.ts';

@@ -1,7 +1,7 @@
 /** Kata 2's rules of votes and roles: who may vote for whom, who leads, and who has to give way. */
 import { breach, type Breach, type Breaches } from '../breach.ts';
 import { logEndIn } from './logs.ts';
-import { type Errand, errandOf } from './messages.ts';
+import { type Job, jobOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, tallyOf, won } from './moment.ts';
 import { neverALeader } from './broken-timing.ts';
 import { standingOf } from './standing.ts';
@@ -31,7 +31,7 @@ export const brokenRoles: Breaches<Moment> = {
   'leader-has-majority': (moment) => breach('no majority', `only ${tallyOf(moment)}, yet`, standsAs(moment.is)),
   'leader-stood-for-election': ({ is }) => breach('not elected', 'never elected, yet', standsAs(is)),
   'won-election-taken': (moment) => breach('not leader', 'not leader, despite', tallyOf(moment)),
-  'candidate-stands': ({ event }) => breach('gives up', 'gives up its candidacy', givesUp(event.message && errandOf(event.message))), // prettier-ignore
+  'candidate-stands': ({ event }) => breach('gives up', 'gives up its candidacy', givesUp(event.message && jobOf(event.message))), // prettier-ignore
   'candidate-yields-to-leader': () => breach('ignores leader', 'stays a candidate', 'despite the leader'),
   'deposed-leader-silent': () => breach('not leader', 'not leader, yet sends', 'heartbeats'),
   'every-request-answered': ({ event, scene }) => {
@@ -58,12 +58,12 @@ function votesForOlderLog(moment: Moment): Breach {
   );
 }
 
-const givesUp = (errand: Errand | undefined): string =>
-  errand === 'asks' ? 'for a rival in its term' : errand === 'refuses' ? 'after a refusal' : 'when it times out';
+const givesUp = (job: Job | undefined): string =>
+  job === 'asks' ? 'for a rival in its term' : job === 'refuses' ? 'after a refusal' : 'when it times out';
 
 /** The term that a heartbeat or a vote of this event speaks of; the node's own elsewhere. */
 function termLed({ event, is }: Moment): number | string {
-  const sent = event.sent?.find((one) => errandOf(one) === 'beats' || errandOf(one) === 'grants');
+  const sent = event.sent?.find((one) => jobOf(one) === 'beats' || jobOf(one) === 'grants');
   const body = sent?.body as { term?: unknown } | undefined;
   return typeof body?.term === 'number' ? body.term : (is.term ?? '–');
 }
@@ -73,7 +73,7 @@ function endsLeadership(moment: Moment): Breach {
   const { was, is, event } = moment;
   if (was?.role === 'leader') {
     if (is.term !== was.term) return breach('new election', 'leader stands again:', standsAs(is));
-    const rival = event.message && errandOf(event.message) === 'beats';
+    const rival = event.message && jobOf(event.message) === 'beats';
     return breach('steps down', 'steps down', rival ? 'for a second leader' : 'for no reason');
   }
   const leader = leaderBefore(moment);

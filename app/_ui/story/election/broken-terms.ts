@@ -2,7 +2,7 @@
 import { breach, type Breach, type Breaches } from '../breach.ts';
 import { inLine, member } from '../reading.ts';
 import { logEndInWords } from './logs.ts';
-import { errandOf, termOf } from './messages.ts';
+import { jobOf, termOf } from './messages.ts';
 import { leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
 import { diskOf, unsaved } from './standing.ts';
 
@@ -75,6 +75,6 @@ function falseStart(moment: Moment): Breach {
   if (unasked !== undefined) return breach(`not asked: ${unasked}`, `does not ask node ${unasked}:`, standsAs(is));
   if (is.term !== (was?.term ?? 0) + 1) return breach('wrong term', `${before}, now`, standsAs(is));
   if (is.vote !== selfOf(moment)) return breach('no self-vote', 'no vote for itself, yet', standsAs(is));
-  const { body } = event.sent?.find((one) => errandOf(one) === 'asks') ?? {};
+  const { body } = event.sent?.find((one) => jobOf(one) === 'asks') ?? {};
   return breach('wrong log', 'wrong log in request:', logEndInWords(body) ?? 'no entry');
 }

@@ -1,6 +1,6 @@
 /** Kata 2's rules of time: elections and heartbeats that come too early, too late or never. */
 import { breach, type Breach, type Breaches } from '../breach.ts';
-import { errandOf } from './messages.ts';
+import { jobOf } from './messages.ts';
 import { earlierWhere, leftOut, type Moment, momentAt, sentTo, standsAs } from './moment.ts';
 
 /** The contract allows one further heartbeat per peer in this many milliseconds. */
@@ -65,8 +65,8 @@ const sinceReset = (moment: Moment, reset: Moment): string => `${gap(reset, mome
 function resetInWords({ event, was, is }: Moment): string {
   if (event.kind === 'start' || event.kind === 'restart') return 'starting';
   if (was?.role === 'leader' && is.role !== 'leader') return 'leading';
-  if (event.message && errandOf(event.message) === 'beats') return 'heartbeat';
-  if (event.message && errandOf(event.message) === 'asks') return 'its vote';
+  if (event.message && jobOf(event.message) === 'beats') return 'heartbeat';
+  if (event.message && jobOf(event.message) === 'asks') return 'its vote';
   return 'last one';
 }
 

@@ -1,5 +1,5 @@
 /** Which nodes cannot reach one another at a moment, in a sentence. */
-import type { Trace } from '../../../../grader/contract/trace.ts';
+import type { Trace } from '../../../../contract/trace.ts';
 import { sidesOf } from '../../space-time/partitions.ts';
 import type { Names } from '../names.ts';
 import { enumerated } from '../reading.ts';

@@ -2,7 +2,7 @@
 import { enumerated } from '../reading.ts';
 import { before } from '../scene.ts';
 import type { EventWords } from '../words.ts';
-import { errandOf, termOf } from './messages.ts';
+import { jobOf, termOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, standsInShort, won } from './moment.ts';
 import { changeInShort, changes, leads, receives } from './receives.ts';
 import { said } from './said.ts';
@@ -35,7 +35,7 @@ function postponedUntil({ scene, index, event }: Moment): number | null {
 /** A heartbeat that changes nothing else still restarts a timer. */
 function unchanged({ scene, event, was, is }: Moment): Pick<EventWords, 'label' | 'brief'> {
   const { message } = event;
-  const isHeard = message && errandOf(message) === 'beats' && termOf(message) === is.term && is.role === 'follower';
+  const isHeard = message && jobOf(message) === 'beats' && termOf(message) === is.term && is.role === 'follower';
   if (event.kind === 'receive' && isHeard) {
     const hears = `hears leader ${scene.names.id(message.from)}`;
     return { label: [hears, `in term ${is.term}`], brief: hears };

@@ -1,7 +1,7 @@
 /** Kata 2 for a narrow table: what arrived, and what a node sent within one event, in a few characters each. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { enumerated } from '../reading.ts';
-import { type Errand, errandOf } from './messages.ts';
+import { type Job, jobOf } from './messages.ts';
 
 interface Short {
   /** Before the sender: "granted by 1". */
@@ -10,7 +10,7 @@ interface Short {
   sends: string;
 }
 
-const words: Readonly<Record<Errand, Short>> = {
+const words: Readonly<Record<Job, Short>> = {
   asks: { received: 'RequestVote from', sends: 'asks' },
   grants: { received: 'granted by', sends: 'grants' },
   refuses: { received: 'refused by', sends: 'refuses' },
@@ -22,13 +22,13 @@ const words: Readonly<Record<Errand, Short>> = {
 
 /** "RequestVote from 1", "granted by 1", "timer". */
 export const eventInShort = ({ kind, message }: TraceEvent, nameOf: (node: number) => number): string =>
-  message && kind === 'receive' ? `${words[errandOf(message)].received} ${nameOf(message.from)}` : kind;
+  message && kind === 'receive' ? `${words[jobOf(message)].received} ${nameOf(message.from)}` : kind;
 
 /** What an event sent, in order: "asks 1 and 2", "refuses 2, then heartbeat to 0 and 2"; empty where nothing. */
 export function sentInShort({ sent = [] }: TraceEvent, nameOf: (node: number) => number): string {
   const groups: { sends: string; to: number[] }[] = [];
   for (const message of sent) {
-    const { sends } = words[errandOf(message)];
+    const { sends } = words[jobOf(message)];
     const last = groups.at(-1);
     if (last?.sends === sends) last.to.push(nameOf(message.to));
     else groups.push({ sends, to: [nameOf(message.to)] });

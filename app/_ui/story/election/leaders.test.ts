@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { leadersInWords } from './leaders.ts';
 
 const event = (node: number, state: string, currentTerm: number): TraceEvent => ({

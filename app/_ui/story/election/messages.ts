@@ -1,11 +1,11 @@
 /** What Raft's four messages say, on a line of the picture and in a sentence. AppendEntries is a heartbeat here: in this kata it carries nothing. */
-import type { TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { TraceMessage } from '../../../../contract/trace.ts';
 import { inLine, member, numberIn } from '../reading.ts';
 import type { MessageWords } from '../words.ts';
 
-export type Errand = 'asks' | 'grants' | 'refuses' | 'beats' | 'accepts' | 'rejects' | 'other';
+export type Job = 'asks' | 'grants' | 'refuses' | 'beats' | 'accepts' | 'rejects' | 'other';
 
-export function errandOf({ type, body }: TraceMessage): Errand {
+export function jobOf({ type, body }: TraceMessage): Job {
   switch (type) {
     case 'RequestVote':
       return 'asks';
@@ -27,7 +27,7 @@ export function electionMessage(message: TraceMessage, foreign: boolean): Messag
   const term = termOf(message);
   const ofTerm = (words: string): string => (term === null ? words : `${words}, term ${term}`);
   const inTerm = (words: string): string => (foreign ? ofTerm(words) : words);
-  switch (errandOf(message)) {
+  switch (jobOf(message)) {
     case 'asks':
       return { label: ofTerm('RequestVote'), brief: 'asks' };
     case 'grants':

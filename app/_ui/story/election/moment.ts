@@ -1,7 +1,7 @@
 /** One event of an election with all that its words are made of. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { before, type Scene } from '../scene.ts';
-import { type Errand, errandOf } from './messages.ts';
+import { type Job, jobOf } from './messages.ts';
 import { type Standing, standingOf } from './standing.ts';
 import type { Votes } from './votes.ts';
 
@@ -41,12 +41,12 @@ export const tallyOf = ({ scene, index }: Moment): string =>
   `${scene.votes[index]!.held.length} of ${scene.trace.nodes} votes`;
 
 /** Whom the event sent such a message, by id. */
-export const sentTo = ({ scene, event }: Moment, errand: Errand): number[] =>
-  (event.sent ?? []).filter((one) => errandOf(one) === errand).map(({ to }) => scene.names.id(to));
+export const sentTo = ({ scene, event }: Moment, job: Job): number[] =>
+  (event.sent ?? []).filter((one) => jobOf(one) === job).map(({ to }) => scene.names.id(to));
 
 /** The other nodes that the event sent no such message, by id. */
-export function leftOut(moment: Moment, errand: Errand): number[] {
-  const asked = new Set(sentTo(moment, errand));
+export function leftOut(moment: Moment, job: Job): number[] {
+  const asked = new Set(sentTo(moment, job));
   const { scene } = moment;
   const all = Array.from({ length: scene.trace.nodes }, (_, lane) => scene.names.id(lane));
   return all.filter((id) => id !== selfOf(moment) && !asked.has(id));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import { linesOf } from '../fold.ts';
 import { tellingOf } from '../telling.ts';
 

@@ -1,5 +1,5 @@
 /** What the network did, in words. It has no events of its own, so each fact is told with the nearest event of a node. */
-import type { Trace } from '../../../../grader/contract/trace.ts';
+import type { Trace } from '../../../../contract/trace.ts';
 import { isLate, type Passage, passagesOf } from '../../space-time/passages.ts';
 import type { Names } from '../names.ts';
 import { enumerated } from '../reading.ts';

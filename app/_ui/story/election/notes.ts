@@ -1,5 +1,5 @@
 /** What a reader might miss in kata 2's tables, in a sentence each. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import type { LaneState } from '../lane-states.ts';
 import { enumerated } from '../reading.ts';
 import type { Names } from '../names.ts';

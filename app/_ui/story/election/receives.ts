@@ -1,13 +1,13 @@
 /** Kata 2: what a node makes of a message. */
-import type { TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { TraceMessage } from '../../../../contract/trace.ts';
 import { enumerated } from '../reading.ts';
 import type { EventWords } from '../words.ts';
 import { isBehind } from './logs.ts';
-import { type Errand, errandOf, termOf } from './messages.ts';
+import { type Job, jobOf, termOf } from './messages.ts';
 import { type Moment, selfOf, standsInShort, tallyOf, won } from './moment.ts';
 import { said } from './said.ts';
 
-const arrived: Readonly<Record<Errand, string>> = {
+const arrived: Readonly<Record<Job, string>> = {
   asks: 'RequestVote from',
   grants: 'a vote from',
   refuses: 'a refusal from',
@@ -19,16 +19,16 @@ const arrived: Readonly<Record<Errand, string>> = {
 
 export function receives(moment: Moment, message: TraceMessage): EventWords {
   const { scene, is } = moment;
-  const errand = errandOf(message);
-  const deed = `Receives ${arrived[errand]} ${scene.names.inText(message.from)}`;
-  if (errand === 'asks') return { ...answersRequest(moment, message), deed };
+  const job = jobOf(message);
+  const deed = `Receives ${arrived[job]} ${scene.names.inText(message.from)}`;
+  if (job === 'asks') return { ...answersRequest(moment, message), deed };
   if (won(moment)) return leads(moment, deed);
   const changed = changes(moment);
-  if (errand === 'grants' && is.role === 'candidate' && changed.length === 0) {
+  if (job === 'grants' && is.role === 'candidate' && changed.length === 0) {
     const tally = tallyOf(moment);
     return said(deed, tally, [tally], tally);
   }
-  if (errand === 'grants' && is.role === 'leader' && changed.length === 0)
+  if (job === 'grants' && is.role === 'leader' && changed.length === 0)
     return said(deed, 'no change', ['already leader'], 'already leader');
   return said(deed, changed.join(', ') || 'no change', changed, changeInShort(moment));
 }
@@ -49,7 +49,7 @@ function answersRequest(moment: Moment, message: TraceMessage): EventWords {
   const changed = changes(moment).filter((one) => !one.startsWith('votedFor'));
   const all = (outcome: string): string => [...changed, outcome].join(', ');
   if (!reply) return said('', all('does not answer'), [`does not answer node ${asker}`], 'no answer');
-  if (errandOf(reply) === 'grants') {
+  if (jobOf(reply) === 'grants') {
     const others = scene.votes[index]!.given.filter((id) => id !== asker);
     const votes = `votes for node ${asker}`;
     const earlier = `had voted for ${enumerated(others.map((id) => (id === selfOf(moment) ? 'itself' : id)))}`;

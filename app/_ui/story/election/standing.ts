@@ -1,5 +1,5 @@
 /** What a node of an election holds: the term, the vote and the role that its submission reports, and what its disk says. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { inLine, isObject, numberIn } from '../reading.ts';
 
 export interface Standing {

@@ -1,12 +1,12 @@
 /** Kata 2 in words. */
-import type { Trace, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
 import type { KataTelling } from '../kata-telling.ts';
 import { before, type Scene } from '../scene.ts';
 import { brokenRoles } from './broken-roles.ts';
 import { brokenTerms } from './broken-terms.ts';
 import { brokenTiming } from './broken-timing.ts';
 import { electionEvent } from './events.ts';
-import { electionMessage, errandOf, termOf } from './messages.ts';
+import { electionMessage, jobOf, termOf } from './messages.ts';
 import { momentAt } from './moment.ts';
 import { networkRemarks } from './network.ts';
 import { standingOf } from './standing.ts';
@@ -56,7 +56,7 @@ function repeatedGrants({ events }: Trace): ReadonlySet<number> {
   const firstIds = new Map<string, number>();
   const found = new Set<number>();
   for (const { kind, message } of events) {
-    if (kind !== 'receive' || !message || errandOf(message) !== 'grants') continue;
+    if (kind !== 'receive' || !message || jobOf(message) !== 'grants') continue;
     const vote = `${message.from} ${message.to} ${termOf(message)}`;
     if (!firstIds.has(vote)) firstIds.set(vote, message.id);
     else if (firstIds.get(vote) !== message.id) found.add(message.id);

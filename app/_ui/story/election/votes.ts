@@ -2,7 +2,7 @@
  * Who has voted for whom: the judge's count where the trace has one, else counted from the answers that nodes sent and received.
  * All by the nodes' own ids.
  */
-import type { Trace, TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import type { Names } from '../names.ts';
 import { member, numberIn, numbersIn } from '../reading.ts';
 import { standingOf } from './standing.ts';

@@ -1,5 +1,5 @@
 /** Kata 3's calls: what a request asks of the store or the processor, and what it is answered. */
-import type { Trace, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
 import { inMoney, type Money, moneyIn } from './money.ts';
 import { inLine, member, numberIn, textIn } from '../reading.ts';
 import type { MessageWords } from '../words.ts';

@@ -1,5 +1,5 @@
 /** One event of kata 3 with what its words are made of. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { type Money, moneyOf } from './money.ts';
 import { askInWords, type Call, callOf } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';

@@ -1,5 +1,5 @@
 /** Money that moved, charge by charge: as the judge's ledger has it, else from the processor's count and what it was asked. */
-import type { Trace, TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { type Money, moneyFrom } from './money.ts';
 import { callOf, isError, resultOf } from './calls.ts';
 import { inLine, member, numberIn, textIn } from '../reading.ts';

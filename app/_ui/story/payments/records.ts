@@ -1,5 +1,5 @@
 /** What was written into the idempotency store, event by event: as the judge's ledger has it, else from the calls and their answers. */
-import type { Trace, TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { type Call, callOf, isError, resultOf } from './calls.ts';
 import { inLine, isObject, member, numberIn, textIn } from '../reading.ts';
 

@@ -1,5 +1,5 @@
 /** Kata 3: what a request's handler hears, and what it does next. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import { inLine, textIn } from '../reading.ts';
 import type { EventWords } from '../words.ts';
 import { answerInWords, askInWords, failureOf, isError } from './calls.ts';

@@ -1,5 +1,5 @@
 /** What each of kata 3's requests is doing: waiting for which call, answered with what. */
-import type { TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { TraceMessage } from '../../../../contract/trace.ts';
 import { moment } from '../moment.ts';
 import { eventsByLane, latestUpTo } from '../on-lane.ts';
 import { answerInWords, askInWords, isRequest } from './calls.ts';

@@ -1,5 +1,5 @@
 /** What kata 3's words need to know of the whole trace. */
-import type { Trace } from '../../../../grader/contract/trace.ts';
+import type { Trace } from '../../../../contract/trace.ts';
 import { isRequest, resultOf } from './calls.ts';
 import { type Move, movesOf } from './moves.ts';
 import { type Write, writesOf } from './records.ts';

@@ -1,5 +1,5 @@
 /** Kata 3: what happened at the store and at the processor, which all requests share. */
-import type { TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import { askInWords, callOf, failureOf, isError, resultOf } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';

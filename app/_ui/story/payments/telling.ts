@@ -1,5 +1,5 @@
 /** Kata 3 in words. */
-import type { TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { TraceMessage } from '../../../../contract/trace.ts';
 import { brokenAnswers } from './broken-answers.ts';
 import { brokenCalls } from './broken-calls.ts';
 import { momentAt } from './moment.ts';

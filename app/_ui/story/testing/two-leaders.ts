@@ -1,5 +1,5 @@
 /** Node 1 votes for node 0, forgets it in a crash, and votes for node 2: both lead term 1. */
-import type { Trace, TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 
 type Vote = number | null;
 interface Held {

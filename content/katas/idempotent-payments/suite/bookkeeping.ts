@@ -1,5 +1,5 @@
 /** What an event did to the store's records and to money, by the judge's own books: the `ledger` of a trace's event. */
-import type { TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { TraceEvent } from '../../../../contract/trace.ts';
 import type { Call, Happening, Run } from './history.ts';
 import { moneyText } from './words.ts';
 import { letter } from './schedule.ts';

@@ -1,5 +1,5 @@
 /** A schedule of this kata, as data: which requests arrive when, which handler moves next, and what goes wrong. */
-import type { Fault } from '../../../../grader/contract/verdict.ts';
+import type { ScheduleEntry } from '../../../../contract/verdict.ts';
 
 /** 24 hours: how long a key lives, in the store and at the processor. */
 export const dayMs = 86_400_000;
@@ -98,9 +98,9 @@ export const later = (ms: number): Arrival => ({ kind: 'later', ms });
 export const after = (ms: number): Arrival => ({ kind: 'after', ms });
 
 /** The schedule as plain decisions, enough to replay it. */
-export function asData(schedule: Schedule): Fault[] {
+export function asData(schedule: Schedule): ScheduleEntry[] {
   return [
-    ...schedule.requests.map(({ arrives, key, body, reordered, proxied, lost }): Fault => ({
+    ...schedule.requests.map(({ arrives, key, body, reordered, proxied, lost }): ScheduleEntry => ({
       kind: 'request',
       arrives: arrives.kind,
       ...('ms' in arrives ? { ms: arrives.ms } : {}),
@@ -110,7 +110,7 @@ export function asData(schedule: Schedule): Fault[] {
       ...(proxied ? { proxied } : {}),
       lost,
     })),
-    ...schedule.troubles.map((trouble): Fault => ({ ...trouble })),
+    ...schedule.troubles.map((trouble): ScheduleEntry => ({ ...trouble })),
     ...(schedule.turns.length > 0 ? [{ kind: 'turns', of: [...schedule.turns] }] : []),
   ];
 }

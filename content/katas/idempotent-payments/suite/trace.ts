@@ -1,5 +1,5 @@
 /** An execution to be drawn: a lane for each request, one for the store, one for the processor. */
-import type { Trace, TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import type { Finding } from '../../../../grader/check/finding.ts';
 import { ledgerOf } from './bookkeeping.ts';
 import type { Call, Happening, History, Run } from './history.ts';

@@ -1,5 +1,5 @@
 /** The visible scenario, what Run shows: a payment, its duplicate while it is in flight, and a retry. Nothing is judged. */
-import type { RunResult } from '../../../../grader/contract/judge-session.ts';
+import type { RunResult } from '../../../../contract/judge-session.ts';
 import type { Steps } from '../../../../grader/check/steps.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';

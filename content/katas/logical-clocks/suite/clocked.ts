@@ -1,7 +1,7 @@
 /** An execution with clocks on it, whoever drove it: what the submission reported beside what the judge's own books say. */
 import { type HappensBefore, happensBefore } from '../../../../grader/check/happens-before.ts';
 import { sameVector } from '../../../../grader/check/vector-order.ts';
-import type { Trace, TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import type { Happening } from './execution.ts';
 import { type Stamp, sameStamp, zeroStamp } from './stamp.ts';
 

@@ -1,5 +1,5 @@
 /** What driving `Process` shows: every value read, when, and again at the end. */
-import type { Trace } from '../../../../grader/contract/trace.ts';
+import type { Trace } from '../../../../contract/trace.ts';
 import { clocked, type Clocked, type ClockedEvent, drawClocked, drawHappening, plain } from './clocked.ts';
 import type { Happening } from './execution.ts';
 import { sameStamp, type Stamp, zeroStamp } from './stamp.ts';

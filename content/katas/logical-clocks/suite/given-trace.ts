@@ -1,6 +1,6 @@
 /** Traces that the judge makes and hands to the submission, with true stamps or with some that claim something else. */
 import { type HappensBefore, happensBefore } from '../../../../grader/check/happens-before.ts';
-import type { Trace } from '../../../../grader/contract/trace.ts';
+import type { Trace } from '../../../../contract/trace.ts';
 import { drawHappening, plain } from './clocked.ts';
 import { type Happening, historyOf } from './execution.ts';
 import { type Schedule, timesOf } from './schedule.ts';

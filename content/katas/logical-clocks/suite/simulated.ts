@@ -1,5 +1,5 @@
 /** What calling `simulate` shows, and how the events of a trace hang together. */
-import type { Trace, TraceEvent } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { Malformed, readCount, readCounts, readList, readParts } from '../../../../grader/kit/reading.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import { clocked, type Clocked, drawHappening, plain } from './clocked.ts';

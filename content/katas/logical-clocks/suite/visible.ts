@@ -1,5 +1,5 @@
 /** The visible scenario, what Run shows: three processes, fifty ticks, and which of the events are concurrent. Nothing is judged. */
-import type { RunResult } from '../../../../grader/contract/judge-session.ts';
+import type { RunResult } from '../../../../contract/judge-session.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import { readPairs } from './answer.ts';
 import { sequence } from './sequences.ts';

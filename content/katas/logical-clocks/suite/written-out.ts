@@ -1,5 +1,5 @@
 /** A schedule with every arrival written out, as the network decided: what shrinking starts from, and what a counterexample replays. */
-import type { Fault } from '../../../../grader/contract/verdict.ts';
+import type { ScheduleEntry } from '../../../../contract/verdict.ts';
 import { historyOf } from './execution.ts';
 import { type Move, type Schedule, written } from './schedule.ts';
 
@@ -18,7 +18,7 @@ export function writtenOut(seeded: Schedule): Schedule {
 }
 
 /** The schedule as a flat list of plain decisions, enough to replay it. */
-export function asData(seeded: Schedule): Fault[] {
+export function asData(seeded: Schedule): ScheduleEntry[] {
   const { processes, moves, claims } = writtenOut(seeded);
   return [
     { kind: 'processes', count: processes },

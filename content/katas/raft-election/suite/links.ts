@@ -1,5 +1,5 @@
 /** What the network did, as a trace tells it: when each message arrives, and which links were cut. */
-import type { Cut } from '../../../../grader/contract/trace.ts';
+import type { Cut } from '../../../../contract/trace.ts';
 import type { Fate, WorldFault } from '../../../../grader/sim/world/schedule.ts';
 import type { Turn } from './books.ts';
 

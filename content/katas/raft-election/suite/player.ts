@@ -1,6 +1,6 @@
 /** Plays one schedule: the world acts, each event becomes a turn, every rule looks at it, and then it goes into the books. */
 import type { Finding } from '../../../../grader/check/finding.ts';
-import type { Sights } from '../../../../grader/contract/judge-session.ts';
+import type { Sights } from '../../../../contract/judge-session.ts';
 import type { Steps } from '../../../../grader/check/steps.ts';
 import { Crash, seen, type Subject } from '../../../../grader/kit/subject.ts';
 import type { Log } from '../../../../grader/kit/log.ts';

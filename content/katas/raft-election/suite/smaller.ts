@@ -1,6 +1,6 @@
 /** How a schedule of this kata shrinks: every decision written out, then fewer of them, fewer nodes, no delays. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
-import type { Fault } from '../../../../grader/contract/verdict.ts';
+import type { ScheduleEntry } from '../../../../contract/verdict.ts';
 import type { Fate, WorldFault } from '../../../../grader/sim/world/schedule.ts';
 import { laterStart } from './later-start.ts';
 import { oneNodesView } from './one-nodes-view.ts';
@@ -173,15 +173,15 @@ function* sooner(schedule: RaftSchedule): Generator<RaftSchedule> {
 }
 
 /** The whole schedule as plain decisions, enough to replay it. */
-export function asData(schedule: RaftSchedule): Fault[] {
+export function asData(schedule: RaftSchedule): ScheduleEntry[] {
   const { world, peers } = schedule;
-  const fates = (world.fates ?? []).map((fate): Fault => ({ kind: fate.outcome === 'drop' ? 'drop' : 'delay', from: fate.from, to: fate.to, nth: fate.nth, ...(fate.outcome === 'drop' ? {} : { ms: fate.outcome }), ...(fate.duplicate === undefined ? {} : { again: fate.duplicate }) })); // prettier-ignore
-  const disks = world.disks.flatMap((disk, node): Fault[] =>
+  const fates = (world.fates ?? []).map((fate): ScheduleEntry => ({ kind: fate.outcome === 'drop' ? 'drop' : 'delay', from: fate.from, to: fate.to, nth: fate.nth, ...(fate.outcome === 'drop' ? {} : { ms: fate.outcome }), ...(fate.duplicate === undefined ? {} : { again: fate.duplicate }) })); // prettier-ignore
+  const disks = world.disks.flatMap((disk, node): ScheduleEntry[] =>
     disk === null ? [] : [{ kind: 'disk', node, term: disk.term, vote: disk.vote, log: [...disk.log] }],
   );
   const said =
     peers.kind === 'replayed'
-      ? peers.messages.map(({ at, from, message }): Fault => ({ kind: 'message', at, from, ...message }))
+      ? peers.messages.map(({ at, from, message }): ScheduleEntry => ({ kind: 'message', at, from, ...message }))
       : [];
   return [
     {
@@ -196,7 +196,7 @@ export function asData(schedule: RaftSchedule): Fault[] {
       scripted: peers.kind !== 'submission',
     },
     ...disks,
-    ...world.faults.map((fault): Fault => ({ ...fault })),
+    ...world.faults.map((fault): ScheduleEntry => ({ ...fault })),
     ...said,
     ...fates,
   ];

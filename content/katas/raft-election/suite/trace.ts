@@ -1,5 +1,5 @@
 /** An execution as the viewer steps through it. */
-import type { Trace, TraceEvent, TraceMessage } from '../../../../grader/contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import { partOf, withEvents } from '../../../../grader/kit/with-events.ts';
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import type { Details, Turn } from './books.ts';

@@ -1,6 +1,6 @@
 /** The visible scenario: three nodes on a calm network, whose leader is stopped once and comes back. */
 import type { Steps } from '../../../../grader/check/steps.ts';
-import type { RunResult } from '../../../../grader/contract/judge-session.ts';
+import type { RunResult } from '../../../../contract/judge-session.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { Player } from './player.ts';

@@ -2,14 +2,15 @@
 /** One field for one sentence, counted as it will be counted and saved until it is handed in. */
 import { Check, CircleDashed } from 'lucide-react';
 import { useId } from 'react';
-import { checkSentence, explanationWords } from '../../../../../content/explanations.ts';
-import { countSentences, countWords } from '../../../../../content/prose.ts';
-import type { LeisureText } from '../../../../../grader/contract/draft.ts';
+import { checkSentence, explanationWords } from '../../../../../content/prose/explanations.ts';
+import { countSentences, countWords } from '../../../../../content/prose/prose.ts';
+import type { LeisureText } from '../../../../../contract/draft.ts';
+import { counted } from '../../../../../contract/text/counted.ts';
 import { submitExplanation } from '../../../../_server/review/actions.ts';
 import { RefusalText } from '../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../_ui/attempt/local-copy.ts';
-import { OfflineBar } from '../../../../_ui/attempt/offline-bar.tsx';
-import { SavedState } from '../../../../_ui/attempt/saved-state.tsx';
+import type { ServerDraft } from '../../../../_ui/draft/local-copy.ts';
+import { OfflineBar } from '../../../../_ui/draft/offline-bar.tsx';
+import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';
 import { Button } from '../../../../_ui/button.tsx';
 import { LeisureNotes } from '../../../../_ui/prose/leisure-notes.tsx';
@@ -17,7 +18,6 @@ import { ProseDiverged } from '../../../../_ui/prose/prose-diverged.tsx';
 import { textShape } from '../../../../_ui/prose/prose-shape.ts';
 import { useLeisureText } from '../../../../_ui/prose/use-leisure-text.ts';
 import { Status } from '../../../../_ui/status.tsx';
-import { counted } from '../../../../_ui/verdict/words.ts';
 import { useShortcuts } from '../../../katas/[slug]/use-shortcuts.ts';
 
 interface SentenceFormProps {

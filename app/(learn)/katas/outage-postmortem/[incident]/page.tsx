@@ -10,10 +10,10 @@ import { selectExtraMinutes } from '../../../../_server/extra-time/queries.ts';
 import { isStored } from '../../../../_server/publication/queries.ts';
 import { listWritings } from '../../../../_server/review/queries.ts';
 import { selectNextStep } from '../../../../_server/standing/progress.ts';
-import { readKataTexts } from '../../../../../content/read-kata.ts';
+import { readKataTexts } from '../../../../../content/kata-files/read-kata.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
 import { Markdown } from '../../[slug]/markdown.tsx';
-import { sittingOf, workOf } from '../../[slug]/sitting-of.ts';
+import { pageAttemptOf, workOf } from '../../[slug]/page-attempt-of.ts';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts } from './_write/incident-facts.tsx';
@@ -54,7 +54,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       account={actor.id}
       kata={kata}
       incident={{ slug: incident.slug, title: incident.title, publisher: incident.publisher }}
-      sitting={here && sittingOf(kata, here)}
+      sitting={here && pageAttemptOf(kata, here)}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
       elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode, number: elsewhere.number }}
       attempts={attemptsHere}

@@ -1,9 +1,8 @@
+import { fileNameIn } from '../../../../../contract/languages.ts';
 import { currentActor } from '../../../../_server/account/session.ts';
 import { selectOptionalSubmission } from '../../../../_server/submission/queries.ts';
 
 export const dynamic = 'force-dynamic';
-
-const extensions = { typescript: 'ts', javascript: 'js' } as const;
 
 /** A submission's whole source, to be saved: whatever it holds, no browser takes it for anything but text. */
 export async function GET(_request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
@@ -15,7 +14,7 @@ export async function GET(_request: Request, { params }: { params: Promise<{ id:
     headers: {
       'Content-Type': 'text/plain; charset=utf-8',
       'X-Content-Type-Options': 'nosniff',
-      'Content-Disposition': `attachment; filename="${kata}-${id.slice(-8)}.${extensions[language]}"`,
+      'Content-Disposition': `attachment; filename="${fileNameIn(language, `${kata}-${id.slice(-8)}`)}"`,
       'Content-Security-Policy': "default-src 'none'; sandbox",
       'Cache-Control': 'private, no-store',
     },

@@ -2,13 +2,14 @@
 /** The text on the left, how it stands and what it is judged by on the right; below the fold one of them at a time. */
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { assess, type Mark } from '../../../../../content/rubric.ts';
+import { assess, type Mark } from '../../../../../content/prose/rubric.ts';
+import { counted } from '../../../../../contract/text/counted.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import type { Reviewed, SelfAssessmentGiven } from '../../../../_server/review/record-review.ts';
 import { RefusalText } from '../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../_ui/attempt/local-copy.ts';
-import { OfflineBar } from '../../../../_ui/attempt/offline-bar.tsx';
-import { SavedState } from '../../../../_ui/attempt/saved-state.tsx';
+import type { ServerDraft } from '../../../../_ui/draft/local-copy.ts';
+import { OfflineBar } from '../../../../_ui/draft/offline-bar.tsx';
+import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';
 import { Button } from '../../../../_ui/button.tsx';
 import { Moment } from '../../../../_ui/moment.tsx';
@@ -22,7 +23,6 @@ import { useLeisureDraft } from '../../../../_ui/prose/use-leisure-draft.ts';
 import { useMarkKeys } from '../../../../_ui/prose/use-mark-keys.ts';
 import { usedText } from '../../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../../_ui/prose/writing-text.tsx';
-import { counted } from '../../../../_ui/verdict/words.ts';
 import { HowItStands } from './how-it-stands.tsx';
 
 interface WritingDeskProps {

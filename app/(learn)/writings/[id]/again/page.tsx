@@ -5,7 +5,7 @@ import { requireActor } from '../../../../_server/account/session.ts';
 import { isStored } from '../../../../_server/publication/queries.ts';
 import { selectOptionalLeisureDraft } from '../../../../_server/review/leisure-drafts.ts';
 import { selectOptionalWriting } from '../../../../_server/review/queries.ts';
-import { otherDraft } from '../../../../_ui/attempt/save-draft.ts';
+import { otherDraft } from '../../../../_ui/draft/save-draft.ts';
 import { writingName } from '../../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** Joins as the one who is signed in, who may be somebody else than the one invited. */
 import { useActionState } from 'react';
-import { idle } from '../../../../_server/account/form-state.ts';
+import { idle } from '../../../../../contract/form-state.ts';
 import { joinByLink } from '../../../../_server/roster/join-actions.ts';
 import { signOut } from '../../../../_ui/auth-client.ts';
 import { Button } from '../../../../_ui/button.tsx';

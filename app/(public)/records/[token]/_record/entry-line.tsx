@@ -1,5 +1,5 @@
 /** One piece of evidence in two lines: what it was, and what proves it. */
-import { isPasted } from '../../../../../content/arrival.ts';
+import { isPasted } from '../../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../../content/catalogue.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '../../../../_server/record/queries.ts';
 import { clockText } from '../../../../_ui/attempt/countdown.ts';

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
-import { showJoinCode } from '../../../../_server/cohort/join-code.ts';
+import { showJoinCode } from '../../../../../records/cohort/join-code.ts';
 import { selectOptionalPulse } from '../../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../../_server/cohort/queries.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';

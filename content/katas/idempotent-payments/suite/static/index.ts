@@ -1,7 +1,7 @@
 /** Rules about what is handed in: the length of one function, and a table's definition. Runs outside the sandbox. Hidden from learners. */
-import { countLines, type LineCount } from '../../../../line-count.ts';
-import { handlerLimit } from '../../../../line-limit.ts';
-import type { StaticChecks, StaticFinding } from '../../../../../grader/contract/static-checks.ts';
+import { countLines, type LineCount } from '../../../../source/line-count.ts';
+import { handlerLimit } from '../../../../source/line-limit.ts';
+import type { StaticChecks, StaticFinding } from '../../../../../contract/static-checks.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 

@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../../content/catalogue.ts';
+import { languageRecords } from '../../../../../../contract/languages.ts';
 import { requireActor } from '../../../../../_server/account/session.ts';
 import { listDrafts, selectOptionalDraft } from '../../../../../_server/attempt/history.ts';
 import { sightOfAttempt } from '../../../../../_server/attempt/history-sight.ts';
@@ -14,7 +15,6 @@ import { proseText } from '../../../../../_ui/history/prose-text.ts';
 import { spanText } from '../../../../../_ui/history/time-words.ts';
 import { Moment } from '../../../../../_ui/moment.tsx';
 import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
-import { languageNames } from '../../../../katas/[slug]/language-names.ts';
 import { attemptTitle } from '../../../_history/attempt-title.ts';
 import { HiddenPage } from '../../../_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../../_history/page-frame.tsx';
@@ -73,7 +73,7 @@ export default async function DraftPage({ params }: DraftPageProps) {
           <Moment ms={draft.savedAt.getTime()} />
         </Fact>
         <Fact name="Time elapsed">{spanText(draft.savedAt.getTime() - attempt.startedAt.getTime())}</Fact>
-        {draft.language && <Fact name="Language">{languageNames[draft.language]}</Fact>}
+        {draft.language && <Fact name="Language">{languageRecords[draft.language].name}</Fact>}
       </dl>
       {draft.language && (
         <SourceView

@@ -1,8 +1,8 @@
 /** What the page after a pass shows. Server only. */
 import type { Kata } from '../../../../../../content/kata.ts';
-import type { SubmissionRecord } from '../../../../../../content/standing-record.ts';
-import type { Language } from '../../../../../../grader/contract/request.ts';
-import type { Verdict } from '../../../../../../grader/contract/verdict.ts';
+import type { SubmissionRecord } from '../../../../../../content/standing/standing-record.ts';
+import { type Language } from '../../../../../../contract/languages.ts';
+import type { Verdict } from '../../../../../../contract/verdict.ts';
 import type { Actor } from '../../../../../_server/account/actor.ts';
 import { listAttempts, type AttemptRow } from '../../../../../_server/attempt/history.ts';
 import { selectSolutions, type KataSolution, type RefusedSolutions } from '../../../../../_server/solution/queries.ts';

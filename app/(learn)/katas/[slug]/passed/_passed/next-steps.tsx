@@ -1,6 +1,6 @@
 /** What the standard still asks, best step first. The first button is the page's only filled one. */
 import Link from 'next/link';
-import { nextBestStep, nextSteps } from '../../../../../../content/next-best-step.ts';
+import { nextBestStep, nextSteps } from '../../../../../../content/standing/next-best-step.ts';
 import type { Progress } from '../../../../../_server/standing/progress.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';

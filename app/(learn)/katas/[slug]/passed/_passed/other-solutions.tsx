@@ -1,10 +1,10 @@
 /** One of the kata's solutions beside the learner's own, under the sentence that sets it apart. */
 import Link from 'next/link';
+import { languageRecords } from '../../../../../../contract/languages.ts';
+import { counted } from '../../../../../../contract/text/counted.ts';
 import type { KataSolution } from '../../../../../_server/solution/queries.ts';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
-import { counted } from '../../../../../_ui/verdict/words.ts';
-import { languageNames } from '../../language-names.ts';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import { Listing } from './listing.tsx';
 import type { Passed } from './load-passed.ts';
@@ -28,7 +28,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
   const items = solutions.map((one) => ({
     href: hrefOf(one, whole),
     title: one.title,
-    about: `${one.style}, ${languageNames[one.language]}`,
+    about: `${one.style}, ${languageRecords[one.language].name}`,
   }));
   const ownLines = linesOf(visibleText(own.source));
   const sides = [
@@ -57,7 +57,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
         {sides.map(({ name, language, lines, marked }, index) => (
           <figure key={index}>
             <figcaption>
-              <b>{name}</b>, {languageNames[language]}, {counted(lines.length, 'line')}
+              <b>{name}</b>, {languageRecords[language].name}, {counted(lines.length, 'line')}
             </figcaption>
             <Listing
               lines={lines}

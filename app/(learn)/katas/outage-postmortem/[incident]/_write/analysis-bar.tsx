@@ -3,12 +3,12 @@
 import { ChevronRight } from 'lucide-react';
 import Link from 'next/link';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import type { Kept } from '../../../../../_ui/attempt/draft-keeper.ts';
+import type { Kept } from '../../../../../_ui/draft/draft-keeper.ts';
 import { attemptName } from '../../../../../_ui/attempt/mode-words.ts';
-import { OfflineBar } from '../../../../../_ui/attempt/offline-bar.tsx';
-import { SavedState } from '../../../../../_ui/attempt/saved-state.tsx';
+import { OfflineBar } from '../../../../../_ui/draft/offline-bar.tsx';
+import { SavedState } from '../../../../../_ui/draft/saved-state.tsx';
 import type { PageClock } from '../../../../../_ui/attempt/server-clock.ts';
-import type { Phase, Sitting } from '../../../../../_ui/attempt/sitting.ts';
+import type { Phase, PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
 import { TabTitle } from '../../../../../_ui/attempt/tab-title.tsx';
 import { Timer, TimeRule } from '../../../../../_ui/attempt/timer.tsx';
 import { Button } from '../../../../../_ui/button.tsx';
@@ -25,7 +25,7 @@ interface Doing {
 
 interface AnalysisBarProps extends Doing {
   title: string;
-  attempt: { sitting: Sitting; phase: Phase | null; clock: PageClock | null; kept: Kept } | null;
+  attempt: { sitting: PageAttempt; phase: Phase | null; clock: PageClock | null; kept: Kept } | null;
 }
 
 export function AnalysisBar({ title, attempt, ...doing }: AnalysisBarProps) {

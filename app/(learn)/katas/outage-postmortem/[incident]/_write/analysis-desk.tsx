@@ -4,15 +4,15 @@ import { useRouter } from 'next/navigation';
 import { flushSync } from 'react-dom';
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import type { Kata } from '../../../../../../content/kata.ts';
-import type { NextBestStep } from '../../../../../../content/standing.ts';
-import type { AttemptNews } from '../../../../../../grader/contract/attempt-events.ts';
+import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
+import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
 import { endAttempt, openHint, startAttempt } from '../../../../../_server/attempt/actions.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import { checkQuotation } from '../../../../../_server/publication/actions.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
-import type { Work } from '../../../../../_ui/attempt/open-draft.ts';
-import { timingOf, type Mode, type Sitting } from '../../../../../_ui/attempt/sitting.ts';
+import type { Work } from '../../../../../_ui/draft/open-draft.ts';
+import { timingOf, type Mode, type PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
 import { focusMain, useArrivalFocus } from '../../../../../_ui/attempt/use-arrival-focus.ts';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
 import { useHintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
@@ -39,7 +39,7 @@ export interface AnalysisDeskProps {
   kata: Kata;
   incident: { slug: string; title: string; publisher: string };
   /** The attempt of this incident that is open, or the newest one where its time ran out; null where there is neither. */
-  sitting: Sitting | null;
+  sitting: PageAttempt | null;
   work: Work;
   /** An open attempt of another incident. */
   elsewhere: { incident: string | null; mode: Mode; number: number } | null;

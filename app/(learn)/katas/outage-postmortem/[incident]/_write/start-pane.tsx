@@ -7,10 +7,10 @@ import { compareCopy, postStart } from '../../../../../_server/attempt/actions.t
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
-import { LeftList } from '../../../../../_ui/attempt/left-list.tsx';
+import { LeftList } from '../../../../../_ui/draft/left-list.tsx';
 import { attemptName, extraText } from '../../../../../_ui/attempt/mode-words.ts';
 import { StartForm } from '../../../../../_ui/attempt/start-form.tsx';
-import { useLeftBehind } from '../../../../../_ui/attempt/use-left-behind.ts';
+import { useLeftBehind } from '../../../../../_ui/draft/use-left-behind.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';

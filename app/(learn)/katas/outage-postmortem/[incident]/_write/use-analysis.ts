@@ -2,9 +2,9 @@
 /** The analysis in the editor, and its draft. */
 import { useMemo } from 'react';
 import type { Analysis } from '../../../../../../content/katas/outage-postmortem/structure.ts';
-import type { AttemptNews } from '../../../../../../grader/contract/attempt-events.ts';
-import type { CopyOwner, ServerDraft } from '../../../../../_ui/attempt/local-copy.ts';
-import type { Work } from '../../../../../_ui/attempt/open-draft.ts';
+import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
+import type { CopyOwner, ServerDraft } from '../../../../../_ui/draft/local-copy.ts';
+import type { Work } from '../../../../../_ui/draft/open-draft.ts';
 import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
 import { useProseDraft } from '../../../../../_ui/prose/use-prose-draft.ts';
 

@@ -1,8 +1,8 @@
 'use client';
 /** An argument, written anew; counted as it will be counted. */
 import { Check, CircleDashed } from 'lucide-react';
-import { checkArgument } from '../../../../../../content/argument.ts';
-import type { Prose } from '../../../../../../grader/contract/draft.ts';
+import { checkArgument } from '../../../../../../content/prose/argument.ts';
+import type { Prose } from '../../../../../../contract/draft.ts';
 import { RemarkNote, type Remark } from '../../../../../_ui/prose/remark-note.tsx';
 import { Status } from '../../../../../_ui/status.tsx';
 

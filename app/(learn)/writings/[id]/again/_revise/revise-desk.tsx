@@ -3,14 +3,14 @@
 import { flushSync } from 'react-dom';
 import { useEffect, useRef, useState } from 'react';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import type { Prose } from '../../../../../../grader/contract/draft.ts';
+import type { Prose } from '../../../../../../contract/draft.ts';
 import { checkQuotation } from '../../../../../_server/publication/actions.ts';
 import { submitRevision } from '../../../../../_server/review/actions.ts';
 import type { WritingDetail } from '../../../../../_server/review/queries.ts';
 import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../../_ui/attempt/local-copy.ts';
-import { OfflineBar } from '../../../../../_ui/attempt/offline-bar.tsx';
-import { SavedState } from '../../../../../_ui/attempt/saved-state.tsx';
+import type { ServerDraft } from '../../../../../_ui/draft/local-copy.ts';
+import { OfflineBar } from '../../../../../_ui/draft/offline-bar.tsx';
+import { SavedState } from '../../../../../_ui/draft/saved-state.tsx';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';

@@ -2,7 +2,7 @@
 /** A day and a time, each in the browser's own field, and which weekday that is. */
 import { useId } from 'react';
 import type { KataDates } from '../../../../../_server/assignment/plan.ts';
-import { weekdayOf } from '../../../../../_server/assignment/wall.ts';
+import { weekdayOf } from '../../../../../../records/cohort/wall-time.ts';
 import type { Fields } from './fields.ts';
 
 const roleNames: Record<keyof KataDates, string> = { opens: 'Opens', due: 'Due' };

@@ -1,7 +1,7 @@
 'use client';
 /** The zone and every date, saved together. What is refused stays as it was typed. */
 import { useActionState } from 'react';
-import { idle, type FormState } from '../../../../../_server/account/form-state.ts';
+import { idle, type FormState } from '../../../../../../contract/form-state.ts';
 import { setDatesByForm } from '../../../../../_server/assignment/actions.ts';
 import type { Plan } from '../../../../../_server/assignment/plan.ts';
 import type { OddDate, ZoneClock } from '../../../../../_server/assignment/select-plan.ts';

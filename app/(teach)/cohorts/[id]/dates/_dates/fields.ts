@@ -1,7 +1,7 @@
 /** A plan as the values of its form's fields. Pure. */
 import { dateRoles, usualTimes } from '../../../../../_server/assignment/plan.ts';
 import type { KataDates, Plan } from '../../../../../_server/assignment/plan.ts';
-import { timeOf } from '../../../../../_server/assignment/wall.ts';
+import { timeOf } from '../../../../../../records/cohort/wall-time.ts';
 import { findZone, zoneWords } from '../../../../../_server/assignment/zones.ts';
 
 /** By the field's name, as `planFormSchema` reads them. */

@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { type MouseEvent, useId } from 'react';
 import { dateRoles, isOutOfOrder } from '../../../../../_server/assignment/plan.ts';
 import type { OddDate } from '../../../../../_server/assignment/select-plan.ts';
-import { timeOf, wallWords } from '../../../../../_server/assignment/wall.ts';
+import { timeOf, wallWords } from '../../../../../../records/cohort/wall-time.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { smallIcon } from '../../../../../_ui/icon.ts';
 import { DateField } from './date-field.tsx';

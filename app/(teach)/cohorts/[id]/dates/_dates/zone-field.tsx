@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 'react';
 import type { ZoneClock } from '../../../../../_server/assignment/select-plan.ts';
-import { dayWords, timeOf } from '../../../../../_server/assignment/wall.ts';
+import { dayWords, timeOf } from '../../../../../../records/cohort/wall-time.ts';
 import { findZone, listZones, zoneWords } from '../../../../../_server/assignment/zones.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 

@@ -1,7 +1,7 @@
 'use client';
 /** Asks before an invitation changes: a link that was handed out may be in somebody's mail already. */
 import { type ReactNode, useState } from 'react';
-import type { FormState } from '../../../../../_server/account/form-state.ts';
+import type { FormState } from '../../../../../../contract/form-state.ts';
 import {
   correctInvitationByForm,
   removeInvitationByForm,

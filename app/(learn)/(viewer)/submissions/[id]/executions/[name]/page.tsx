@@ -1,7 +1,7 @@
 /** One execution of a submission to step through. `?at=` names the event, as an index into its trace. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findRule } from '../../../../../../../content/read-rules.ts';
+import { findRule } from '../../../../../../../content/kata-files/read-rules.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';

@@ -4,13 +4,13 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { countdownAt, timerText } from '../../../../../../_ui/attempt/countdown.ts';
 import { grantedText, modeNames, ordinal } from '../../../../../../_ui/attempt/mode-words.ts';
-import type { Mode } from '../../../../../../_ui/attempt/sitting.ts';
+import type { Mode } from '../../../../../../_ui/attempt/page-attempt.ts';
 import { spanText } from '../../../../../../_ui/history/time-words.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { Held } from '../../../../../../_ui/status.tsx';
 import { GrantMinutes } from '../../../../_cohort/grant-minutes.tsx';
 
-export interface OpenSitting {
+export interface OpenAttempt {
   attempt: string;
   /** Of the kata, or of the incident that is analysed. */
   title: string;
@@ -26,7 +26,7 @@ export interface OpenSitting {
 }
 
 interface AtWorkNowProps {
-  sittings: readonly OpenSitting[];
+  sittings: readonly OpenAttempt[];
   /** Of the learner. */
   name: string;
   /** The one who looks may give them time. */

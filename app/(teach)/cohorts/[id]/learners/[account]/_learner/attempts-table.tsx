@@ -1,7 +1,7 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
 import Link from 'next/link';
 import type { CSSProperties } from 'react';
-import { isPasted } from '../../../../../../../content/arrival.ts';
+import { isPasted } from '../../../../../../../content/attempt/arrival.ts';
 import { PastedSign } from '../../../../../../_ui/history/arrival.tsx';
 import { spanText } from '../../../../../../_ui/history/time-words.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
@@ -21,7 +21,7 @@ export function AttemptsTable({ lines, scale }: AttemptsTableProps) {
   return (
     <MarkKeys>
       <table
-        className="ledger ledger-dense sittings"
+        className="ledger ledger-dense attempt-rows"
         style={{ '--tick': place(scale.ticks[1] ?? 60) } as CSSProperties}
       >
         <caption className="sr-only">Attempts, newest first, on a shared time scale in minutes</caption>

@@ -1,7 +1,7 @@
 /** Who this is, where they learn, why they need somebody now, and who else sees this page. */
 import { Eye } from 'lucide-react';
 import Link from 'next/link';
-import type { StuckWords } from '../../../../../../../content/stuck-words.ts';
+import type { StuckWords } from '../../../../../../../content/trouble/stuck-words.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
 import { extraWords } from '../../../../../../_server/extra-time/extra-time.ts';
 import { smallIcon } from '../../../../../../_ui/icon.ts';

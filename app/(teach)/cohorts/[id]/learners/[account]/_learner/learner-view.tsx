@@ -1,8 +1,8 @@
 /** Everything about one learner on a page: on paper their standing, attempts and texts. */
 import type { ReactNode } from 'react';
 import { findKata } from '../../../../../../../content/catalogue.ts';
-import { readKataTexts } from '../../../../../../../content/read-kata.ts';
-import { now } from '../../../../../../_server/clock.ts';
+import { readKataTexts } from '../../../../../../../content/kata-files/read-kata.ts';
+import { now } from '../../../../../../../records/clock.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
 import type { LearnerSheet, SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { HiddenNote } from '../../../../../../_ui/history/hidden-note.tsx';
@@ -13,7 +13,7 @@ import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
 import { LearnerHead } from './learner-head.tsx';
 import { NotShared } from './not-shared.tsx';
-import { openSittings } from './open-sittings.ts';
+import { openAttempts } from './open-attempts.ts';
 import type { SheetQuery } from './sheet-address.ts';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
@@ -33,7 +33,7 @@ interface LearnerViewProps {
 export async function LearnerView({ place, sheet, query, base, cohortHref, pager }: LearnerViewProps) {
   const { attempts, writings, work, hidden } = sheet;
   const time = now();
-  const open = openSittings(attempts, work !== null, time);
+  const open = openAttempts(attempts, work !== null, time);
   const texts = <TextsPanel writings={writings} />;
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">

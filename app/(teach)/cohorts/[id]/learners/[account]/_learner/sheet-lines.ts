@@ -1,9 +1,9 @@
 /** An attempt and what belongs to it as a line of the table. Pure. */
-import { arrivalWord } from '../../../../../../../content/arrival.ts';
-import { isGivenUp } from '../../../../../../../content/evidence.ts';
+import { arrivalWord } from '../../../../../../../content/attempt/arrival.ts';
+import { isGivenUp } from '../../../../../../../content/standing/evidence.ts';
 import { findKata } from '../../../../../../../content/catalogue.ts';
-import type { WritingRecord } from '../../../../../../../content/standing-record.ts';
-import { inTime } from '../../../../../../_server/attempt/state.ts';
+import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
+import { inTime } from '../../../../../../../records/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { modeNames } from '../../../../../../_ui/attempt/mode-words.ts';
 import { outcomeOf, type AttemptOutcome } from '../../../../../../_ui/history/attempt-outcome.tsx';

@@ -1,7 +1,7 @@
 /** The ring, and the five requirements, each of which opens its evidence. */
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
-import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing.ts';
+import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing/standing.ts';
 import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';

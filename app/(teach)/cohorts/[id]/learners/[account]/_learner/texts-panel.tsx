@@ -1,6 +1,6 @@
 /** What the learner wrote, and who reviewed it. */
 import Link from 'next/link';
-import type { WritingRecord } from '../../../../../../../content/standing-record.ts';
+import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { writingName } from '../../../../../../_ui/prose/writing-names.ts';
 import { Status } from '../../../../../../_ui/status.tsx';

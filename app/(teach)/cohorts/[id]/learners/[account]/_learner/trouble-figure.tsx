@@ -1,7 +1,7 @@
 'use client';
 /** A counterexample as far as its sentence tells it: the diagram, and beside it the sentence and what belongs to it. */
 import { useMemo, useState, type ReactNode } from 'react';
-import type { Counterexample } from '../../../../../../../grader/contract/verdict.ts';
+import type { Counterexample } from '../../../../../../../contract/verdict.ts';
 import { SpaceTime } from '../../../../../../_ui/space-time/space-time.tsx';
 import { CitedSentence } from '../../../../../../_ui/verdict/cited-sentence.tsx';
 import { upToTheBreak } from '../../../../../../_ui/verdict/up-to.ts';

@@ -1,7 +1,7 @@
 /** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of their code that did. */
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
-import { stuckThresholds } from '../../../../../../../content/stuck.ts';
+import { stuckThresholds } from '../../../../../../../content/trouble/stuck.ts';
 import type { Trouble } from '../../../../../../_server/cohort/trouble.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
 import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';

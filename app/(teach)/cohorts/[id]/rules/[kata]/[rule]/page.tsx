@@ -1,13 +1,13 @@
 /** One rule in one cohort: what it says, who breaks it, who mended it and after how many tries, and the shortest execution that breaks it. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { medianOf } from '../../../../../../../content/broken-rules.ts';
+import { medianOf } from '../../../../../../../content/trouble/broken-rules.ts';
+import { counted } from '../../../../../../../contract/text/counted.ts';
 import { listSharing } from '../../../../../../_server/cohort/managed.ts';
 import { selectOptionalRule, selectOptionalShortest, selectRuleBoard } from '../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../_server/review/teaching.ts';
 import { notFoundTitle, titled } from '../../../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
-import { counted } from '../../../../../../_ui/verdict/words.ts';
 import { Breakers } from './_rule/breakers.tsx';
 import { ClassLink } from './_rule/class-link.tsx';
 import { NobodyBrokeIt } from './_rule/nobody-broke-it.tsx';

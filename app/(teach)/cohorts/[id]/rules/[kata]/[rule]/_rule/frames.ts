@@ -1,5 +1,5 @@
 /** A counterexample as a class sees it, picture by picture: one event after the other, then the question, and only then what broke. */
-import type { Trace } from '../../../../../../../../grader/contract/trace.ts';
+import type { Trace } from '../../../../../../../../contract/trace.ts';
 
 export type Frame =
   /** `shown`: how many events have happened, one at least; the last of them is what this picture is about. */

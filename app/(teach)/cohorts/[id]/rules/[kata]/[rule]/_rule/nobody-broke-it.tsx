@@ -1,7 +1,7 @@
 /** What stands in place of the figures where there is nothing to count, and why. */
+import { counted } from '../../../../../../../../contract/text/counted.ts';
 import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
 import { EmptyRing } from '../../../../../../../_ui/empty-ring.tsx';
-import { counted } from '../../../../../../../_ui/verdict/words.ts';
 
 /** `learners`: who have submitted the kata. */
 export const NobodyBrokeIt = (props: CohortRule & { learners: number }) => (

@@ -1,7 +1,7 @@
 'use client';
 /** The shortest execution that breaks a rule, as its learner saw it, without their name and their code. */
 import { useState } from 'react';
-import type { Violation } from '../../../../../../../../grader/contract/verdict.ts';
+import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { CitedSentence } from '../../../../../../../_ui/verdict/cited-sentence.tsx';
 import { Execution, useTelling } from '../../../../../../../_ui/verdict/violation-view.tsx';
 

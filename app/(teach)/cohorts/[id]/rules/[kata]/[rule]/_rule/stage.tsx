@@ -2,8 +2,8 @@
 /** A rule in class: words for the last row, and its counterexample step by step. The class sees what broke only once it was asked. */
 import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-react';
 import { useMemo, useState, type CSSProperties } from 'react';
-import type { RuleWords } from '../../../../../../../../content/read-rules.ts';
-import type { Violation } from '../../../../../../../../grader/contract/verdict.ts';
+import type { RuleWords } from '../../../../../../../../content/kata-files/read-rules.ts';
+import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { Button } from '../../../../../../../_ui/button.tsx';
 import { icon } from '../../../../../../../_ui/icon.ts';
 import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';

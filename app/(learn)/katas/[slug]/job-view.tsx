@@ -1,0 +1,64 @@
+'use client';
+/** One job's place on the page: nothing yet, on its way, refused, or its outcome. All four in the same spot. */
+import type { ReactNode } from 'react';
+import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
+import { Button } from '../../../_ui/button.tsx';
+import type { LineLinks } from '../../../_ui/verdict/ending-view.tsx';
+import type { Job, Followed, Subject } from '../../../_ui/verdict/job.ts';
+import { JudgingView } from '../../../_ui/verdict/judging-view.tsx';
+
+export type SubjectLinks = LineLinks & { edited: number };
+export type LinksOf = (subject: Subject) => SubjectLinks;
+
+interface JobViewProps<State extends SubmissionState | RunState> {
+  job: Job<State>;
+  linksOf: LinksOf;
+  empty: string;
+  onAgain(): void;
+  render(followed: Followed<State>, links: SubjectLinks): ReactNode;
+}
+
+export function JobView<State extends SubmissionState | RunState>(props: JobViewProps<State>) {
+  const { job, linksOf, empty, onAgain, render } = props;
+  const { followed, sending } = job;
+  const trouble = troubleOf(sending);
+  return (
+    <>
+      {trouble !== null && (
+        <div className={`note mb-4 ${sending.kind === 'reconnected' ? '' : 'note-ochre'}`} role="alert">
+          <span>
+            <RefusalText message={trouble} />
+            <br />
+            <Button className="mt-2" onClick={onAgain}>
+              Try again
+            </Button>
+          </span>
+        </div>
+      )}
+      {sending.kind === 'sending' ? (
+        <JudgingView progress={{ kind: 'sending' }} connection="live" />
+      ) : followed === null ? (
+        sending.kind === 'idle' && <p className="max-w-[42ch] text-13 text-ink-2">{empty}</p>
+      ) : followed.state.kind === 'done' ? (
+        render(followed, linksOf(followed.subject))
+      ) : (
+        <JudgingView progress={followed.state} connection={followed.connection} />
+      )}
+    </>
+  );
+}
+
+function troubleOf(sending: Job<SubmissionState | RunState>['sending']): string | null {
+  switch (sending.kind) {
+    case 'idle':
+    case 'sending':
+      return null;
+    case 'unsent':
+      return sending.message;
+    case 'unreachable':
+      return 'Couldn’t reach the server. Your code is kept in this browser, so nothing is lost.';
+    case 'reconnected':
+      return 'You’re back online. Your code hasn’t been sent to the judge yet.';
+  }
+}

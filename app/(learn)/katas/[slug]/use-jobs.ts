@@ -1,0 +1,51 @@
+'use client';
+/** What is sent to the judge from the workbench, and followed: the submission in view and the last run. */
+import { runStateSchema, submissionStateSchema } from '../../../../contract/progress.ts';
+import { isUnderWay } from '../../../_ui/verdict/job.ts';
+import { useRefresh } from '../../../_ui/use-refresh.ts';
+import { useJob, type Answer, type Work } from '../../../_ui/verdict/use-job.ts';
+import type { ShownSubmission } from './select-shown.ts';
+import { useListRefresh, useShownSubmission } from './use-followed-submission.ts';
+
+export interface JobActions {
+  submit(work: Work): Promise<Answer>;
+  run(work: Work): Promise<Answer>;
+}
+
+interface JudgingSettings {
+  shown: ShownSubmission | null;
+  /** Whether the address names it. */
+  named: boolean;
+  actions: JobActions;
+}
+
+export function useJobs({ shown, named, actions }: JudgingSettings) {
+  const { refresh } = useRefresh();
+  const submission = useJob({
+    send: actions.submit,
+    eventsPath: (id) => `/api/submissions/${id}/events`,
+    schema: submissionStateSchema,
+    queued: { kind: 'queued', ahead: 0 },
+    initial: shown,
+  });
+  const run = useJob({
+    send: actions.run,
+    eventsPath: (id) => `/api/runs/${id}/events`,
+    schema: runStateSchema,
+    queued: { kind: 'queued', ahead: 0 },
+    initial: null,
+  });
+  useShownSubmission({ shown, named }, submission.show);
+  useListRefresh(submission.job.followed, refresh);
+  return {
+    submission: submission.job,
+    isSubmitting: isUnderWay(submission.job),
+    submit: (work: Work) => {
+      window.history.replaceState(null, '', window.location.pathname);
+      void submission.send(work);
+    },
+    runJob: run.job,
+    isRunning: isUnderWay(run.job),
+    run: (work: Work) => void run.send(work),
+  };
+}

@@ -1,0 +1,24 @@
+/** The attempts that are open now, as the page counts them down. Pure. */
+import { findKata } from '../../../../../../../content/catalogue.ts';
+import { isAtWork } from '../../../../../../../records/attempt/state.ts';
+import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
+import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
+import type { OpenAttempt } from './at-work-now.tsx';
+
+/** `shares`: of the others, instructors know the attempt and what is left of its time, not how often they tried. */
+export function openAttempts(attempts: readonly SheetAttempt[], shares: boolean, now: Date): OpenAttempt[] {
+  return attempts.flatMap((attempt) => {
+    const { id, kata, incident, mode, number, startedAt, deadlineAt, savedAt, granted } = attempt;
+    if (!isAtWork(attempt, savedAt, now)) return [];
+    return {
+      attempt: id,
+      title: incident === null ? (findKata(kata)?.title ?? kata) : incidentName(incident),
+      mode,
+      number: shares ? number : null,
+      startedMs: startedAt.getTime(),
+      deadlineMs: deadlineAt?.getTime() ?? null,
+      savedMs: savedAt?.getTime() ?? null,
+      granted: granted.map(({ minutes, by }) => ({ minutes, by })),
+    };
+  });
+}

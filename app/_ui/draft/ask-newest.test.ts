@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import type { NewestDraft } from '../../../contract/newest-draft.ts';
+import { askBeforeOpening, readNewest, type Newest } from './ask-newest.ts';
+
+const tab = '01999999-0000-7000-8000-000000000000';
+const draft = { revision: 4, tab, language: null, source: '', prose: { sentence: 'One.' }, savedAt: 9 };
+const attempt: NewestDraft['attempt'] = {
+  state: { kind: 'open' },
+  deadlineAt: 60_000,
+  minutesGranted: [],
+  draft: null,
+  current: null,
+};
+const work: NewestDraft['work'] = {
+  language: 'javascript',
+  sources: { javascript: 'js', typescript: 'ts' },
+  prose: null,
+};
+const read = (status: number, body: unknown) => readNewest(status, body, 'typescript');
+
+test('an attempt’s newest draft comes with the work in every language and how the attempt stands', () => {
+  const code = { ...draft, language: 'javascript', source: 'js', prose: null };
+  expect(read(200, { draft: code, work, attempt })).toEqual({
+    kind: 'known',
+    draft: { revision: 4, tab, savedAt: 9, content: { language: 'javascript', source: 'js', prose: null } },
+    work,
+    attempt,
+  });
+  expect(read(200, { draft: null, work, attempt })).toEqual({ kind: 'nothing', attempt });
+});
+
+test('what is written outside an attempt is a draft alone, or was handed in', () => {
+  expect(read(200, draft)).toMatchObject({ kind: 'known', work: { prose: { sentence: 'One.' } }, attempt: null });
+  expect(read(410, null)).toEqual({ kind: 'ended' });
+});
+
+test('a server in trouble may still answer; one that says no is not asked again', () => {
+  for (const status of [429, 500, 502, 503]) expect(read(status, null)).toEqual({ kind: 'unanswered' });
+  expect(read(200, { a: 'captive portal' })).toEqual({ kind: 'unanswered' });
+  for (const status of [401, 403, 404]) expect(read(status, null)).toEqual({ kind: 'nothing', attempt: null });
+});
+
+test('an editor that opens leaves alone what another began to write while the server was asked', async () => {
+  const living = new Set<string>();
+  const asked = new Promise<Newest>((resolve) =>
+    setImmediate(() => {
+      living.add('another');
+      resolve({ kind: 'unanswered' });
+    }),
+  );
+  const livingTabs = () => Promise.resolve(new Set(living));
+  const opening = await askBeforeOpening(asked, livingTabs(), livingTabs);
+  expect(opening.living).toContain('another');
+});

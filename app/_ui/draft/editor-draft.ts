@@ -1,0 +1,104 @@
+/** The draft of one editor that is open: kept in this browser and on the server, and led on to what others save. Client only. */
+import { type Language } from '../../../contract/languages.ts';
+import type { Newest } from './ask-newest.ts';
+import { copyStorage } from './copy-storage.ts';
+import { createDraftKeeper, type DraftKeeper } from './draft-keeper.ts';
+import { isUnsaved, unsavedFor, type DraftContent, type DraftSync } from './draft-sync.ts';
+import { createFollower, type Follower } from './follower.ts';
+import { canTellWhoLives, live } from './living-tabs.ts';
+import { keepCopy, type CopyOwner } from './local-copy.ts';
+import type { Work } from './open-draft.ts';
+import { draftAddress, saveDraft } from './save-draft.ts';
+import { afterSave, nextUnsaved, type Writing } from './unsaved-languages.ts';
+
+export interface EditorDraft {
+  tab: string;
+  keeper: DraftKeeper;
+  follower: Follower;
+  /** Keeps what is written in this browser, though nothing of it has changed. */
+  keep(): void;
+  /** The editor is gone. */
+  close(): void;
+}
+
+interface EditorDraftSettings {
+  owner: CopyOwner;
+  tab: string;
+  /** The dead editor whose copy this one goes on from. */
+  heirOf: string | null;
+  sync: DraftSync;
+  /** All that is written, at any time. */
+  writing: { current: Writing };
+  /** The language that the editor shows. */
+  shown: { current: Language };
+  /** Puts what was saved elsewhere into the editor. */
+  take(theirs: DraftContent, beside: Work['sources']): void;
+  /** Asks the server for the newest draft, with patience. */
+  ask(patienceMs: number): Promise<Newest>;
+}
+
+/** Longer than any answer takes that is still to come. */
+const patienceMs = 10_000;
+
+export function after(ms: number, work: () => void): () => void {
+  const timer = setTimeout(work, ms);
+  return () => clearTimeout(timer);
+}
+
+export function startEditorDraft(settings: EditorDraftSettings): EditorDraft {
+  const { owner, tab, heirOf, writing, shown, take, ask } = settings;
+  const address = draftAddress(owner);
+  const die = live(tab);
+  const keep = (base: number, unsaved: boolean): boolean =>
+    keepCopy(copyStorage(), owner, {
+      tab,
+      base,
+      // Another language may hold what is too large to be saved, long after the draft is.
+      unsaved: unsaved || writing.current.beside.length > 0,
+      changedAt: Date.now(),
+      unsavedMs: unsavedFor(keeper.current().sync, performance.now()),
+      ...writing.current,
+      beside: [...writing.current.beside],
+      shown: shown.current,
+    });
+  const keeper = createDraftKeeper(settings.sync, {
+    read: () => nextUnsaved(writing.current),
+    saved(sent) {
+      writing.current = afterSave(writing.current, sent);
+      return sent.language !== writing.current.language;
+    },
+    // Where nobody can tell who lives, a copy may be a living editor's: that one's saves are its own.
+    tabs: heirOf !== null && canTellWhoLives() ? [tab, heirOf] : [tab],
+    send: (content, base, unsavedMs) => saveDraft(address, { tab, base, content, unsavedMs }),
+    keep,
+    now: () => performance.now(),
+    after,
+  });
+  const follower = createFollower({
+    isBehind(revision) {
+      const { sync } = keeper.current();
+      return (sync.kind === 'clean' || sync.kind === 'saved') && revision > sync.known.revision;
+    },
+    ask: () => ask(patienceMs),
+    take({ draft, work }) {
+      take(draft.content, work.sources);
+      keeper.followed(draft.revision, draft.savedAt);
+    },
+    end: keeper.end,
+    after,
+  });
+  return {
+    tab,
+    keeper,
+    follower,
+    keep() {
+      const { sync } = keeper.current();
+      keep(sync.known.revision, isUnsaved(sync));
+    },
+    close() {
+      keeper.stop();
+      follower.stop();
+      die();
+    },
+  };
+}

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { AttemptNews } from '../../../contract/attempt-events.ts';
+import type { LocalCopy, ServerDraft } from './local-copy.ts';
+import { newestHere, savedNow, type SavedWork } from './newest-known.ts';
+
+const draft = (revision: number, source: string): ServerDraft => ({
+  revision,
+  tab: 'somebody',
+  savedAt: revision,
+  content: { language: 'typescript', source, prose: null },
+});
+const saved = (revision: number, source: string): SavedWork => ({
+  server: draft(revision, source),
+  work: {
+    language: 'typescript',
+    sources: { typescript: source, javascript: 'as it was' },
+    prose: { argument: 'old' },
+  },
+});
+const page = saved(3, 'when the page was made');
+const copy = (base: number, changes: Partial<LocalCopy> = {}): LocalCopy => ({
+  tab: 'here',
+  base,
+  unsaved: false,
+  changedAt: 7_000,
+  language: 'javascript',
+  sources: { javascript: `revision ${base}` },
+  prose: null,
+  beside: [],
+  ...changes,
+});
+const open: AttemptNews = { state: { kind: 'open' }, deadlineAt: null, minutesGranted: [], draft: null, current: null };
+
+test('what the server says now counts, whatever the page and this browser remember', () => {
+  const { server, work } = saved(5, 'newest');
+  const newest = { kind: 'known', draft: server!, work, attempt: open } as const;
+  expect(savedNow(newest, page, [copy(9)])).toEqual({ server, work, stale: false });
+});
+
+test('where the server does not say, the latest revision that this browser has saved goes before an old page', () => {
+  const opened = savedNow({ kind: 'unanswered' }, page, [copy(4), copy(6), copy(5)]);
+  expect(opened).toMatchObject({ stale: true, server: { revision: 6, savedAt: 7_000 } });
+  expect(opened.work).toEqual({
+    language: 'javascript',
+    sources: { typescript: 'when the page was made', javascript: 'revision 6' },
+    prose: { argument: 'old' },
+  });
+});
+
+test('what this browser has not saved is no saved work, and an older revision does not go before the page', () => {
+  expect(newestHere(page, [copy(8, { unsaved: true }), copy(3), copy(2)])).toBe(page);
+});
+
+test('an attempt without a draft opens as its page has it; where nothing may be seen, there may still be something', () => {
+  const empty = { ...page, server: null };
+  expect(savedNow({ kind: 'nothing', attempt: open }, empty, [])).toEqual({ ...empty, stale: false });
+  expect(savedNow({ kind: 'nothing', attempt: null }, page, [])).toEqual({ ...page, stale: true });
+});

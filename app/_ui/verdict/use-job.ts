@@ -1,0 +1,91 @@
+'use client';
+/** A job joined to the network: a server action that accepts, and an event stream that tells. */
+import { useCallback, useEffect, useReducer, useRef } from 'react';
+import type { ZodType } from 'zod';
+import { type Language } from '../../../contract/languages.ts';
+import { followStream } from '../event-stream.ts';
+import { follow, isUnderWay, type Job, type JobEvent, type Followed, type JudgingState } from './job.ts';
+
+export interface Work {
+  kata: string;
+  language: Language;
+  source: string;
+  /** The attempt that the page believes in. */
+  attempt?: string;
+  /** For how long there had been something unsaved in the editor. */
+  unsavedMs?: number;
+}
+export type Answer = { kind: 'accepted'; id: string } | { kind: 'refused'; message: string };
+
+export interface JobWiring<State extends JudgingState> {
+  send(work: Work): Promise<Answer>;
+  /** The event stream of one id. */
+  eventsPath(id: string): string;
+  schema: ZodType<State>;
+  queued: State;
+  initial: Followed<State> | null;
+}
+
+export function useJob<State extends JudgingState>(wiring: JobWiring<State>) {
+  const [job, dispatch] = useReducer(follow<State>, { followed: wiring.initial, sending: { kind: 'idle' } });
+  const busy = useRef(false);
+  const wires = useRef(wiring);
+  const state = useRef(job);
+  useEffect(() => {
+    wires.current = wiring;
+    state.current = job;
+  });
+
+  const id = job.followed && job.followed.state.kind !== 'done' ? job.followed.subject.id : null;
+  useEffect(() => {
+    if (id === null) return;
+    return listen(wires.current.eventsPath(id), wires.current.schema, id, dispatch);
+  }, [id]);
+
+  useEffect(() => {
+    const online = () => dispatch({ kind: 'online' });
+    window.addEventListener('online', online);
+    return () => window.removeEventListener('online', online);
+  }, []);
+
+  const send = useCallback(async (work: Work): Promise<void> => {
+    if (busy.current || isUnderWay(state.current)) return;
+    busy.current = true;
+    dispatch({ kind: 'sent' });
+    try {
+      const answer = await wires.current.send(work);
+      if (answer.kind === 'refused') return dispatch({ kind: 'unsent', message: answer.message });
+      const subject = { id: answer.id, language: work.language, source: work.source, createdAt: Date.now() };
+      dispatch({ kind: 'accepted', subject, state: wires.current.queued });
+    } catch {
+      dispatch({ kind: 'unreachable' });
+    } finally {
+      busy.current = false;
+    }
+  }, []);
+
+  const show = useCallback(
+    (followed: Followed<State>, named: boolean) => dispatch({ kind: 'shown', followed, named }),
+    [],
+  );
+  return { job: job as Job<State>, send, show };
+}
+
+/** Follows the event stream at `path` until it says that all is done; the returned function ends that. */
+export function listen<State extends JudgingState>(
+  path: string,
+  schema: ZodType<State>,
+  id: string,
+  dispatch: (event: JobEvent<State>) => void,
+): () => void {
+  const stop = followStream(path, {
+    onState(state) {
+      const told = schema.safeParse(state);
+      if (!told.success) return;
+      dispatch({ kind: 'told', id, state: told.data });
+      if (told.data.kind === 'done') stop();
+    },
+    onConnection: (connection) => dispatch({ kind: 'connection', id, connection }),
+  });
+  return stop;
+}

@@ -1,0 +1,18 @@
+import { describe, expect, test } from 'vitest';
+import { catalogue } from '../catalogue.ts';
+import { countWords } from '../prose/prose.ts';
+import { readKataTexts } from './read-kata.ts';
+
+const wordsPerMinute = 200;
+
+describe.each(catalogue.filter(({ status }) => status === 'open'))('the prompt of $slug', ({ slug, limitMinutes }) => {
+  test('takes less than a quarter of the time limit to read', async () => {
+    const { prompt } = await readKataTexts(slug);
+    expect(countWords(prompt) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
+  });
+});
+
+test('the payments prompt names the version of the draft whose sections it cites', async () => {
+  const { prompt } = await readKataTexts('idempotent-payments');
+  expect(prompt).toContain('Header Field_, version 07, §2.6–2.7');
+});

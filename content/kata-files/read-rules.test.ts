@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { judgedKatas } from '../catalogue.ts';
+import { findRule, readRules } from './read-rules.ts';
+
+test('every open kata with code has rules, and each says what it asks for, why, and who says so', async () => {
+  const rules = await readRules();
+  expect(Object.keys(rules).sort(), 'Run npm run generate').toEqual(judgedKatas.map(({ slug }) => slug).sort());
+  for (const rule of Object.values(rules).flat())
+    for (const words of [rule.title, rule.explanation, rule.source]) expect(words, rule.id).not.toBe('');
+});
+
+test('a rule is found by its kata and its name, and nothing by another', async () => {
+  expect(await findRule('raft-election', 'single-leader-per-term')).toMatchObject({ bonus: false });
+  expect(await findRule('raft-election', 'partition-majority-elects')).toMatchObject({ bonus: true });
+  for (const [kata, rule] of [
+    ['raft-election', 'nothing'],
+    ['logical-clocks', 'single-leader-per-term'],
+    ['constructor', 'name'],
+  ])
+    // prettier-ignore
+    expect(await findRule(kata!, rule!)).toBeUndefined();
+});

@@ -1,0 +1,60 @@
+/** Reads the solutions that a kata shows after a pass. It asks no policy, so pages must use queries.ts. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Kata } from '../kata.ts';
+import { type Language, languageOfFile } from '../../contract/languages.ts';
+
+/** A kata's solutions.json. Solutions that only test the suite's fairness are left out of it. */
+const listSchema = z.array(
+  z.strictObject({
+    /** In the kata's `solutions` folder. */
+    file: z.string().regex(/^[a-z0-9-]+\.(ts|js)$/),
+    title: z.string().min(1),
+    /** A word or two. */
+    style: z.string().min(1),
+    /** One sentence on what sets it apart, with code in backticks. */
+    differs: z.string().min(1),
+    /** The lines that the sentence is about, starting at the only line that contains `from`. */
+    theirs: z.strictObject({ from: z.string().min(1), lines: z.int().positive() }),
+    /** Lines of the learner's code that contain one of these deal with the same thing. */
+    yours: z.array(z.string().min(1)),
+  }),
+);
+
+export interface KataSolution {
+  /** The file's name without its extension. */
+  id: string;
+  title: string;
+  style: string;
+  differs: string;
+  language: Language;
+  source: string;
+  /** Line numbers, from 1. */
+  marked: number[];
+  yours: string[];
+}
+
+/** In the order listed. Throws if the list does not match the files. */
+export async function readSolutions({ slug }: Pick<Kata, 'slug'>): Promise<KataSolution[]> {
+  const folder = join(process.cwd(), 'content', 'katas', slug);
+  const list = listSchema.parse(JSON.parse(await readFile(join(folder, 'solutions.json'), 'utf8')));
+  return Promise.all(
+    list.map(async ({ file, theirs, ...words }): Promise<KataSolution> => {
+      const source = withoutHeading(await readFile(join(folder, 'solutions', file), 'utf8'));
+      const [first, ...more] = source.split('\n').flatMap((line, at) => (line.includes(theirs.from) ? [at + 1] : []));
+      if (first === undefined || more.length > 0)
+        throw new Error(`${slug}/solutions.json: “${theirs.from}” must occur on exactly one line of ${file}`);
+      return {
+        ...words,
+        id: file.slice(0, -3),
+        language: languageOfFile(file),
+        source,
+        marked: Array.from({ length: theirs.lines }, (_, offset) => first + offset),
+      };
+    }),
+  );
+}
+
+/** A file's opening comment tells maintainers what it tests. Learners get `differs` instead. */
+const withoutHeading = (source: string): string => source.replace(/^(\/\/.*\r?\n)+(\r?\n)*/, '');

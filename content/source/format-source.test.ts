@@ -1,0 +1,66 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { type Language } from '../../contract/languages.ts';
+import { formatSource, formatWidth } from './format-source.ts';
+import { countLines } from './line-count.ts';
+import { handlerLimit } from './line-limit.ts';
+
+const content = join(import.meta.dirname, '..');
+const files = (pattern: string) => globSync(pattern, { cwd: content }).sort();
+const read = (file: string) => readFileSync(join(content, file), 'utf8');
+const languageOf = (file: string): Language => (file.endsWith('.ts') ? 'typescript' : 'javascript');
+
+async function format(source: string, language: Language = 'typescript', counted: string | null = null) {
+  const formatted = await formatSource(source, language, counted);
+  if (formatted.kind !== 'formatted') throw new Error(formatted.kind);
+  return formatted;
+}
+
+test.each(files('{katas,examples}/*/{starter.*,memory.*,api.d.ts}'))(
+  '%s fits 80 columns, and formatting leaves it as it is',
+  async (file) => {
+    const source = read(file);
+    expect(source.split('\n').filter((line) => line.length > formatWidth)).toEqual([]);
+    expect((await format(source, languageOf(file), handlerLimit.function)).source).toBe(source);
+  },
+);
+
+test('formatting sets quotes, semicolons and indentation, and keeps Windows line endings', async () => {
+  expect((await format('if(a){b("c")}', 'javascript')).source).toBe("if (a) {\n  b('c');\n}\n");
+  expect((await format('let a\r\nlet b\r\n')).source).toBe('let a;\r\nlet b;\r\n');
+});
+
+test.each<Language>(['typescript', 'javascript'])(
+  'a syntax error in %s is reported with its line',
+  async (language) => {
+    const formatted = await formatSource('let a;\nlet b = ;\n', language, handlerLimit.function);
+    expect(formatted).toEqual({ kind: 'syntax-error', line: 2, message: expect.stringMatching(/^[^\n(]+$/) });
+  },
+);
+
+test('code that is nested too deeply for the formatter is not called a syntax error', async () => {
+  expect(await formatSource('['.repeat(30_000) + ']'.repeat(30_000), 'javascript', null)).toEqual({ kind: 'failed' });
+});
+
+describe('in the payments kata', () => {
+  const answer = "return { status: 422, body: { error: 'this key was used with a different request body' } };";
+
+  test('a handler that would count as longer at 80 columns stays wide, while its helpers are wrapped', async () => {
+    const source = `function refuse() { ${answer} }\nexport const handlePayment = async () => { ${answer} }`;
+    const formatted = await format(source, 'typescript', handlerLimit.function);
+    expect(formatted.keptWide).toBe(true);
+    expect(formatted.source).toContain('function refuse() {\n  return {\n    status: 422,');
+    expect(formatted.source).toContain(`export const handlePayment = async () => {\n  ${answer}\n};`);
+  });
+
+  test.each(files(`katas/${handlerLimit.kata}/solutions/*`))(
+    'formatting %s keeps the judge’s count, and formatting again changes nothing',
+    async (file) => {
+      const [source, language, name] = [read(file), languageOf(file), handlerLimit.function];
+      const once = (await format(source, language, name)).source;
+      expect(await countLines(once, language, name)).toEqual(await countLines(source, language, name));
+      expect((await format(once, language, name)).source).toBe(once);
+    },
+  );
+});

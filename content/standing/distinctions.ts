@@ -1,0 +1,68 @@
+/** What lies beyond the standard: earned under the same rule, that only what is passed against the clock and in time counts. Pure. */
+import { languageRecords } from '../../contract/languages.ts';
+import { analysesOf, attemptsOf } from './evidence.ts';
+import type { Kata } from '../kata.ts';
+import { requiredKatas } from './required-katas.ts';
+import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
+import type { Distinction } from './standing.ts';
+
+const bonuses = [
+  {
+    id: 'raft-partition',
+    kata: 'raft-election',
+    invariant: 'partition-majority-elects',
+    title: 'Raft’s 2–3 partition',
+    text: 'When the cluster splits 2–3, the three-node side elects a leader.',
+  },
+  {
+    id: 'claim-recovery',
+    kata: 'idempotent-payments',
+    invariant: 'stale-claim-recovered',
+    title: 'Claim recovery after a crash',
+    text: 'The handler takes over a claim left behind by a crash.',
+  },
+] as const;
+
+export function distinctionsOf(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction[] {
+  const required = katas.filter(({ slug }) => requiredKatas.includes(slug));
+  return [
+    ...(canBeFluent(required) ? [fluency(records, required)] : []),
+    ...bonuses.map(({ id, kata, invariant, title, text }): Distinction => {
+      const submission = inTime(records, kata).find(({ bonus }) => bonus.includes(invariant));
+      return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
+    }),
+  ];
+}
+
+/** Of each attempt's passes that count, all: a bonus may come with a later one of the same attempt. */
+const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRecord[] =>
+  records
+    .filter((record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata)
+    .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts')
+    .toSorted((a, b) => a.at.getTime() - b.at.getTime());
+
+/** Fluency is offered only once every coding kata has a second language to earn it in. */
+const canBeFluent = (katas: readonly Kata[]): boolean =>
+  katas.every(({ languages }) => new Set(languages.map((language) => languageRecords[language].family)).size !== 1);
+
+/** Every required kata at least twice, those in code in two languages (TypeScript and JavaScript are one) or against two coordination services or stores. */
+function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
+  const timesOf = ({ slug, languages }: Kata): number =>
+    (languages.length > 0 ? attemptsOf(records, slug) : analysesOf(records, slug)).filter(
+      ({ counting }) => counting.kind === 'counts',
+    ).length;
+  const code = katas.filter(({ languages }) => languages.length > 0);
+  const twice = katas.filter((kata) => timesOf(kata) >= 2).length;
+  const inTwoLanguages = code.filter(
+    ({ slug }) => new Set(inTime(records, slug).map(({ language }) => languageRecords[language].family)).size >= 2,
+  ).length;
+  return {
+    id: 'fluent',
+    title: 'Fluent',
+    text: `${twice} of ${katas.length} katas passed twice, ${inTwoLanguages} of ${code.length} in two languages.`,
+    state:
+      twice === katas.length && inTwoLanguages === code.length
+        ? { kind: 'earned', submission: null }
+        : { kind: 'open' },
+  };
+}

@@ -1,0 +1,77 @@
+/** A reason for which somebody is stuck, in words: the mark beside the name, and the sentence that explains it. */
+import { findKata } from '../catalogue.ts';
+import { stuckThresholds, type Stuck, type Try } from './stuck.ts';
+
+const minuteMs = 60_000;
+const dayMs = 24 * 60 * minuteMs;
+
+export interface StuckWords {
+  /** A few words: "7 tries, same rule". */
+  mark: string;
+  /** A sentence. Names the kata and, by its id, the rule. */
+  why: string;
+}
+
+/** How a try ended that names no rule: after "5 tries," and after "each of the last 5 tries". */
+const endings: Record<Try['outcome'], [mark: string, why: string]> = {
+  failed: ['failed each time', 'failed'],
+  crashed: ['threw each time', 'threw an error'],
+  exhausted: ['hit a limit each time', 'ran too long or used too much memory'],
+  rejected: ['rejected each time', 'was rejected before it ran'],
+  passed: ['passed', 'passed'],
+};
+
+export function stuckWords(stuck: Stuck): StuckWords {
+  const title = stuck.kata === null ? null : (findKata(stuck.kata)?.title ?? stuck.kata);
+  switch (stuck.kind) {
+    case 'time': {
+      const left = `${Math.max(1, Math.ceil(stuck.leftMs / minuteMs))} min left`;
+      return { mark: left, why: `${title}: ${left}, and nothing has passed yet.` };
+    }
+    case 'same-rule':
+      return stuck.rule === null
+        ? {
+            mark: `${stuck.tries} tries, ${endings[stuck.outcome][0]}`,
+            why: `${title}: each of the last ${stuck.tries} tries ${endings[stuck.outcome][1]}.`,
+          }
+        : {
+            mark: `${stuck.tries} tries, same rule`,
+            why: `${title}: each of the last ${stuck.tries} tries broke ${stuck.rule}.`,
+          };
+    case 'failures':
+      return {
+        mark: stuck.rules > 1 ? `${stuck.tries} tries, ${stuck.rules} rules` : `${stuck.tries} tries`,
+        why: `${title}: the last ${stuck.tries} tries failed${stuck.rules > 1 ? `, breaking ${stuck.rules} different rules` : ''}.`,
+      };
+    case 'silent-after-failure':
+      return {
+        mark: `inactive ${spanOf(stuck.silentMs)} after a failure`,
+        why: `${title}: the last try failed, and there has been no activity for ${spanOf(stuck.silentMs)}.`,
+      };
+    case 'idle': {
+      const span = spanOf(stuck.silentMs);
+      const last = title === null ? '' : `${title}: `;
+      return {
+        mark: `inactive ${span}`,
+        why: `${last}${last ? 'n' : 'N'}o activity for ${span}, with requirements still unmet.`,
+      };
+    }
+  }
+}
+
+/** What makes somebody stuck, for a tooltip: one line for each threshold. */
+export const stuckRules: readonly string[] = [
+  `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
+  `${stuckThresholds.failedTries} tries in a row fail`,
+  `no activity for ${spanOf(stuckThresholds.silentInAttemptMs)} after a failure, in an open attempt`,
+  `no activity for ${spanOf(stuckThresholds.silentAfterFailureMs)} after a failure`,
+  `no activity for ${spanOf(stuckThresholds.idleMs)}, with requirements still unmet`,
+  `${spanOf(stuckThresholds.timeLeftMs)} or less left, and nothing has passed`,
+];
+
+function spanOf(ms: number): string {
+  const days = Math.floor(ms / dayMs);
+  if (days > 0) return days === 1 ? '1 day' : `${days} days`;
+  const hours = Math.floor(ms / (60 * minuteMs));
+  return hours > 0 ? `${hours} h` : `${Math.floor(ms / minuteMs)} min`;
+}

@@ -1,0 +1,33 @@
+/** The faults that the simulated world inflicts, one record each. The world, the shrinkers, the books, the diagram and the words ask this table. */
+
+export interface FaultRecord {
+  /** What it strikes: one node, or one direction of a link. */
+  on: 'node' | 'link';
+  /** The kind that undoes it. Absent on a kind that is itself a repair. */
+  endsWith?: string;
+  /** The node's condition afterwards. `down` has lost its memory and timers; `paused` keeps them. Absent for a link. */
+  leaves?: 'up' | 'down' | 'paused';
+  /** For a story: "node 2 crashes". */
+  verb: string;
+}
+
+export const faults = {
+  crash: { on: 'node', endsWith: 'restart', leaves: 'down', verb: 'crashes' },
+  restart: { on: 'node', leaves: 'up', verb: 'restarts' },
+  pause: { on: 'node', endsWith: 'resume', leaves: 'paused', verb: 'is paused' },
+  resume: { on: 'node', leaves: 'up', verb: 'resumes' },
+  cut: { on: 'link', endsWith: 'heal', verb: 'is cut' },
+  heal: { on: 'link', verb: 'heals' },
+} as const satisfies Record<string, FaultRecord>;
+
+export type FaultKind = keyof typeof faults;
+type KindOn<Target> = { [Kind in FaultKind]: (typeof faults)[Kind]['on'] extends Target ? Kind : never }[FaultKind];
+export type NodeFaultKind = KindOn<'node'>;
+export type LinkFaultKind = KindOn<'link'>;
+
+/** Undefined for a kind of event that is no fault. */
+export const findFault = (kind: string): FaultRecord | undefined =>
+  Object.hasOwn(faults, kind) ? faults[kind as FaultKind] : undefined;
+
+export const isNodeFault = (kind: string): kind is NodeFaultKind => findFault(kind)?.on === 'node';
+export const isLinkFault = (kind: string): kind is LinkFaultKind => findFault(kind)?.on === 'link';

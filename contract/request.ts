@@ -1,0 +1,29 @@
+/** What is asked of the judge. */
+import { z } from 'zod';
+import { languageSchema } from './languages.ts';
+import { replaySchema } from './replay.ts';
+
+/** Seeds fit into 32 bits, so that a person can type one. */
+export const seedSchema = z.number().int().min(0).max(0xffff_ffff);
+
+export const gradeRequestSchema = z.object({
+  kata: z.string(),
+  language: languageSchema,
+  source: z.string(),
+  /**
+   * Default: a hash of suite and source, keyed by the installation's secret (`grade` at a terminal uses no key). Within one installation,
+   * the same submission always gets the same verdict.
+   */
+  seed: seedSchema.optional(),
+  /** Default: the kata's budget. */
+  schedules: z.number().int().min(1).max(10_000_000).optional(),
+  /** Plays this one schedule as it is, instead of exploring and shrinking. */
+  replay: replaySchema.optional(),
+});
+export type GradeRequest = z.infer<typeof gradeRequestSchema>;
+
+export const runRequestSchema = gradeRequestSchema.omit({ schedules: true, replay: true });
+export type RunRequest = z.infer<typeof runRequestSchema>;
+
+/** 64 KiB, in UTF-8. */
+export const sourceLimitBytes = 65_536;

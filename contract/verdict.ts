@@ -1,0 +1,153 @@
+/** The outcome of judging one submission: the one value that leaves the judge. Fixed: pages, exports and other tools build on it. */
+import { z } from 'zod';
+import { traceSchema } from './trace.ts';
+
+/**
+ * One decision of a schedule, as data: what the judge made happen, in order. A counterexample's list replays it, whatever the kata;
+ * `kind` is the kata's word for the decision (`local`, `send`, `deliver`, `crash` …), the rest are its plain arguments.
+ */
+export const scheduleEntrySchema = z
+  .object({ kind: z.string() })
+  .catchall(z.union([z.number(), z.string(), z.boolean(), z.array(z.number())]));
+export type ScheduleEntry = z.infer<typeof scheduleEntrySchema>;
+
+export const counterexampleSchema = z.object({
+  seed: z.number().int().nonnegative(),
+  /** As shrunk, enough to replay. */
+  schedule: z.array(scheduleEntrySchema),
+  /** Index into `trace.events`. */
+  violatedAt: z.number().int().nonnegative(),
+  /** Indices into `trace.events`: those that the message cites, in the order of its sentence; the latest one is `violatedAt`. */
+  causes: z.array(z.number().int().nonnegative()),
+  /** For each cause, where in the message its words end: an index into the text. Absent in older verdicts, and where no sentence cites. */
+  cited: z.array(z.number().int().nonnegative()).optional().catch(undefined),
+  /** Events of the execution as found, before shrinking. */
+  shrunkFrom: z.number().int().nonnegative(),
+  trace: traceSchema,
+});
+export type Counterexample = z.infer<typeof counterexampleSchema>;
+
+export const violationSchema = z.object({
+  /** Its id, such as `single-leader-per-term`. */
+  invariant: z.string(),
+  bonus: z.boolean(),
+  /** One or two sentences: what happened to whom, when, and which rule that breaks. */
+  message: z.string(),
+  /** The line of the learner's source, from 1, that broke the rule. Absent if that is not certain, and in older verdicts. */
+  line: z.number().int().positive().optional(),
+  counterexample: counterexampleSchema,
+});
+export type Violation = z.infer<typeof violationSchema>;
+
+/** What may explain a verdict and broke no rule by itself, such as a global that the program reached for in vain. */
+export const remarkSchema = z.object({
+  message: z.string(),
+  /** Of the learner's source, from 1. */
+  line: z.number().int().positive().optional(),
+});
+export type Remark = z.infer<typeof remarkSchema>;
+
+/** `held`: a schedule put the rule to the test, and none broke it. `not-reached`: no schedule put it to the test. */
+export const ruleOutcomes = ['broken', 'not-reached', 'held'] as const;
+
+/** What became of one rule. It carries its title, so that a verdict stays readable after the suite has changed. */
+export const ruleResultSchema = z.object({
+  id: z.string(),
+  /** Code stands in backticks. */
+  title: z.string(),
+  bonus: z.boolean(),
+  outcome: z.enum(ruleOutcomes),
+});
+export type RuleResult = z.infer<typeof ruleResultSchema>;
+
+/** Every rule of the suite, worst first. Absent in older verdicts, and if the judge was stopped before it could conclude. */
+const rules = z.array(ruleResultSchema).optional();
+
+const provenance = {
+  kata: z.string(),
+  /** Content hash of the hidden suite, as 12 hex digits. */
+  suite: z.string(),
+  seed: z.number().int().nonnegative(),
+  /** Schedules explored. */
+  schedules: z.number().int().nonnegative(),
+  /** Events simulated, over all schedules. */
+  events: z.number().int().nonnegative(),
+  elapsedMs: z.number().nonnegative(),
+  /** Hash of every event of every schedule, as 16 hex digits; empty where nothing ran. */
+  traceHash: z.string(),
+  /** How often what was reached, by learner-facing words: `{ 'Messages delivered': 9214 }`. */
+  coverage: z.record(z.string(), z.number()),
+  /** How many invariants the suite checks, bonuses apart. */
+  invariants: z.number().int().nonnegative(),
+};
+
+export const rejectionReasons = ['syntax', 'import', 'missing-export', 'too-large'] as const;
+export const resources = ['time', 'memory', 'output'] as const;
+
+/** Kinds shared by a verdict and by the report of a run: what ends an execution before it says anything about the rules. */
+export const crashedSchema = z.object({
+  kind: z.literal('crashed'),
+  error: z.string(),
+  /** Of the learner's source, from 1. */
+  line: z.number().int().positive().optional(),
+});
+export const exhaustedSchema = z.object({
+  kind: z.literal('exhausted'),
+  resource: z.enum(resources),
+  /** Milliseconds of processor time, MiB, or KiB of output: what an execution leaves to show. Verdicts of earlier versions count the console, too. */
+  limit: z.number(),
+  /** What did not come to its end, where that could be told. */
+  endless: z
+    .object({
+      /** The function's; empty where it has none. */
+      name: z.string(),
+      /** Where it begins in the learner's source, from 1. */
+      line: z.number().int().positive(),
+      /** The schedule in which it was running, from 1. */
+      schedule: z.number().int().positive(),
+    })
+    .optional(),
+});
+export const rejectedSchema = z.object({
+  kind: z.literal('rejected'),
+  reason: z.enum(rejectionReasons),
+  message: z.string(),
+  line: z.number().int().positive().optional(),
+  /** From 1. */
+  column: z.number().int().positive().optional(),
+});
+export const internalErrorSchema = z.object({ kind: z.literal('internal-error'), id: z.string() });
+
+export const verdictSchema = z.discriminatedUnion('kind', [
+  z.object({
+    ...provenance,
+    kind: z.literal('passed'),
+    bonus: z.array(z.string()),
+    bonusViolations: z.array(violationSchema),
+    sample: traceSchema,
+    rules,
+  }),
+  z.object({
+    ...provenance,
+    kind: z.literal('failed'),
+    violations: z.array(violationSchema).min(1),
+    /** Absent where there are none, and in older verdicts. */
+    remarks: z.array(remarkSchema).optional(),
+    rules,
+  }),
+  crashedSchema.extend({ ...provenance, counterexample: counterexampleSchema.optional(), rules }),
+  exhaustedSchema.extend(provenance),
+  rejectedSchema.extend(provenance),
+  internalErrorSchema.extend(provenance),
+]);
+export type Verdict = z.infer<typeof verdictSchema>;
+
+/** Undefined if the verdict does not list its rules. */
+export const rulesOf = (verdict: Verdict): readonly RuleResult[] | undefined =>
+  'rules' in verdict ? verdict.rules : undefined;
+
+/** The broken rules that the verdict shows with a counterexample, missed bonuses included. */
+export function violationsOf(verdict: Verdict): readonly Violation[] {
+  if (verdict.kind === 'failed') return verdict.violations;
+  return verdict.kind === 'passed' ? verdict.bonusViolations : [];
+}

@@ -1,0 +1,69 @@
+/**
+ * `npm run bench`: the figures that the judge is held to, beside what there is to reach, measured on this machine, now.
+ *
+ *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
+ *
+ * `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about a quarter of an hour.
+ * `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known. `--shortest` measures nothing: it
+ * searches for shorter ones, for some twenty minutes, and keeps them in bench/shortest-known.json.
+ * `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes hours. Not part of the tests:
+ * a machine that is busy with something else measures that.
+ */
+import { parseArgs } from 'node:util';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { measureAgainst } from './bench/against.ts';
+import { checkOut } from './bench/check-out.ts';
+import { type Figure, table } from './bench/figures.ts';
+import { type MeasuredKata, measuredKatas } from './bench/katas.ts';
+import * as measure from './bench/measure.ts';
+import * as speed from './bench/speed.ts';
+import { searchShortest } from './bench/shortest-known.ts';
+import { createJudge } from '../grader/judge.ts';
+
+const { values } = parseArgs({
+  options: { json: { type: 'boolean' }, thorough: { type: 'boolean' }, each: { type: 'boolean' }, shortest: { type: 'boolean' }, against: { type: 'string' }, kata: { type: 'string' } }, // prettier-ignore
+});
+const children = 2;
+const say = (line: string) => void process.stderr.write(`${line}\n`);
+const print = (figures: readonly Figure[]) =>
+  console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
+
+const katas = (await measuredKatas()).filter(({ slug }) => values.kata === undefined || slug === values.kata);
+if (katas.length === 0) {
+  say(`No open kata is named "${values.kata}".`);
+  process.exit(2);
+}
+if (values.shortest) {
+  await searchShortest(katas, say);
+  process.exit(0);
+}
+if (values.against !== undefined) {
+  const earlier = await checkOut(values.against);
+  if (!earlier) {
+    say(`This repository has no commit "${values.against}" that contains a judge.`);
+    process.exit(2);
+  }
+  print(await measureAgainst(earlier, katas, say));
+  process.exit(0);
+}
+const judge = createJudge({ katas: suiteFiles(), children, log: say });
+await judge.warm();
+
+const figures: Figure[] = [];
+const take = async (what: string, measured: Promise<Figure[]>) => {
+  const startedAt = performance.now();
+  figures.push(...(await measured));
+  say(`${what}: ${Math.round(performance.now() - startedAt)} ms`);
+};
+const ofKata = async (kata: MeasuredKata) => {
+  await take(`${kata.slug}, solutions`, speed.measureSolutions(judge, kata));
+  await take(`${kata.slug}, endurance`, speed.measureEndurance(judge, kata, values.thorough ? 200_000 : 10_000));
+  if (kata.slug === 'raft-election') await take('bare loop', speed.measureBareLoop(judge, kata));
+  await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
+  if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
+};
+for (const kata of katas) await ofKata(kata);
+await take('memory', measure.measureMemory());
+await judge.close();
+
+print(figures);

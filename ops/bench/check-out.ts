@@ -1,0 +1,46 @@
+/** Loads the judge of another commit, to measure against. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { JudgedKata } from '../../contract/judged-kata.ts';
+import type { Judge, JudgeOptions } from '../../grader/judge.ts';
+
+export interface EarlierJudge {
+  /** The abbreviated hash. */
+  commit: string;
+  /** With that commit's katas. */
+  createJudge(options: Omit<JudgeOptions, 'katas'>): Judge;
+}
+
+const root = join(import.meta.dirname, '../..');
+
+/** Undefined if there is no such commit, or it has no judge. Its files are removed when this process exits. */
+export async function checkOut(name: string): Promise<EarlierJudge | undefined> {
+  const commit = resolve(`${name}^{commit}`);
+  if (!commit || !resolve(`${commit}:grader/judge.ts`)) return undefined;
+  // Inside the project, so that both judges use the same installed packages.
+  const folder = mkdtempSync(join(root, '.bench-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
+  const archive = join(folder, 'judge.tar');
+  const paths = ['contract', 'grader', 'content', 'package.json'].filter((path) => resolve(`${commit}:${path}`));
+  execFileSync('git', ['archive', '--output', archive, commit, ...paths], { cwd: root });
+  execFileSync('tar', ['-xf', archive], { cwd: folder });
+  const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
+  const katas = await katasIn(folder);
+  return { commit, createJudge: (options) => createJudge({ ...options, katas }) };
+}
+
+/** Undefined for an older judge, which reads the catalogue itself. */
+async function katasIn(folder: string): Promise<JudgedKata[] | undefined> {
+  const file = join(folder, 'content/kata-files/suite-files.ts');
+  return existsSync(file) ? ((await import(file)) as { suiteFiles(): JudgedKata[] }).suiteFiles() : undefined;
+}
+
+function resolve(name: string): string | undefined {
+  const found = spawnSync('git', ['rev-parse', '--verify', '--short', '--end-of-options', name], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  return found.status === 0 ? found.stdout.trim() : undefined;
+}

@@ -1,0 +1,30 @@
+/**
+ * Lists what the katas bring beside their record, in content/generated, so that a new kata is named only in the catalogue. The catalogue
+ * cannot import these itself: every page would then carry all the words, and a browser would get the keys.
+ */
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { catalogue } from '../content/catalogue.ts';
+
+const content = join(import.meta.dirname, '../content');
+
+/** `name` is what each kata's `file` exports, and what `list` exports by slug. A kata may lack the file. */
+const lists = [
+  { name: 'words', file: 'words/words.ts', list: 'generated/words.ts' },
+  { name: 'rubrics', file: 'rubric-key.ts', list: 'generated/rubric-key.ts' },
+];
+
+export function writeKataLists(): void {
+  for (const { name, file, list } of lists) {
+    const path = join(content, list);
+    const found = catalogue
+      .map(({ slug }) => ({ slug, module: join(content, 'katas', slug, file) }))
+      .filter(({ module }) => existsSync(module));
+    const imports = found.map(
+      ({ module }, at) => `import { ${name} as kata${at} } from '${relative(dirname(path), module)}';\n`,
+    );
+    const entries = found.map(({ slug }, at) => `  ['${slug}', kata${at}],\n`);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, `${imports.join('')}\nexport const ${name} = [\n${entries.join('')}] as const;\n`);
+  }
+}

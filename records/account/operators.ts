@@ -1,0 +1,48 @@
+/**
+ * Who runs the installation. Somebody always does: nobody takes it from themself (policy.ts), and only an operator takes it from another.
+ * Nothing of Next may be imported here.
+ */
+import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import { keepChange } from '../change/keep-change.ts';
+import { mayBeEntrusted } from './entrust.ts';
+
+export type OperatorDone = { kind: 'done' } | { kind: 'refused'; message: string };
+
+const refused = (message: string): OperatorDone => ({ kind: 'refused', message });
+
+/** `by`: null at the terminal. */
+export async function makeOperator(
+  database: PrismaClient,
+  accountId: string,
+  by: string | null,
+): Promise<OperatorDone> {
+  return database.$transaction(async (transaction) => {
+    if (!(await isStillOperator(transaction, by))) return refused('You’re no longer an operator.');
+    const account = await transaction.account.findUnique({ where: { id: accountId } });
+    const decision = mayBeEntrusted(account);
+    if (decision.kind === 'denied') return refused(decision.message);
+    if (account!.operator) return refused('They’re already an operator.');
+    await transaction.account.update({ where: { id: accountId }, data: { operator: true } });
+    await keepChange(transaction, { kind: 'operator-made', detail: {}, by, about: accountId });
+    return { kind: 'done' };
+  });
+}
+
+export async function dismissOperator(database: PrismaClient, accountId: string, by: string): Promise<OperatorDone> {
+  return database.$transaction(async (transaction) => {
+    if (!(await isStillOperator(transaction, by))) return refused('You’re no longer an operator.');
+    const { count } = await transaction.account.updateMany({
+      where: { id: accountId, operator: true },
+      data: { operator: false },
+    });
+    if (count === 0) return refused('They aren’t an operator.');
+    await keepChange(transaction, { kind: 'operator-dismissed', detail: {}, by, about: accountId });
+    return { kind: 'done' };
+  });
+}
+
+/** Two operators who dismiss or remove each other do so one after the other, and only the first one succeeds. */
+export async function isStillOperator(transaction: Prisma.TransactionClient, by: string | null): Promise<boolean> {
+  await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext('operators'))`;
+  return by === null || (await transaction.account.count({ where: { id: by, operator: true, removedAt: null } })) === 1;
+}

@@ -1,0 +1,84 @@
+/**
+ * One-time links for a new password. An operator makes one, on the page of people or at the terminal, and hands it over: nothing is mailed.
+ * The database holds only the token's SHA-256. Nothing of Next may be imported here.
+ */
+import { randomBytes } from 'node:crypto';
+import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import { keepChange } from '../change/keep-change.ts';
+import { now } from '../clock.ts';
+import { mayBeEntrusted } from './entrust.ts';
+import { hashPassword } from './password.ts';
+import { endPasswordLinks, replacePassword } from './set-password.ts';
+import { hashToken } from './set-up-link.ts';
+
+const validMs = 24 * 3_600_000;
+
+export type MadeLink = { kind: 'made'; token: string; expiresAt: Date } | { kind: 'refused'; message: string };
+
+/** Makes a link for somebody, which ends the earlier ones. `by`: null at the terminal. */
+export async function makePasswordLink(
+  database: PrismaClient,
+  accountId: string,
+  by: string | null,
+): Promise<MadeLink> {
+  // Hexadecimal: a chat that makes a link of the address may leave out a hyphen at its end.
+  const token = randomBytes(16).toString('hex');
+  return database.$transaction(async (transaction) => {
+    await lockAccount(transaction, accountId);
+    const account = await transaction.account.findUnique({ where: { id: accountId } });
+    const decision = mayBeEntrusted(account);
+    if (decision.kind === 'denied') return { kind: 'refused', message: decision.message };
+    await endPasswordLinks(transaction, accountId);
+    const createdAt = now();
+    const expiresAt = new Date(createdAt.getTime() + validMs);
+    await transaction.passwordLink.create({ data: { tokenHash: hashToken(token), accountId, createdAt, expiresAt } });
+    const kind = by === null ? 'password-reset' : 'password-link-made';
+    await keepChange(transaction, { kind, detail: {}, by, about: accountId });
+    return { kind: 'made', token, expiresAt };
+  });
+}
+
+/** What a token opens, or why it opens nothing. */
+export type PasswordLinkState =
+  | { kind: 'open'; accountId: string; name: string; email: string; expiresAt: Date }
+  | { kind: 'used' | 'replaced' | 'expired' | 'unknown' };
+
+export async function selectPasswordLink(
+  database: Pick<PrismaClient, 'passwordLink'>,
+  token: string,
+): Promise<PasswordLinkState> {
+  const link = await database.passwordLink.findUnique({
+    where: { tokenHash: hashToken(token), account: { removedAt: null } },
+    include: { account: { select: { name: true, email: true } } },
+  });
+  if (link === null) return { kind: 'unknown' };
+  if (link.usedAt !== null) return { kind: 'used' };
+  const { accountId, createdAt, expiresAt, account } = link;
+  if (expiresAt > now()) return { kind: 'open', accountId, ...account, expiresAt };
+  const newer = await database.passwordLink.count({ where: { accountId, createdAt: { gt: createdAt } } });
+  return { kind: newer > 0 ? 'replaced' : 'expired' };
+}
+
+/** Sets the password of the account that the link was made for. Of any number of uses at the same moment, one does. */
+export async function usePasswordLink(
+  database: PrismaClient,
+  token: string,
+  password: string,
+): Promise<{ kind: 'set'; accountId: string; email: string } | Exclude<PasswordLinkState, { kind: 'open' }>> {
+  // Before the password is hashed, which costs something.
+  const link = await selectPasswordLink(database, token);
+  if (link.kind !== 'open') return link;
+  const passwordHash = await hashPassword(password);
+  return database.$transaction(async (transaction) => {
+    await lockAccount(transaction, link.accountId);
+    const present = await selectPasswordLink(transaction, token);
+    if (present.kind !== 'open') return present;
+    await transaction.passwordLink.update({ where: { tokenHash: hashToken(token) }, data: { usedAt: now() } });
+    await replacePassword(transaction, link.accountId, passwordHash);
+    return { kind: 'set', accountId: link.accountId, email: present.email };
+  });
+}
+
+/** Everything about an account's links waits for this, so that two at the same moment are one after the other. */
+const lockAccount = (transaction: Prisma.TransactionClient, accountId: string) =>
+  transaction.$queryRaw`select id from "Account" where id = ${accountId}::uuid for no key update`;

@@ -1,0 +1,65 @@
+/** Measures how much of a source arrived at once, from the records of its attempt. A worker asks, too: nothing of Next may be imported here. */
+import { readKataTexts } from '../../content/kata-files/read-kata.ts';
+import { sourceLimitBytes } from '../../contract/request.ts';
+import { decodeText } from '../../contract/text/codec.ts';
+import type { Attempt, Prisma } from '../../prisma/generated/client.ts';
+import { pastedPercentOf } from './pasted-percent.ts';
+import type { ArrivedText } from './pasted-percent.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+/** Of practice that goes on for weeks, what was saved last is enough. An hour leaves about 120 drafts. */
+const textsMax = 300;
+
+/** In percent, for `Submission.pastedPercent`. `handedIn`: what becomes a submission of `attempt` now. */
+export async function measureArrival(
+  transaction: Transaction,
+  attempt: Attempt,
+  handedIn: ArrivedText,
+): Promise<number> {
+  const { prompt, api, hints, starters, signatures } = await readKataTexts(attempt.kata);
+  const given = [prompt, api, ...hints, ...Object.values(starters), ...Object.values(signatures)];
+  const last = { ...handedIn, text: handedIn.text.slice(0, sourceLimitBytes) };
+  const earlier = attempt.mode === 'practice' ? await readEarlierWork(transaction, attempt) : [];
+  return pastedPercentOf(last.text, given, [...earlier, ...(await readTexts(transaction, attempt)), last]);
+}
+
+interface Row {
+  source: Uint8Array;
+  unsavedMs: number | null;
+}
+
+const textOf = ({ source, unsavedMs }: Row): ArrivedText => ({ text: decodeText(source), unsavedMs });
+
+/**
+ * Drafts first, then submissions: a page saves what it hands in as a draft, so a submission that still has something new is one that no
+ * editor wrote, or one whose draft was lost.
+ */
+async function readTexts(transaction: Transaction, { id }: Attempt): Promise<ArrivedText[]> {
+  const rows = await transaction.$queryRaw<Row[]>`
+    select source, "unsavedMs" from (
+      select 1 as rank, "savedAt" as at, revision, substring(source for ${sourceLimitBytes}::int) as source, "unsavedMs"
+      from "Draft" where "attemptId" = ${id}::uuid
+      union all
+      select 2, "createdAt", 0, substring(source for ${sourceLimitBytes}::int),
+        case when "pastedPercent" is not null then 0 end
+      from "Submission" where "attemptId" = ${id}::uuid
+      order by at desc limit ${textsMax}
+    ) as texts order by rank, at, revision`;
+  return rows.map(textOf);
+}
+
+/** Practice goes on from the newest work in each language, whichever attempt it is of. */
+async function readEarlierWork(transaction: Transaction, { accountId, kata, number }: Attempt): Promise<ArrivedText[]> {
+  const rows = await transaction.$queryRaw<Row[]>`
+    with earlier as (
+      select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata} and number < ${number})
+    select substring(source for ${sourceLimitBytes}::int) as source, null::int as "unsavedMs" from (
+      (select distinct on (language) source from "Draft"
+        where "attemptId" in (select id from earlier) order by language, "savedAt" desc)
+      union all
+      (select distinct on (language) source from "Submission"
+        where "attemptId" in (select id from earlier) order by language, "createdAt" desc)
+    ) as work`;
+  return rows.map(textOf);
+}

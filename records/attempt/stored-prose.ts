@@ -1,0 +1,19 @@
+/** A draft's prose as it is stored: JSON in UTF-8. */
+import { proseSchema } from '../../contract/draft.ts';
+import type { Prose } from '../../contract/draft.ts';
+import { decodeText, encodeText } from '../../contract/text/codec.ts';
+
+export const encodeProse = (prose: Prose): Uint8Array<ArrayBuffer> => encodeText(JSON.stringify(prose));
+
+/** Null, too, for bytes that `encodeProse` never wrote. */
+export function decodeProse(bytes: Uint8Array | null): Prose | null {
+  if (bytes === null) return null;
+  try {
+    return proseSchema.safeParse(JSON.parse(decodeText(bytes))).data ?? null;
+  } catch {
+    return null;
+  }
+}
+
+export const sameBytes = (left: Uint8Array | null, right: Uint8Array | null): boolean =>
+  left === null || right === null ? left === right : Buffer.compare(left, right) === 0;

@@ -1,0 +1,18 @@
+/** Reads back what is stored for an incident. Nothing of Next may be imported here: the command shows texts, too. */
+import { countWords } from '../../content/prose/prose.ts';
+import { decodeText } from '../../contract/text/codec.ts';
+import type { Prisma } from '../../prisma/generated/client.ts';
+import { printable, type Report } from './reading/report.ts';
+
+export type StoredText = Pick<Report, 'title' | 'text' | 'words'>;
+
+export async function selectOptionalText(
+  database: Pick<Prisma.TransactionClient, 'publisherText'>,
+  incident: string,
+): Promise<StoredText | null> {
+  const row = await database.publisherText.findUnique({ where: { incident } });
+  if (row === null) return null;
+  // Earlier versions stored text files as they came, and no word count.
+  const text = printable(decodeText(row.text));
+  return { title: row.title, text, words: row.words ?? countWords(text) };
+}

@@ -1,0 +1,107 @@
+import { PgBoss } from 'pg-boss';
+import { beforeEach, expect, it } from 'vitest';
+import { createPrisma } from '../prisma/client.ts';
+import type { PrismaClient } from '../prisma/generated/client.ts';
+import { someAttempt } from '../prisma/testing/attempt.ts';
+import { withTestDatabase } from '../prisma/testing/database.ts';
+import { deadJudgingQueue, judgingQueue } from '../contract/queue.ts';
+import type { JudgingJob } from '../contract/queue.ts';
+import { sendLost } from './lost-jobs.ts';
+
+let database: PrismaClient;
+let boss: PgBoss;
+let accountId: string;
+let attemptId: string;
+
+withTestDatabase({
+  async begun(databaseUrl) {
+    database = createPrisma(databaseUrl);
+    boss = new PgBoss({ connectionString: databaseUrl, max: 2, migrate: false, schedule: false, supervise: false });
+    await boss.start();
+    accountId = (await database.account.create({ data: { name: 'Lin', email: 'lin@example.test', passwordHash: '' } }))
+      .id;
+    attemptId = (await someAttempt(database, accountId)).id;
+  },
+  async ending() {
+    await boss.stop({ graceful: false });
+    await database.$disconnect();
+  },
+});
+
+beforeEach(async () => {
+  await database.submission.deleteMany();
+  await database.run.deleteMany();
+  await boss.deleteAllJobs(judgingQueue);
+  await boss.deleteAllJobs(deadJudgingQueue);
+});
+
+const createdAt = new Date('2026-03-01T10:00:00Z');
+const minuteLater = new Date('2026-03-01T10:01:00.001Z');
+
+/** Handed in, and without a job unless `sent`. */
+async function waiting(kind: JudgingJob['kind'] = 'submission', { sent = false } = {}): Promise<JudgingJob> {
+  const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array(), createdAt };
+  const { id } = await (kind === 'submission'
+    ? database.submission.create({ data: { ...data, attemptId } })
+    : database.run.create({ data }));
+  const job = { kind, id };
+  if (sent) await boss.send(judgingQueue, job, { id });
+  return job;
+}
+
+const look = (at = minuteLater): Promise<number> => sendLost({ database, boss, now: () => at });
+const fetch = async (): Promise<unknown> => (await boss.fetch(judgingQueue))[0]?.data;
+
+it('what waits for a minute without a job is sent again', async () => {
+  const submission = await waiting();
+  const run = await waiting('run');
+  expect(await look(new Date(createdAt.getTime() + 59_000))).toBe(0);
+  expect(await look()).toBe(2);
+  expect([await fetch(), await fetch(), await fetch()]).toEqual([submission, run, undefined]);
+});
+
+it('what has its job is left alone, be it waiting, in hand or to be tried again', async () => {
+  const jobs = [];
+  for (let count = 0; count < 3; count += 1) jobs.push(await waiting('submission', { sent: true }));
+  const [first] = await boss.fetch(judgingQueue);
+  const [second] = await boss.fetch(judgingQueue);
+  await boss.fail(judgingQueue, second!.id);
+  expect(await look()).toBe(0);
+  expect((await boss.getJobById(judgingQueue, first!.id))?.state).toBe('active');
+  expect((await boss.getJobById(judgingQueue, second!.id))?.state).toBe('retry');
+});
+
+it('is sent once, however many workers look at the same moment', async () => {
+  const job = await waiting();
+  const counts = await Promise.all([1, 2, 3, 4].map(() => look()));
+  expect(counts.sort()).toEqual([0, 0, 0, 1]);
+  expect([await fetch(), await fetch()]).toEqual([job, undefined]);
+  expect(await look()).toBe(0);
+});
+
+it('a job that ended while its submission still waits is replaced', async () => {
+  const completed = await waiting('submission', { sent: true });
+  await boss.fetch(judgingQueue);
+  await boss.complete(judgingQueue, completed.id);
+  const cancelled = await waiting('submission', { sent: true });
+  await boss.cancel(judgingQueue, cancelled.id);
+  expect(await look()).toBe(2);
+  expect([await fetch(), await fetch()]).toEqual(expect.arrayContaining([completed, cancelled]));
+});
+
+it('a job that failed for good is left to its dead letter, and replaced where that is gone, too', async () => {
+  const job = await waiting();
+  await boss.send(judgingQueue, job, { id: job.id, retryLimit: 0 });
+  await boss.fetch(judgingQueue);
+  await boss.fail(judgingQueue, job.id);
+  expect(await look()).toBe(0);
+  await boss.deleteAllJobs(deadJudgingQueue);
+  expect(await look()).toBe(1);
+  expect(await fetch()).toEqual(job);
+});
+
+it('what is being judged or has its verdict is never sent again', async () => {
+  for (const state of ['running', 'done'] as const)
+    await database.submission.update({ where: { id: (await waiting()).id }, data: { state } });
+  expect(await look()).toBe(0);
+});

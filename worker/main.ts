@@ -1,0 +1,190 @@
+/**
+ * A worker: takes jobs from the queue, judges them, writes the outcomes. Any number, on any machine that reaches the database.
+ *
+ *     DATABASE_URL=postgresql://… node worker/main.ts
+ *
+ * Ends on SIGINT and SIGTERM, and when the process that forked it goes away: what it has in hand is finished, or handed back.
+ * The connection must be a direct one: NOTIFY and advisory locks do not work through a transaction pooler.
+ */
+import { randomUUID } from 'node:crypto';
+import { availableParallelism } from 'node:os';
+import { PgBoss } from 'pg-boss';
+import { z } from 'zod';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { createPrisma } from '../prisma/client.ts';
+import { poolOptions } from '../prisma/connection.ts';
+import { describeError } from '../contract/log/log-text.ts';
+import { createLog } from '../contract/log/log.ts';
+import { judgingChannel, judgingKinds } from '../contract/queue.ts';
+import { createJudge } from '../grader/judge.ts';
+import { bury } from './bury.ts';
+import { createCalmLog } from './calm-log.ts';
+import { expire, expireOverdue } from './expire.ts';
+import { createHeartbeat } from './heartbeat.ts';
+import { judgeJob } from './judge-job.ts';
+import { startJudging } from './judging-slots.ts';
+import type { JudgingSlots } from './judging-slots.ts';
+import { sendLost } from './lost-jobs.ts';
+import { createPresence } from './presence.ts';
+import { createRecords } from './records.ts';
+import { retrying } from './retrying.ts';
+import { readSeedKey } from '../records/seed-key.ts';
+import { takeOver } from './take-over.ts';
+import { startWorking } from './work-loop.ts';
+
+const environment = z.object({
+  DATABASE_URL: z.string('DATABASE_URL must be set.'),
+  JUDGE_CHILDREN: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(64)
+    .default(() => Math.min(availableParallelism(), 64)),
+});
+
+/** How long a stopping worker waits for what it has in hand; then the job is handed back. Less than ops/supervise.ts waits for us. */
+const graceMs = 5000;
+const beatMs = 3000;
+const takeOverMs = 2000;
+/** How often the worker looks for what the queue should have brought and did not. */
+const netMs = 60_000;
+const sweepMs = 600_000;
+
+const { DATABASE_URL: databaseUrl, JUDGE_CHILDREN: children } = environment.parse(process.env);
+const workerId = randomUUID();
+const logger = createLog('worker');
+const tell = (line: string): void => logger.info(line);
+const alert = (line: string): void => logger.error(line);
+/** For trouble that the worker gets over by itself. */
+const log = createCalmLog((line) => logger.warn(line));
+
+const database = createPrisma(databaseUrl, 'worker');
+const records = createRecords(database, workerId);
+const presence = createPresence(databaseUrl, workerId, log);
+const heartbeat = createHeartbeat(database, workerId);
+/** Read at the start, before there is anything to judge. */
+const seedKey = Promise.withResolvers<Uint8Array>();
+const stopping = new AbortController();
+/** A stop ends sandboxes in the middle of their work, which is no failure. */
+const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
+const judge = createJudge({ katas: suiteFiles(), children, spares: 1, log: judgeLog, seedKey: () => seedKey.promise });
+const boss = new PgBoss({
+  ...poolOptions(databaseUrl, 'worker'),
+  max: children + 3,
+  migrate: false,
+  schedule: false,
+  useListenNotify: true,
+  superviseIntervalSeconds: 5,
+  monitorIntervalSeconds: 5,
+});
+boss.on('error', (error) => log(`worker: queue: ${error.message}`));
+
+const expiring = { database, boss, now: () => new Date(), log };
+
+let judging: JudgingSlots | undefined;
+
+async function findLost(): Promise<void> {
+  const count = await sendLost(expiring);
+  if (count > 0) judging?.lookNow();
+  if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
+}
+
+/** Whether a piece of news may mean that there is a job to take. Most are of drafts. */
+const isOfJob = (news: string): boolean => judgingKinds.some((kind) => news.includes(`"kind":"${kind}"`));
+
+const timers: NodeJS.Timeout[] = [];
+
+/** Does something now and then, once at a time, and lets failures pass: the next time is soon. */
+function every(ms: number, what: () => Promise<unknown>): void {
+  let busy = false;
+  const once = async (): Promise<void> => {
+    if (busy) return;
+    busy = true;
+    await what().catch((error: unknown) => log(`worker: ${error instanceof Error ? error.message : String(error)}`));
+    busy = false;
+  };
+  timers.push(setInterval(once, ms));
+}
+
+async function start(): Promise<void> {
+  const patiently = <T>(attempt: () => Promise<T>): Promise<T> =>
+    retrying(attempt, {
+      forMs: Infinity,
+      signal: stopping.signal,
+      onFailure: (error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`),
+    });
+  // From here on other workers know that this one lives; nothing is taken before.
+  await presence.begin();
+  await patiently(() => boss.start());
+  await patiently(() => heartbeat.beat());
+  seedKey.resolve(await patiently(() => readSeedKey(database)));
+  await judge.warm();
+  heartbeat.describe({ warm: true, walls: await judge.walls() });
+  await patiently(() => heartbeat.beat());
+  await patiently(() => takeOver(boss, records, presence));
+  await patiently(findLost);
+  await startWorking(boss, {
+    bury: (job) => bury(job, records, alert),
+    expire: (job) => expire(job, expiring),
+  });
+  const { lookNow } = (judging = startJudging(children, {
+    database,
+    boss,
+    judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
+    log,
+  }));
+  await patiently(() => boss.getDb().listen!(judgingChannel, (news) => void (isOfJob(news) && lookNow()), lookNow));
+  every(beatMs, () => heartbeat.beat());
+  every(takeOverMs, async () => {
+    if ((await takeOver(boss, records, presence)) > 0) lookNow();
+  });
+  every(netMs, () => expireOverdue(expiring));
+  every(netMs, findLost);
+  every(sweepMs, () => records.sweep());
+  await records.sweep();
+  tell(`worker ${workerId}: ready, ${children} sandbox ${children === 1 ? 'child' : 'children'} warm`);
+  process.send?.('ready');
+}
+
+async function stop(why: string): Promise<void> {
+  stopping.abort();
+  tell(`worker ${workerId}: stopping (${why})`);
+  // Should the database be away, there is nobody to hand anything back to, and whoever is alive takes over.
+  setTimeout(() => process.exit(1), graceMs + 2000).unref();
+  timers.forEach(clearInterval);
+  await judging?.stop(graceMs);
+  await boss.stop({ graceful: true, timeout: 1000 });
+  await judge.close();
+  await records.handBack(workerId);
+  await heartbeat.end();
+  await presence.end();
+  await database.$disconnect();
+  tell(`worker ${workerId}: stopped`);
+  process.exit(0);
+}
+
+const stopOn = (why: string) => () => {
+  if (stopping.signal.aborted) return;
+  stop(why).catch((error: unknown) => {
+    log(`worker ${workerId}: failed to stop cleanly: ${String(error)}`);
+    process.exit(1);
+  });
+};
+process.on('SIGINT', stopOn('SIGINT'));
+process.on('SIGTERM', stopOn('SIGTERM'));
+process.once('disconnect', stopOn('its parent process exited'));
+
+function die(what: string, error: unknown): never {
+  const { message, stack } = describeError(error instanceof Error ? error : new Error(String(error)));
+  logger.error({ stack }, `worker ${workerId}: ${what}: ${message}`);
+  process.exit(1);
+}
+process.on('uncaughtException', (error) => {
+  if (!stopping.signal.aborted) die('crashed', error);
+  // pg-boss takes the listeners off a connection before it closes it, and a database that stops with us says goodbye on it.
+  log(`worker ${workerId}: while stopping: ${error.message}`);
+});
+
+start().catch((error: unknown) => {
+  if (!stopping.signal.aborted) die('cannot start', error);
+});

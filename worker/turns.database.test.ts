@@ -1,0 +1,243 @@
+import { randomUUID } from 'node:crypto';
+import { PgBoss } from 'pg-boss';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { createPrisma } from '../prisma/client.ts';
+import type { PrismaClient } from '../prisma/generated/client.ts';
+import { someAttempt } from '../prisma/testing/attempt.ts';
+import { withTestDatabase } from '../prisma/testing/database.ts';
+import { eventually } from '../prisma/testing/eventually.ts';
+import { internalErrorReport } from '../contract/internal-error.ts';
+import { judgingQueue } from '../contract/queue.ts';
+import type { JudgingJob } from '../contract/queue.ts';
+import { budgetMs } from '../contract/turns.ts';
+import { startJudging } from './judging-slots.ts';
+import type { Judging } from './judging-slots.ts';
+import { createRecords } from './records.ts';
+import { takeTurn } from './take-turn.ts';
+import type { Whose } from './take-turn.ts';
+
+let database: PrismaClient;
+let boss: PgBoss;
+
+withTestDatabase({
+  async begun(databaseUrl) {
+    database = createPrisma(databaseUrl);
+    boss = new PgBoss({ connectionString: databaseUrl, max: 2, migrate: false, schedule: false, supervise: false });
+    await boss.start();
+  },
+  async ending() {
+    await boss.stop({ graceful: false });
+    await database.$disconnect();
+  },
+});
+
+beforeEach(async () => {
+  await boss.deleteAllJobs(judgingQueue);
+});
+
+interface Learner {
+  name: string;
+  accountId: string;
+  attemptId: string;
+}
+/** By a job's id, whose it is. */
+const owners = new Map<string, string>();
+
+async function learner(name: string): Promise<Learner> {
+  const data = { name, email: `${randomUUID()}@example.test`, passwordHash: '' };
+  const { id: accountId } = await database.account.create({ data });
+  return { name, accountId, attemptId: (await someAttempt(database, accountId)).id };
+}
+
+async function send({ name, accountId, attemptId }: Learner, kind: JudgingJob['kind'] = 'submission'): Promise<string> {
+  const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
+  const { id } = await (kind === 'submission'
+    ? database.submission.create({ data: { ...data, attemptId } })
+    : database.run.create({ data }));
+  await boss.send(judgingQueue, { kind, id }, { id });
+  owners.set(id, name);
+  return id;
+}
+/** Runs and submissions by turns. */
+async function flood(who: Learner, jobs: number): Promise<void> {
+  for (let job = 0; job < jobs; job += 1) await send(who, job % 2 === 0 ? 'run' : 'submission');
+}
+
+const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, boss });
+/** Whose jobs are begun next. Each is done before the next begins, unless it is `kept` in hand. */
+async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
+  const names = [];
+  for (let turn = 0; turn < count; turn += 1) {
+    const job = await take();
+    names.push(job === null ? undefined : owners.get(job.id));
+    if (job !== null && !kept) await boss.complete(judgingQueue, job);
+  }
+  return names;
+}
+/** As when a verdict of theirs that took this long was written. */
+async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
+  const run = await database.run.create({ data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() } }); // prettier-ignore
+  const report = internalErrorReport({ id: run.id, kata: run.kata });
+  await createRecords(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
+}
+
+describe('a learner who sends a lot', () => {
+  it('has one job begin before anybody else’s, and no second one', async () => {
+    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
+    await flood(x, 12);
+    expect(await next(1, { kept: true })).toEqual(['x']);
+    await send(y);
+    await send(z);
+    expect(await next(3)).toEqual(['y', 'z', 'x']);
+  });
+
+  it('takes turns with the others', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await flood(x, 4);
+    await send(y);
+    await send(y);
+    expect(await next(6)).toEqual(['x', 'y', 'x', 'y', 'x', 'x']);
+  });
+
+  it('has all slots while nobody else waits', async () => {
+    await flood(await learner('x'), 3);
+    expect(await next(4, { kept: true })).toEqual(['x', 'x', 'x', undefined]);
+  });
+
+  it('gains nothing by workers that choose at the same moment', async () => {
+    const [x, ...others] = [await learner('x'), await learner('a'), await learner('b'), await learner('c')];
+    await flood(x, 12);
+    for (const other of others) await send(other);
+    const jobs = await Promise.all([1, 2, 3, 4].map(() => take()));
+    expect(jobs.map((job) => owners.get(job!.id)).sort()).toEqual(['a', 'b', 'c', 'x']);
+  });
+
+  it('gains nothing by a job that is tried again', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await flood(x, 3);
+    const job = await take();
+    await send(y);
+    await boss.fail(judgingQueue, job!);
+    expect(await next(2)).toEqual(['y', 'x']);
+  });
+});
+
+it('everybody’s own jobs are judged in the order in which they came', async () => {
+  const x = await learner('x');
+  const sent = [await send(x), await send(x, 'run'), await send(x)];
+  expect([await take(), await take(), await take()].map((job) => job?.id)).toEqual(sent);
+});
+
+it('a job whose submission is gone is taken like any other, and so leaves the queue', async () => {
+  const id = randomUUID();
+  await boss.send(judgingQueue, { kind: 'run', id }, { id });
+  expect((await take())?.data).toEqual({ kind: 'run', id });
+});
+
+describe('whoever has used up the budget of a minute', () => {
+  it('goes behind everybody else, second jobs included', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await spend(x, budgetMs / 2);
+    await spend(x, budgetMs / 2 + 1);
+    await send(x);
+    await flood(y, 3);
+    expect(await next(5)).toEqual(['y', 'y', 'y', 'x', undefined]);
+  });
+
+  it('has a new one a minute later', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await spend(x, budgetMs * 9);
+    await database.$executeRaw`update "JudgingShare" set "minuteFrom" = "minuteFrom" - interval '1 minute'`;
+    await send(x);
+    await flood(y, 2);
+    expect(await next(3)).toEqual(['y', 'x', 'y']);
+    await spend(x, 1);
+    expect(await database.judgingShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
+  });
+
+  it('is not somebody whose work only we have failed to judge', async () => {
+    const x = await learner('x');
+    await spend(x, 0);
+    expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);
+  });
+});
+
+describe('the slots of a worker', () => {
+  /** Judges nothing until it is told to. */
+  function held() {
+    const begun: string[] = [];
+    const ends: (() => void)[] = [];
+    const judge: Judging['judge'] = ({ id }) => {
+      begun.push(owners.get(id)!);
+      return new Promise((resolve) => ends.push(resolve));
+    };
+    return { begun, judge, endFirst: () => ends.shift()!() };
+  }
+  const slotsOf = (count: number, judge: Judging['judge']) =>
+    startJudging(count, { database, boss, judge, log: () => undefined });
+
+  it('let newcomers in beside somebody’s endless loops, of which no more than there are slots begin before', async () => {
+    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
+    await flood(x, 12);
+    const { begun, judge, endFirst } = held();
+    const slots = slotsOf(2, judge);
+    await eventually(() => expect(begun).toEqual(['x', 'x']));
+    await send(y);
+    await eventually(() => expect(begun).toEqual(['x', 'x', 'y']));
+    await send(z);
+    endFirst();
+    await eventually(() => expect(begun).toEqual(['x', 'x', 'y', 'z']));
+    await slots.stop(0);
+  });
+
+  it('let a newcomer in beside work that takes long, though each is somebody else’s', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await flood(x, 2);
+    const { begun, judge } = held();
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x']));
+    await send(y);
+    await eventually(() => expect(begun).toEqual(['x', 'y']));
+    await slots.stop(0);
+  });
+
+  it('hand back what is not done when the worker has to go', async () => {
+    const x = await learner('x');
+    const id = await send(x);
+    const { begun, judge } = held();
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x']));
+    await slots.stop(0);
+    expect((await take())?.id).toBe(id);
+  });
+
+  it('try again what failed, and go on', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await send(x);
+    await send(y);
+    const begun: string[] = [];
+    const judge: Judging['judge'] = async ({ id }) => {
+      begun.push(owners.get(id)!);
+      if (begun.length === 1) throw new Error('no memory');
+    };
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x', 'y', 'x']));
+    await slots.stop(60_000);
+    expect(await take()).toBeNull();
+  });
+});
+
+it('a job loses no retry, however often a worker stops while judging it', async () => {
+  const id = await send(await learner('x'));
+  const lines: string[] = [];
+  for (let stops = 0; stops < 5; stops += 1) {
+    const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const judge = () => (begun.resolve(), cut.promise);
+    const slots = startJudging(1, { database, boss, judge, log: (line) => lines.push(line) });
+    await begun.promise;
+    await slots.stop(0);
+    cut.reject(new Error('The judge is closed.'));
+  }
+  expect(await take()).toMatchObject({ id, retryCount: 0 });
+  expect(lines).toEqual([]);
+});
