@@ -7,3 +7,6 @@ export const replaySchema = counterexampleSchema.pick({ seed: true, schedule: tr
   invariant: z.string().optional(),
 });
 export type Replay = z.infer<typeof replaySchema>;
+
+/** The suite cannot play this schedule: the data is wrong, which is neither our failure nor the submission's. */
+export class CannotReplay extends RangeError {}

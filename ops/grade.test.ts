@@ -69,6 +69,45 @@ describe('the grade command', () => {
     );
   });
 
+  test.each([
+    ['logical-clocks', 'receive-does-not-tick', 'class-and-loops.ts'],
+    ['raft-election', 'duplicate-votes-counted', 'roles.ts'],
+    ['idempotent-payments', 'check-then-act', 'plain.js'],
+  ])(
+    'replays a counterexample of %s: the same on the same source, and gone on a right one',
+    async (kata, name, right) => {
+      const mutant = await mutantOf(kata, name);
+      const wrong = await file(mutant.file, mutant.source);
+      const { stdout } = await grade(kata, wrong, '--json', '--seed', '7');
+      const saved = await file(`${kata}.json`, stdout);
+
+      const again = await grade('--replay', saved, wrong, '--json');
+      const [found, replayed] = [stdout, again.stdout].map((text) => JSON.parse(text).violations[0]);
+      expect({ code: again.code, stderr: again.stderr }).toEqual({ code: 1, stderr: '' });
+      expect(replayed).toEqual({
+        ...found,
+        counterexample: { ...found.counterexample, shrunkFrom: expect.any(Number) },
+      });
+
+      const mended = await grade(
+        kata,
+        join(import.meta.dirname, '../content/katas', kata, 'solutions', right),
+        '--replay',
+        saved,
+      );
+      expect(mended.code).toBe(0);
+      expect(mended.stdout).toMatch(/^● Replayed: this schedule breaks no required rule\..*\n\n1 schedule, /);
+    },
+  );
+
+  test('exits 2 for a counterexample that was damaged, and blames no solution', async () => {
+    const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };
+    const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
+    const { code, stdout, stderr } = await grade(solutions[0]!, '--replay', saved);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toMatch(/^Cannot replay: .*\n$/);
+  });
+
   test('exits 1 for a verdict of the learner’s making, and names the place', async () => {
     const { code, stdout } = await grade('logical-clocks', await file('broken.mts', 'export const a: number = ;\n'));
     expect(code).toBe(1);
@@ -87,6 +126,8 @@ describe('the grade command', () => {
       '--seed must be a whole number from 0 to 4294967295',
     ],
     ['no schedules', ['logical-clocks', cli, '--schedules', '0'], '--schedules must be a whole number'],
+    ['a replay without a source', ['--replay', 'verdict.json'], 'name the file to replay it on'],
+    ['a replay with a seed', [cli, '--replay', 'verdict.json', '--seed', '1'], 'neither --seed nor --schedules'],
     ['an unknown flag', ['logical-clocks', cli, '--fast'], "Unknown option '--fast'"],
   ])('exits 2 for %s, with one line', async (_, args, message) => {
     const { code, stdout, stderr } = await grade(...args);

@@ -8,6 +8,8 @@ import { bonusLines, countOf, ruleLines } from './rules-text.ts';
 
 interface TextOptions {
   colours: boolean;
+  /** The judge played one given schedule, so a pass says little. */
+  replayed?: boolean;
 }
 type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow';
 type Paint = (style: Style, text: string) => string;
@@ -16,9 +18,18 @@ type Paint = (style: Style, text: string) => string;
 const rowsMax = 30;
 
 /** The whole verdict, without a newline at its end. */
-export function verdictText(verdict: Verdict, { colours }: TextOptions): string {
+export function verdictText(verdict: Verdict, { colours, replayed = false }: TextOptions): string {
   const paint: Paint = (style, text) => (colours ? styleText(style, text, { validateStream: false }) : text);
-  return [...body(verdict, paint), ...ruleLines(verdict), '', paint('dim', provenance(verdict))].join('\n');
+  const lines = replayed ? replayBody(verdict, paint) : [...body(verdict, paint), ...ruleLines(verdict)];
+  return [...lines, '', paint('dim', provenance(verdict))].join('\n');
+}
+
+function replayBody(verdict: Verdict, paint: Paint): string[] {
+  if (verdict.kind !== 'passed') return body(verdict, paint);
+  return [
+    `${paint('green', '● Replayed')}: this schedule breaks no required rule. Leave out --replay for a full verdict.`,
+    ...verdict.bonusViolations.flatMap((violation) => ['', ...violationLines(violation, paint)]),
+  ];
 }
 
 function body(verdict: Verdict, paint: Paint): string[] {

@@ -13,7 +13,7 @@ const commands = {
   start: { takes: '[web|worker] [--port N]', does: 'runs the site, or one part of it', runs: ['ops/start.ts'] },
   grade: {
     takes: 'KATA FILE [--json]',
-    does: 'judges a file without the site; also --seed N, --schedules N',
+    does: 'judges a file without the site; also --seed N, --schedules N, --replay FILE',
     runs: ['ops/grade.ts'],
     needs: 'judge',
   },

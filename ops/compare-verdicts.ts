@@ -1,0 +1,36 @@
+/**
+ * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if a verdict differs
+ * in more than its wording.
+ */
+import { parseArgs } from 'node:util';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { seedSchema } from '../contract/request.ts';
+import { createJudge } from '../grader/judge.ts';
+import { checkOut } from './bench/check-out.ts';
+import { measuredKatas } from './bench/katas.ts';
+import { compareKata } from './bench/same-verdicts.ts';
+
+await runCommand(async () => {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    strict: false,
+    options: { seed: { type: 'string', default: '1' } },
+  });
+  const seed = seedSchema.safeParse(Number(values.seed)).data;
+  if (positionals.length !== 1 || seed === undefined || Object.keys(values).length > 1)
+    throw new OperatorError('usage: npm run compare-verdicts -- COMMIT [--seed N]');
+  const earlier = await checkOut(positionals[0]!);
+  if (!earlier) throw new OperatorError(`this repository has no commit "${positionals[0]}" that contains a judge.`);
+
+  const options = { children: 1, log: console.error };
+  const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
+  let differing = 0;
+  for (const kata of await measuredKatas()) {
+    const { same, reworded, different } = await compareKata(judges, kata, seed, console.log);
+    console.log(`${kata.slug}: ${same} the same, ${reworded} reworded, ${different} different`);
+    differing += different;
+  }
+  await Promise.all([judges.before.close(), judges.now.close()]);
+  if (differing > 0) throw new OperatorError(`${differing} of the verdicts differ from those of ${earlier.commit}.`);
+});

@@ -1,0 +1,83 @@
+/** Turns the command line and the files that it names into a request for the judge. */
+import { parseArgs } from 'node:util';
+import { judgedKatas } from '../../content/catalogue.ts';
+import { commandLine } from '../../contract/command/command-line.ts';
+import { findLanguageOfFile, languageRecords, languages } from '../../contract/languages.ts';
+import { type GradeRequest, gradeRequestSchema, seedSchema } from '../../contract/request.ts';
+import { chooseReplay, parseSaved } from './read-replay.ts';
+import { readSource, whyUnreadable } from './read-source.ts';
+import { UsageError } from './usage-error.ts';
+
+// Without --silent, npm prints lines of its own before the verdict.
+const command = commandLine('grade', '<kata> <file>').replace('npm run', 'npm run --silent');
+const usage = `Usage: ${command} [--json] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]`;
+
+export interface Command {
+  request: GradeRequest;
+  json: boolean;
+  /** The suite that gave the verdict to be replayed. */
+  replayedSuite?: string;
+}
+
+type Flags = ReturnType<typeof parseFlags>['values'];
+
+/** Throws a `UsageError` for any mistake in the arguments or files. */
+export async function readCommand(args: string[]): Promise<Command> {
+  const { values, positionals } = parseFlags(args);
+  if (values.replay !== undefined) return readReplayCommand(values.replay, values, positionals);
+  const [kata, file, ...others] = positionals;
+  if (!kata || !file || others.length > 0 || values.rule !== undefined) throw new UsageError(usage);
+  const solution = await readSolution(kata, file);
+  const seed = wholeNumber('--seed', values.seed, 0, seedSchema.maxValue ?? 0);
+  const schedules = wholeNumber('--schedules', values.schedules, 1, 10_000_000);
+  return { json: values.json, request: gradeRequestSchema.parse({ ...solution, seed, schedules }) };
+}
+
+/** The verdict names its kata, so the command need not. */
+async function readReplayCommand(verdictFile: string, flags: Flags, positionals: string[]): Promise<Command> {
+  const [file, kata, ...others] = positionals.toReversed();
+  if (!file) throw new UsageError(`A verdict holds no source, so name the file to replay it on. ${usage}`);
+  if (others.length > 0) throw new UsageError(usage);
+  if (flags.seed !== undefined || flags.schedules !== undefined)
+    throw new UsageError('--replay plays one given schedule, so it takes neither --seed nor --schedules.');
+  const saved = parseSaved(await readFile(verdictFile), verdictFile);
+  if (kata !== undefined && kata !== saved.kata)
+    throw new UsageError(`${verdictFile} is for ${JSON.stringify(saved.kata)}, not for ${kata}.`);
+  const request = { ...(await readSolution(saved.kata, file)), replay: chooseReplay(saved, verdictFile, flags.rule) };
+  return { json: flags.json, request, replayedSuite: saved.suite };
+}
+
+async function readSolution(kata: string, file: string): Promise<GradeRequest> {
+  const open = judgedKatas.map(({ slug }) => slug);
+  if (!open.includes(kata))
+    throw new UsageError(`Cannot grade kata ${JSON.stringify(kata)}. Choose one of: ${open.join(', ')}.`);
+  const language = findLanguageOfFile(file);
+  if (!language) {
+    const endings = languages.flatMap((one) => languageRecords[one].endings).join(', ');
+    throw new UsageError(`Cannot detect the language of ${file}. Use one of these extensions: ${endings}.`);
+  }
+  return { kata, language, source: await readFile(file) };
+}
+
+const readFile = (file: string): Promise<string> =>
+  readSource(file).catch((error: NodeJS.ErrnoException) => {
+    throw new UsageError(`Cannot read ${file}: ${whyUnreadable(error)}.`);
+  });
+
+function parseFlags(args: string[]) {
+  const text = { type: 'string' } as const;
+  const json = { type: 'boolean', default: false } as const;
+  const options = { json, seed: text, schedules: text, replay: text, rule: text };
+  try {
+    return parseArgs({ args, allowPositionals: true, options });
+  } catch (error) {
+    throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}. ${usage}`);
+  }
+}
+
+function wholeNumber(flag: string, text: string | undefined, least: number, most: number): number | undefined {
+  if (text === undefined) return undefined;
+  const number = /^\d{1,10}$/.test(text) ? Number(text) : NaN;
+  if (number >= least && number <= most) return number;
+  throw new UsageError(`${flag} must be a whole number from ${least} to ${most}, not ${JSON.stringify(text)}.`);
+}

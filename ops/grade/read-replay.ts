@@ -1,0 +1,57 @@
+/** Picks the counterexample to replay from a saved verdict, or from an execution that the site exported. */
+import { z } from 'zod';
+import { type Replay, replaySchema } from '../../contract/replay.ts';
+import { printable } from '../../contract/text/sanitise.ts';
+import { type Verdict, verdictSchema, violationsOf } from '../../contract/verdict.ts';
+import { UsageError } from './usage-error.ts';
+
+export interface Saved {
+  kata: string;
+  suite: string;
+  /** Worst first. */
+  replays: Replay[];
+}
+
+const replaysOf = (verdict: Verdict): object[] => [
+  ...(verdict.kind === 'crashed' && verdict.counterexample ? [verdict.counterexample] : []),
+  ...violationsOf(verdict).map(({ invariant, counterexample }) => ({ ...counterexample, invariant })),
+];
+
+const savedOf = ({ kata, suite }: { kata: string; suite: string }, candidates: object[]): Saved => ({
+  kata,
+  suite,
+  replays: candidates.flatMap((candidate) => replaySchema.safeParse(candidate).data ?? []),
+});
+
+/** docs/executions.md describes an execution's file. That of a passing sample has no schedule. */
+const savedSchema = z.union([
+  verdictSchema.transform((verdict) => savedOf(verdict, replaysOf(verdict))),
+  z
+    .looseObject({
+      format: z.literal('quorum-dojo-execution'),
+      version: z.literal(1),
+      kata: z.string(),
+      suite: z.string(),
+    })
+    .transform((execution) => savedOf(execution, [execution])),
+]);
+
+/** Skips a byte order mark, and the lines that npm prints without `--silent`. */
+export function parseSaved(text: string, file: string): Saved {
+  const json = text.slice(text.search(/^\s*\{/m), text.lastIndexOf('}') + 1).trim();
+  try {
+    return savedSchema.parse(JSON.parse(json));
+  } catch {
+    throw new UsageError(`${file} is neither a verdict nor an execution. Save a verdict with --json > verdict.json.`);
+  }
+}
+
+/** The counterexample of `rule`, or else the first. */
+export function chooseReplay({ replays }: Saved, file: string, rule?: string): Replay {
+  const chosen = replays.find(({ invariant }) => rule === undefined || invariant === rule);
+  if (chosen) return chosen;
+  if (rule === undefined) throw new UsageError(`${file} has no counterexample to replay.`);
+  const rules = replays.flatMap(({ invariant }) => invariant ?? []).map((id) => printable(id, 80));
+  const others = rules.length > 0 ? ` Choose one of: ${rules.join(', ')}.` : '';
+  throw new UsageError(`${file} has no counterexample for the rule ${JSON.stringify(rule)}.${others}`);
+}
