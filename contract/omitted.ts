@@ -19,7 +19,10 @@ export function omittedAmong(
     // Nothing follows: the story has ended before.
     if (place === kept.length) break;
     const met = found.get(place);
-    found.set(place, met ? { before: place, events: met.events + events } : { before: place, events, ...(what && { what }) });
+    found.set(
+      place,
+      met ? { before: place, events: met.events + events } : { before: place, events, ...(what && { what }) },
+    );
   }
   return found.size === 0 ? {} : { omitted: [...found.values()] };
-} // prettier-ignore
+}

@@ -21,8 +21,20 @@ export const messageSchema = z.object({
 export type TraceMessage = z.infer<typeof messageSchema>;
 
 export const eventKinds = [
-  'local', 'send', 'receive', 'timer', 'start', 'drop', 'duplicate', 'crash', 'restart', 'pause', 'resume', 'partition', 'heal',
-] as const; // prettier-ignore
+  'local',
+  'send',
+  'receive',
+  'timer',
+  'start',
+  'drop',
+  'duplicate',
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'heal',
+] as const;
 
 export const traceEventSchema = z.object({
   /** Virtual milliseconds; in kata 1, where there is no clock but the logical one, the tick. */

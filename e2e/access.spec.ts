@@ -78,7 +78,8 @@ async function ask(site: string, method: string, path: string, cookie: string): 
 }
 
 function answerOf({ status, headers }: Response): Answer | number {
-  if (status >= 300 && status < 400) return /^(http:\/\/[^/]+)?\/sign-in/.test(headers.get('location')!) ? 'sign-in' : 'elsewhere'; // prettier-ignore
+  if (status >= 300 && status < 400)
+    return /^(http:\/\/[^/]+)?\/sign-in/.test(headers.get('location')!) ? 'sign-in' : 'elsewhere';
   if (status === 401 || status === 403) return 'refused';
   if (status === 404) return 'not-found';
   return status < 300 ? 'opens' : status;

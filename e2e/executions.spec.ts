@@ -24,46 +24,52 @@ const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promi
 
 const current = (page: Page) => page.getByRole('listitem').and(page.locator('[aria-current=step]'));
 
-execution('a learner steps through what broke, by keys, and a link opens the same moment', async ({ signedIn: page, address }) => {
-  await page.goto(`${address}?at=99`);
-  await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
-  await expect(current(page)).toContainText('Receives a message');
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
-  await takeScreenshots(page, 'execution', expectAccessible);
-  await page.emulateMedia({ forcedColors: 'active' });
-  await expectAccessible(page);
-  await page.emulateMedia({ forcedColors: null });
+execution(
+  'a learner steps through what broke, by keys, and a link opens the same moment',
+  async ({ signedIn: page, address }) => {
+    await page.goto(`${address}?at=99`);
+    await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
+    await expect(current(page)).toContainText('Receives a message');
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
+    await takeScreenshots(page, 'execution', expectAccessible);
+    await page.emulateMedia({ forcedColors: 'active' });
+    await expectAccessible(page);
+    await page.emulateMedia({ forcedColors: null });
 
-  await page.keyboard.press('ArrowLeft');
-  await expect(current(page)).toContainText('Process 0');
-  await page.keyboard.press('2');
-  await expect(page.getByRole('button', { name: 'All', exact: true })).toHaveAttribute('aria-pressed', 'true');
-  await expect(current(page)).toContainText('Process 2');
-  await expect(page).toHaveURL(/\?at=1$/);
-  await page.reload();
-  await expect(current(page)).toContainText('Process 2');
-  await page.keyboard.press('v');
-  await expect(page.getByRole('heading', { name: 'After step 4, at tick 3' })).toBeVisible();
+    await page.keyboard.press('ArrowLeft');
+    await expect(current(page)).toContainText('Process 0');
+    await page.keyboard.press('2');
+    await expect(page.getByRole('button', { name: 'All', exact: true })).toHaveAttribute('aria-pressed', 'true');
+    await expect(current(page)).toContainText('Process 2');
+    await expect(page).toHaveURL(/\?at=1$/);
+    await page.reload();
+    await expect(current(page)).toContainText('Process 2');
+    await page.keyboard.press('v');
+    await expect(page.getByRole('heading', { name: 'After step 4, at tick 3' })).toBeVisible();
 
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('button', { name: 'Back one step' }).click();
-  await page.getByRole('button', { name: /^Process 0/, expanded: false }).click();
-  await expect(current(page)).toBeVisible();
-  await page.getByRole('button', { name: 'State' }).click();
-  await expect(page.getByRole('rowheader', { name: 'Lamport' }).first()).toBeVisible();
-}); // prettier-ignore
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('button', { name: 'Back one step' }).click();
+    await page.getByRole('button', { name: /^Process 0/, expanded: false }).click();
+    await expect(current(page)).toBeVisible();
+    await page.getByRole('button', { name: 'State' }).click();
+    await expect(page.getByRole('rowheader', { name: 'Lamport' }).first()).toBeVisible();
+  },
+);
 
-execution('V leads from the workbench to what broke, and back to all that was written', async ({ signedIn: page, address }) => {
-  const workbench = new Workbench(page);
-  await workbench.open();
-  await workbench.typeLine('// v is a letter here');
-  await expect(workbench.text).toContainText('// v is a letter here');
-  await page.keyboard.press('Control+3');
-  await page.keyboard.press('v');
-  await expect(page).toHaveURL(address);
-  await page.getByRole('link', { name: 'Lamport and vector clocks' }).click();
-  await expect(workbench.text).toContainText('// v is a letter here');
-}); // prettier-ignore
+execution(
+  'V leads from the workbench to what broke, and back to all that was written',
+  async ({ signedIn: page, address }) => {
+    const workbench = new Workbench(page);
+    await workbench.open();
+    await workbench.typeLine('// v is a letter here');
+    await expect(workbench.text).toContainText('// v is a letter here');
+    await page.keyboard.press('Control+3');
+    await page.keyboard.press('v');
+    await expect(page).toHaveURL(address);
+    await page.getByRole('link', { name: 'Lamport and vector clocks' }).click();
+    await expect(workbench.text).toContainText('// v is a letter here');
+  },
+);
 
 execution('an instructor fills the screen with it, without a keyboard', async ({ signedIn: page, address }) => {
   await page.goto(address);

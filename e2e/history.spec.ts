@@ -65,7 +65,16 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     const { kata, attemptId } = second!;
     const at = new Date(Date.now() - 86_400_000);
     const old = await database.attempt.create({
-      data: { accountId: account.id, kata, mode: 'timed', number: 2, startedAt: at, endedAt: at, end: 'abandoned', contentHash: '' }, // prettier-ignore
+      data: {
+        accountId: account.id,
+        kata,
+        mode: 'timed',
+        number: 2,
+        startedAt: at,
+        endedAt: at,
+        end: 'abandoned',
+        contentHash: '',
+      },
     });
     const draft = { attemptId: old.id, revision: 1, tab: randomUUID(), language: 'typescript', savedAt: at };
     await database.draft.create({ data: { ...draft, source: Buffer.from('// written the day before') } });
@@ -82,7 +91,11 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
   await test.step('a draft opens its source, as a page of its own', async () => {
     await page.goBack();
     // Not that of the comparison, which may still be there.
-    await page.getByRole('list', { name: 'Timeline' }).getByRole('link', { name: /^Draft / }).first().click(); // prettier-ignore
+    await page
+      .getByRole('list', { name: 'Timeline' })
+      .getByRole('link', { name: /^Draft / })
+      .first()
+      .click();
     await page.locator('[data-source=ready]').waitFor();
     await expect(page.locator('.view-lines')).toContainText('class Process');
     await takeScreenshots(page, 'draft', expectAccessible);
@@ -114,11 +127,24 @@ test('what is hostile is shown as text, cut, and handed out as a file; what is s
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
   const attempt = await database.attempt.create({
-    data: { accountId: account.id, kata: 'logical-clocks', mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' }, // prettier-ignore
+    data: {
+      accountId: account.id,
+      kata: 'logical-clocks',
+      mode: 'practice',
+      number: 1,
+      startedAt: new Date(),
+      contentHash: '',
+    },
   });
   const source = `</script><b>\u0000\u202E${'!'.repeat(990_000)}`;
   const { id } = await database.submission.create({
-    data: { accountId: account.id, attemptId: attempt.id, kata: 'logical-clocks', language: 'typescript', source: Buffer.from(source) }, // prettier-ignore
+    data: {
+      accountId: account.id,
+      attemptId: attempt.id,
+      kata: 'logical-clocks',
+      language: 'typescript',
+      source: Buffer.from(source),
+    },
   });
   await page.goto(`/submissions/${id}`);
   await page.locator('[data-source=ready]').waitFor();
@@ -143,7 +169,6 @@ test('what is hostile is shown as text, cut, and handed out as a file; what is s
     `/attempts/${attempt.id}/drafts/1`,
     `/attempts/${randomUUID()}`,
   ])
-    // prettier-ignore
     expect((await elsewhere.request.get(path)).status(), path).toBe(404);
   await elsewhere.close();
 });
@@ -159,13 +184,34 @@ test('old work is hidden while an attempt from memory is open, in the list as by
     data: { ...common, mode: 'practice', number: 1, startedAt: before, endedAt: before, end: 'abandoned' },
   });
   await database.draft.create({
-    data: { attemptId: old.id, revision: 1, tab: randomUUID(), language: 'typescript', source: Buffer.from('const remembered = 1;'), savedAt: before }, // prettier-ignore
+    data: {
+      attemptId: old.id,
+      revision: 1,
+      tab: randomUUID(),
+      language: 'typescript',
+      source: Buffer.from('const remembered = 1;'),
+      savedAt: before,
+    },
   });
   const { id } = await database.submission.create({
-    data: { accountId: account.id, attemptId: old.id, kata: 'logical-clocks', language: 'typescript', source: Buffer.from('const remembered = 2;'), createdAt: before }, // prettier-ignore
+    data: {
+      accountId: account.id,
+      attemptId: old.id,
+      kata: 'logical-clocks',
+      language: 'typescript',
+      source: Buffer.from('const remembered = 2;'),
+      createdAt: before,
+    },
   });
   const memory = await database.attempt.create({
-    data: { ...common, mode: 'from_memory', number: 2, startedAt: new Date(), limitSeconds: 1200, deadlineAt: new Date(Date.now() + 1_200_000) }, // prettier-ignore
+    data: {
+      ...common,
+      mode: 'from_memory',
+      number: 2,
+      startedAt: new Date(),
+      limitSeconds: 1200,
+      deadlineAt: new Date(Date.now() + 1_200_000),
+    },
   });
   await page.goto('/attempts');
   await expect(page.getByRole('main')).toContainText('Hidden while your from-memory attempt is open.');
@@ -177,7 +223,6 @@ test('old work is hidden while an attempt from memory is open, in the list as by
     `/submissions/${id}`,
     `/submissions/${id}/compare/${id}`,
   ]) {
-    // prettier-ignore
     const answer = await page.goto(path);
     await expect(page.getByRole('main')).toContainText('Hidden while your from-memory attempt is open.');
     expect(await answer!.text(), path).not.toContain('remembered');

@@ -181,7 +181,18 @@ test('an instructor goes through the queue, and where somebody else was first no
   for (const key of ['1', '1', '1', '1', '1', '1']) await page.keyboard.press(key);
   await expect(page.getByText('6 of 6 marked')).toBeVisible();
   const colleague = await makeAccount(database, false);
-  await database.review.create({ data: { writingId: analysis, reviewerId: colleague.id, selfAssessed: false, outcome: 'returned', marks: {}, remarks: [], reasons: 'The figures.', createdAt: new Date() } }); // prettier-ignore
+  await database.review.create({
+    data: {
+      writingId: analysis,
+      reviewerId: colleague.id,
+      selfAssessed: false,
+      outcome: 'returned',
+      marks: {},
+      remarks: [],
+      reasons: 'The figures.',
+      createdAt: new Date(),
+    },
+  });
   await page.keyboard.press('a');
   await expect(page.locator('.decide').getByRole('alert')).toContainText('has reviewed this since you opened it');
   await page.reload();

@@ -47,7 +47,9 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await database.assignment.create({ data: { cohortId: cohort, kata: 'raft-election', due: '2098-03-12T12:00' } });
   await page.goto(`/cohorts/${cohort}`);
   await page.getByRole('main').getByRole('listitem').getByRole('link', { name: 'Invite people' }).click();
-  await page.getByLabel('CSV file', { exact: true }).setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer: roster }); // prettier-ignore
+  await page
+    .getByLabel('CSV file', { exact: true })
+    .setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer: roster });
   const mistyped = page.getByLabel('Email in row 3');
   await expect(mistyped).toHaveAccessibleDescription('The email is missing an @.');
   await expect(mistyped).toBeFocused();

@@ -44,7 +44,10 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
 
   const rule = `/cohorts/${cohort}/rules/logical-clocks/own-entry-counts-events`;
   await page.goto(rule);
-  await expect(page.getByRole('link', { name: other.name })).toHaveAttribute('href', `/cohorts/${cohort}/learners/${other.id}`); // prettier-ignore
+  await expect(page.getByRole('link', { name: other.name })).toHaveAttribute(
+    'href',
+    `/cohorts/${cohort}/learners/${other.id}`,
+  );
   await takeScreenshots(page, 'rule', expectAccessible);
 
   await page.keyboard.press('f');

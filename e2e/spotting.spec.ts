@@ -97,10 +97,15 @@ test('whoever opens the glossary in the middle of a story comes back to that sto
   database,
 }) => {
   const story = page.getByRole('article', { name: 'Story' });
-  const picked = page.getByRole('group').getByRole('checkbox', { checked: true }).or(page.getByRole('radio', { checked: true })); // prettier-ignore
+  const picked = page
+    .getByRole('group')
+    .getByRole('checkbox', { checked: true })
+    .or(page.getByRole('radio', { checked: true }));
   const missed = introduction.at(-1)!;
   const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000);
-  await database.spotting.create({ data: { accountId: account.id, vignette: missed, picked: [], right: false, answeredAt: ago(1) } }); // prettier-ignore
+  await database.spotting.create({
+    data: { accountId: account.id, vignette: missed, picked: [], right: false, answeredAt: ago(1) },
+  });
   await page.goto('/spotting');
   await page.waitForLoadState('networkidle');
   const id = (await story.getAttribute('data-vignette'))!;

@@ -10,7 +10,8 @@ const started = 'Ctrl-C stops everything.';
 const sandboxed = expect.arrayContaining([expect.stringContaining('grader/sandbox/child.ts')]);
 
 /** Nothing here measures the machine: a stopping site gives open requests a moment, a worker what it has in hand. */
-const expectNothingLeft = (command: NpmCommand) => expect.poll(() => command.processes(), { timeout: 60_000 }).toEqual([]); // prettier-ignore
+const expectNothingLeft = (command: NpmCommand) =>
+  expect.poll(() => command.processes(), { timeout: 60_000 }).toEqual([]);
 
 /** PostgreSQL's own note of how it ended: the field `state` of its control file; 1 is "shut down", after a last checkpoint. */
 const endOfPostgres = (dataDir: string) => readFileSync(join(dataDir, 'postgres/global/pg_control')).readUInt32LE(16);

@@ -44,7 +44,9 @@ async function submit({ database, boss }: Queue, texts: readonly string[]): Prom
   const ids: string[] = [];
   for (const text of texts) {
     const source = encodeText(`${text}\n// ${(sources += 1)}`);
-    const { id } = await database.submission.create({ data: { accountId, attemptId, kata, language: 'typescript', source } }); // prettier-ignore
+    const { id } = await database.submission.create({
+      data: { accountId, attemptId, kata, language: 'typescript', source },
+    });
     await boss.send(judgingQueue, { kind: 'submission', id }, { id });
     await tell(database, { kind: 'submission', id });
     ids.push(id);

@@ -20,8 +20,10 @@ import * as speed from './bench/speed.ts';
 import { searchShortest } from './bench/shortest-known.ts';
 import { createJudge } from '../grader/judge.ts';
 
+const flag = { type: 'boolean' } as const;
+const text = { type: 'string' } as const;
 const { values } = parseArgs({
-  options: { json: { type: 'boolean' }, thorough: { type: 'boolean' }, each: { type: 'boolean' }, shortest: { type: 'boolean' }, against: { type: 'string' }, kata: { type: 'string' } }, // prettier-ignore
+  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: text },
 });
 const children = 2;
 const say = (line: string) => void process.stderr.write(`${line}\n`);

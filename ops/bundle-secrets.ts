@@ -27,7 +27,10 @@ export function longStrings(source: string): string[] {
 /** The canaries of the repository at `root`; throws if there are suspiciously few, as then the search would prove nothing. */
 export function canaries(root: string): string[] {
   const files = ['app', 'content', 'contract', 'records'].flatMap((folder) => filesBelow(root, folder));
-  const told = files.filter((file) => publicPath.test(file) && !secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8')).join('\n'); // prettier-ignore
+  const told = files
+    .filter((file) => publicPath.test(file) && !secretPath.test(file))
+    .map((file) => readFileSync(join(root, file), 'utf8'))
+    .join('\n');
   const secrets = files.filter((file) => secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8'));
   const found = [...new Set(secrets.flatMap(longStrings))].filter((canary) => !told.includes(canary));
   if (found.length < 20)

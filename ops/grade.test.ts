@@ -149,7 +149,12 @@ describe('the grade command', () => {
 
   test('judges a file with a byte order mark, other line ends, invalid UTF-8 in a comment and 64 KiB exactly', async () => {
     const bytes = await readFile(solutions.find((name) => name.endsWith('.js'))!);
-    const odd = Buffer.concat([Buffer.from('\ufeff'), Buffer.from(bytes.toString().replaceAll('\n', '\r\n')), Buffer.from('// '), Buffer.from([0xff])]); // prettier-ignore
+    const odd = Buffer.concat([
+      Buffer.from('\ufeff'),
+      Buffer.from(bytes.toString().replaceAll('\n', '\r\n')),
+      Buffer.from('// '),
+      Buffer.from([0xff]),
+    ]);
     // What is invalid takes three bytes where it is replaced.
     const full = Buffer.concat([odd, Buffer.alloc(65_536 - odd.length - 2, 'x')]);
     const path = join(folder, 'odd.js');

@@ -15,7 +15,8 @@ const holder = `import { lockDataDirectory } from ${JSON.stringify(join(import.m
 lockDataDirectory(process.argv[1]);
 console.log('locked');
 setInterval(() => {}, 1000);`;
-const holdElsewhere = () => spawn(process.execPath, ['--input-type=module', '-e', holder, folder], { stdio: ['ignore', 'pipe', 'ignore'] }); // prettier-ignore
+const holdElsewhere = () =>
+  spawn(process.execPath, ['--input-type=module', '-e', holder, folder], { stdio: ['ignore', 'pipe', 'ignore'] });
 
 describe('the lock of a data directory', () => {
   it('keeps a second start out, in one line that names the first', () => {

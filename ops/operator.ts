@@ -75,7 +75,10 @@ async function selectAccount(database: PrismaClient, typed: string): Promise<Acc
   const account = await database.account.findUnique({ where: { email } });
   if (account !== null) return account;
   const everybody = await database.account.findMany({ select: { email: true } });
-  const close = closeAddresses(email, everybody.map((one) => one.email)); // prettier-ignore
+  const close = closeAddresses(
+    email,
+    everybody.map((one) => one.email),
+  );
   const advice =
     close.length > 0 ? `did you mean ${close.join(' or ')}?` : `${commandLine('operator', 'list')} shows all accounts.`;
   throw new OperatorError(`no account found for ${email}; ${advice}`);

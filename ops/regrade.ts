@@ -26,7 +26,9 @@ interface Flags {
   since: Date | null;
 }
 
-const judgedKatas = catalogue.filter(({ status, languages }) => status === 'open' && languages.length > 0).map(({ slug }) => slug); // prettier-ignore
+const judgedKatas = catalogue
+  .filter(({ status, languages }) => status === 'open' && languages.length > 0)
+  .map(({ slug }) => slug);
 const log = (line: string): void => console.error(line);
 
 async function main(): Promise<void> {

@@ -49,7 +49,11 @@ describe('forwarding headers', () => {
     ],
     ['PUBLIC_URL is forgotten', false, { origin: 'https://b.example', host: 'x', 'sec-fetch-site': 'same-origin' }],
     ['there is no proxy', false, { origin: 'http://localhost:3000', host: 'localhost:3000' }],
-    ['a trusted proxy serves a second name', true, { origin: 'https://b.example', host: 'x', 'x-forwarded-host': 'b.example' }], // prettier-ignore
+    [
+      'a trusted proxy serves a second name',
+      true,
+      { origin: 'https://b.example', host: 'x', 'x-forwarded-host': 'b.example' },
+    ],
   ])('let the site’s own pages submit forms where %s', (_where, trustProxy, headers) => {
     expect(isOwn(headers, trustProxy)).toBe(true);
   });

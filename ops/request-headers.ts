@@ -15,7 +15,12 @@ export function normaliseForwarding(
   { headers, socket }: IncomingMessage,
   { trustProxy, publicUrl }: Pick<Settings, 'trustProxy' | 'publicUrl'>,
 ): void {
-  const client = trustProxy && String(headers['x-forwarded-for'] ?? '').split(',').at(-1)!.trim(); // prettier-ignore
+  const client =
+    trustProxy &&
+    String(headers['x-forwarded-for'] ?? '')
+      .split(',')
+      .at(-1)!
+      .trim();
   const host = ownPageHost(headers, publicUrl) ?? (trustProxy && headers['x-forwarded-host']);
   for (const name of Object.keys(headers)) if (/^(x-forwarded-|forwarded$|x-real-ip$)/.test(name)) delete headers[name];
   headers['x-forwarded-for'] = client || (socket.remoteAddress ?? '');

@@ -41,9 +41,13 @@ const isPostgresUrl = (text: string): boolean => /^postgres(ql)?:$/.test(URL.par
 
 const absolute = (path: string): string => (isAbsolute(path) ? path : resolve(import.meta.dirname, '..', path));
 
+const wholeNumber = z.coerce.number('must be a number').int('must be a whole number');
+const oneTo = (most: number) =>
+  wholeNumber.min(1, `must be between 1 and ${most}`).max(most, `must be between 1 and ${most}`);
+
 export const environment = z.object({
   HOST: z.string().default('127.0.0.1'),
-  PORT: z.coerce.number('must be a number').int('must be a whole number').min(1, 'must be between 1 and 65535').max(65_535, 'must be between 1 and 65535').default(3000), // prettier-ignore
+  PORT: oneTo(65_535).default(3000),
   PUBLIC_URL: z
     .string()
     .refine(isHttpUrl, 'must be an http:// or https:// URL')
@@ -57,13 +61,9 @@ export const environment = z.object({
   SIGN_UP: z.enum(['open', 'closed'], 'must be open or closed').default('open'),
   TRUST_PROXY: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
   AUTH_SECRET: z.string().min(32, 'must be at least 32 characters').optional(),
-  JUDGE_CHILDREN: z.coerce.number('must be a number').int('must be a whole number').min(1, 'must be between 1 and 64').max(64, 'must be between 1 and 64').default(() => Math.min(availableParallelism(), 64)), // prettier-ignore
+  JUDGE_CHILDREN: oneTo(64).default(() => Math.min(availableParallelism(), 64)),
   BACKUP_DIR: z.string().optional(),
-  DAILY_BACKUPS: z.coerce
-    .number('must be a number')
-    .int('must be a whole number')
-    .min(0, 'must be 0 or more')
-    .default(7),
+  DAILY_BACKUPS: wholeNumber.min(0, 'must be 0 or more').default(7),
   METRICS_TOKEN: z.string().min(16, 'must be at least 16 characters').optional(),
   LOG_LEVEL: z.enum(['debug', 'info', 'warn', 'error'], 'must be debug, info, warn or error').default('info'),
 });

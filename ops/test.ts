@@ -26,7 +26,11 @@ const failures: StepFailure[] = [];
 const flaky: Flaky[] = [];
 
 const tool = (name: string, program: string, ...args: string[]) => ({
-  signal, name, command: join(root, 'node_modules/.bin', program), args }); // prettier-ignore
+  signal,
+  name,
+  command: join(root, 'node_modules/.bin', program),
+  args,
+});
 
 /** Does a part of the run and keeps its failure for the end. Resolves to whether it held. */
 async function holds(part: () => Promise<void>): Promise<boolean> {

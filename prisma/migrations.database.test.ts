@@ -28,7 +28,10 @@ describe('the migrations', () => {
   });
 
   it('are told apart from a schema that is ahead of them', async () => {
-    const ahead = (await readFile(join(import.meta.dirname, 'schema.prisma'), 'utf8')).replace('model Account {', 'model Account {\n  nickname String?'); // prettier-ignore
+    const ahead = (await readFile(join(import.meta.dirname, 'schema.prisma'), 'utf8')).replace(
+      'model Account {',
+      'model Account {\n  nickname String?',
+    );
     const program = `import { pendingSql } from ${JSON.stringify(join(import.meta.dirname, 'migrate.ts'))}; console.log(await pendingSql(process.argv[1]));`;
     const { stdout } = await run(process.execPath, ['--input-type=module', '-e', program, ahead]);
     expect(stdout).toContain('ALTER TABLE "Account" ADD COLUMN     "nickname" TEXT;');
@@ -93,7 +96,9 @@ describe('the migrations', () => {
 
   it('say in one line that a database cannot be reached, and not its password', async () => {
     const unreachable = 'postgresql://dojo:hunter2@127.0.0.1:1/dojo';
-    const failure = (await run(process.execPath, [migrate], { env: { ...process.env, DATABASE_URL: unreachable } }).catch((error: unknown) => error)) as { code: number; stderr: string }; // prettier-ignore
+    const failure = (await run(process.execPath, [migrate], {
+      env: { ...process.env, DATABASE_URL: unreachable },
+    }).catch((error: unknown) => error)) as { code: number; stderr: string };
     expect(failure.code).toBe(1);
     expect(failure.stderr).toBe(
       'quorum-dojo: cannot connect to the database at 127.0.0.1:1/dojo: connect ECONNREFUSED 127.0.0.1:1.\n',

@@ -21,7 +21,12 @@ test('a refusal comes back as the sentence the server wrote', async () => {
 
 test.each([
   ['answers with a page of its own', () => new Response('<!doctype html>', { status: 500 })],
-  ['is not there', () => { throw new TypeError('fetch failed'); }], // prettier-ignore
+  [
+    'is not there',
+    () => {
+      throw new TypeError('fetch failed');
+    },
+  ],
   ['answers something else', () => json({})],
 ])('where the server %s, what was typed is not lost to a navigation', async (_, answer) => {
   answers(answer);

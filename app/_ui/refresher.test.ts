@@ -15,7 +15,13 @@ function bench() {
     },
   });
   const settled = () => new Promise((resolve) => setImmediate(resolve));
-  return { network, refresher, settled, counts: () => ({ asked, refreshed, waits: timer !== null }), ring: () => timer?.() }; // prettier-ignore
+  return {
+    network,
+    refresher,
+    settled,
+    counts: () => ({ asked, refreshed, waits: timer !== null }),
+    ring: () => timer?.(),
+  };
 }
 
 test('a page is refreshed where its server answers, once for all that asked meanwhile', async () => {

@@ -19,3 +19,16 @@ export type Role = (typeof roles)[number];
 
 /** A cell for each role. */
 export type Row<Cell> = readonly [Cell, Cell, Cell, Cell, Cell, Cell, Cell];
+
+/** A row in which every role gets `usual`, apart from the exceptions. */
+export const rowOf = <Cell>(usual: Cell, exceptions: Partial<Record<Role, Cell>> = {}): Row<Cell> =>
+  roles.map((role) => exceptions[role] ?? usual) as unknown as Row<Cell>;
+
+/** Exceptions for `rowOf`: these roles get `cell`. */
+export const all = <Cell>(some: readonly Role[], cell: Cell): Partial<Record<Role, Cell>> =>
+  Object.fromEntries(some.map((role) => [role, cell]));
+
+/** The roles that may manage the owner's cohort. */
+export const managers: readonly Role[] = ['instructor', 'operator', 'unagreed'];
+/** The roles that may read the owner's attempts and submissions. */
+export const readers: readonly Role[] = ['owner', 'instructor', 'operator'];

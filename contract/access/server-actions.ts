@@ -2,88 +2,94 @@
  * What becomes of every server action, by who asks: each is asked to do something about the owner's work, cohort or account, or, where it
  * knows no other, about that of the one who asks. A unit test finds every action and misses no row; a database test calls them all.
  */
-import type { Row } from './roles.ts';
+import { all, managers, type Role, roles, type Row, rowOf } from './roles.ts';
 
 /** `sign-in`: leads to the page to sign in. */
 export type Effect = 'done' | 'refused' | 'sign-in';
 
-const done = 'done';
-const signIn = 'sign-in';
-const no = 'refused';
+const signedIn = roles.filter((role) => role !== 'signed out');
+const instructors: readonly Role[] = ['instructor', 'unagreed'];
 
-// prettier-ignore
+/** These roles succeed, and the rest are refused. */
+const doneBy = (some: readonly Role[]): Row<Effect> => rowOf<Effect>('refused', all(some, 'done'));
+/** As `doneBy`, but a visitor is sent to sign in. */
+const formOf = (some: readonly Role[]): Row<Effect> =>
+  rowOf<Effect>('refused', { 'signed out': 'sign-in', ...all(some, 'done') });
+
 export const serverActions = {
-  //                                    signed out  owner  classmate  instructor  stranger  operator  unagreed
-
   // For anybody; once there is an operator, no link makes another.
-  'account/signUp':                     [done,      done,  done,      done,       done,     done,     done],
-  'account/setUp':                      [no,        no,    no,        no,         no,       no,       no],
+  'account/signUp': doneBy(roles),
+  'account/setUp': doneBy([]),
 
   // For somebody who lost their password: asking tells nobody whether there is such an account, and a guess is no link.
-  'account/requestPasswordByForm':      [done,      done,  done,      done,       done,     done,     done],
-  'account/setPasswordByLink':          [no,        no,    no,        no,         no,       no,       no],
+  'account/requestPasswordByForm': doneBy(roles),
+  'account/setPasswordByLink': doneBy([]),
 
   // For everybody with an account, about themselves alone.
-  'account/signOutEverywhere':          [signIn,    done,  done,      done,       done,     done,     done],
-  'account/endSessionByForm':           [signIn,    done,  done,      done,       done,     done,     done],
-  'account/changeNameByForm':           [signIn,    done,  done,      done,       done,     done,     done],
-  'account/changeEmailByForm':          [signIn,    done,  done,      done,       done,     done,     done],
-  'account/changePassword':             [signIn,    done,  done,      done,       done,     done,     done],
-  'attempt/startAttempt':               [no,        done,  done,      done,       done,     done,     done],
-  'attempt/postStart':                  [no,        done,  done,      done,       done,     done,     done],
-  'submission/submitSolution':          [no,        done,  done,      done,       done,     done,     done],
-  'submission/requestRun':              [no,        done,  done,      done,       done,     done,     done],
-  'review/submitExplanation':           [no,        done,  done,      done,       done,     done,     done],
-  'spotting/submitSpotting':            [no,        done,  done,      done,       done,     done,     done],
-  'publication/checkQuotation':         [no,        done,  done,      done,       done,     done,     done],
+  'account/signOutEverywhere': formOf(signedIn),
+  'account/endSessionByForm': formOf(signedIn),
+  'account/changeNameByForm': formOf(signedIn),
+  'account/changeEmailByForm': formOf(signedIn),
+  'account/changePassword': formOf(signedIn),
+  'attempt/startAttempt': doneBy(signedIn),
+  'attempt/postStart': doneBy(signedIn),
+  'submission/submitSolution': doneBy(signedIn),
+  'submission/requestRun': doneBy(signedIn),
+  'review/submitExplanation': doneBy(signedIn),
+  'spotting/submitSpotting': doneBy(signedIn),
+  'publication/checkQuotation': doneBy(signedIn),
 
   // The owner's alone, shared or not: mayWorkAt (attempt/policy.ts), or looked for among what is theirs.
-  'attempt/endAttempt':                 [no,        done,  no,        no,         no,       no,       no],
-  'attempt/openHint':                   [no,        done,  no,        no,         no,       no,       no],
-  'attempt/compareCopy':                [no,        done,  no,        no,         no,       no,       no],
-  'review/submitRevision':              [no,        done,  no,        no,         no,       no,       no],
-  'record/makeOwnRecord':               [no,        done,  no,        no,         no,       no,       no],
-  'record/withdrawOwnRecord':           [no,        done,  no,        no,         no,       no,       no],
+  'attempt/endAttempt': doneBy(['owner']),
+  'attempt/openHint': doneBy(['owner']),
+  'attempt/compareCopy': doneBy(['owner']),
+  'review/submitRevision': doneBy(['owner']),
+  'record/makeOwnRecord': doneBy(['owner']),
+  'record/withdrawOwnRecord': doneBy(['owner']),
 
   // Reviews: mayReview and maySelfAssess (review/policy.ts). Nobody in a cohort assesses themselves.
-  'review/submitReview':                [no,        no,    no,        done,       no,       no,       done],
-  'review/submitSelfAssessment':        [no,        no,    no,        no,         no,       no,       no],
+  'review/submitReview': doneBy(instructors),
+  'review/submitSelfAssessment': doneBy([]),
 
   // Extra time: mayGrant (attempt/policy.ts).
-  'attempt/grantMinutes':               [no,        no,    no,        done,       no,       done,     done],
+  'attempt/grantMinutes': doneBy(managers),
 
   // Cohorts: cohort/policy.ts.
-  'cohort/makeCohortByForm':            [signIn,    no,    no,        no,         no,       done,     no],
-  'cohort/joinCohortByForm':            [signIn,    no,    no,        no,         done,     done,     no],
-  'cohort/leaveCohortByForm':           [signIn,    done,  done,      no,         no,       no,       no],
-  'cohort/answerSharingByForm':         [signIn,    done,  done,      no,         no,       no,       no],
-  'cohort/renameCohortByForm':          [signIn,    no,    no,        done,       no,       done,     done],
-  'cohort/replaceJoinCodeByForm':       [signIn,    no,    no,        done,       no,       done,     done],
-  'cohort/findAppointeeByEmail':        [no,        no,    no,        done,       no,       done,     done],
-  'cohort/dismissMemberByForm':         [signIn,    no,    no,        done,       no,       done,     done],
-  'cohort/stepDownByForm':              [signIn,    no,    no,        done,       no,       no,       done],
-  'cohort/appointInstructorByForm':     [signIn,    no,    no,        done,       no,       done,     done],
-  'cohort/archiveCohortByForm':         [signIn,    no,    no,        done,       no,       done,     done],
+  'cohort/makeCohortByForm': formOf(['operator']),
+  'cohort/joinCohortByForm': formOf(['stranger', 'operator']),
+  'cohort/leaveCohortByForm': formOf(['owner', 'classmate']),
+  'cohort/answerSharingByForm': formOf(['owner', 'classmate']),
+  'cohort/renameCohortByForm': formOf(managers),
+  'cohort/replaceJoinCodeByForm': formOf(managers),
+  'cohort/findAppointeeByEmail': doneBy(managers),
+  'cohort/dismissMemberByForm': formOf(managers),
+  'cohort/stepDownByForm': formOf(instructors),
+  'cohort/appointInstructorByForm': formOf(managers),
+  'cohort/archiveCohortByForm': formOf(managers),
 
   // Rosters: selectManagedCohort (cohort/managed.ts) and mayAccept (roster/policy.ts). Who has a link needs no account.
-  'roster/readRoster':                  [no,        no,    no,        done,       no,       done,     done],
-  'roster/inviteRoster':                [no,        no,    no,        done,       no,       done,     done],
-  'roster/correctInvitationByForm':     [signIn,    no,    no,        done,       no,       done,     done],
-  'roster/replaceLinkByForm':           [signIn,    no,    no,        done,       no,       done,     done],
-  'roster/removeInvitationByForm':      [signIn,    no,    no,        done,       no,       done,     done],
-  'roster/signUpByLink':                [done,      done,  done,      done,       done,     done,     done],
-  'roster/joinByLink':                  [signIn,    no,    no,        no,         done,     done,     no],
+  'roster/readRoster': doneBy(managers),
+  'roster/inviteRoster': doneBy(managers),
+  'roster/correctInvitationByForm': formOf(managers),
+  'roster/replaceLinkByForm': formOf(managers),
+  'roster/removeInvitationByForm': formOf(managers),
+  'roster/signUpByLink': doneBy(roles),
+  'roster/joinByLink': formOf(['stranger', 'operator']),
 
   // What a cohort works on, when, and for how long: mayManageCohort (cohort/policy.ts).
-  'assignment/setDatesByForm':          [signIn,    no,    no,        done,       no,       done,     done],
-  'extra-time/setExtraTimeByForm':      [signIn,    no,    no,        done,       no,       done,     done],
+  'assignment/setDatesByForm': formOf(managers),
+  'extra-time/setExtraTimeByForm': formOf(managers),
 
   // The installation: account/policy.ts and mayManagePublications (publication/policy.ts).
-  'account/makePasswordLinkByForm':     [signIn,    no,    no,        no,         no,       done,     no],
-  'account/removeAccount':              [signIn,    no,    no,        no,         no,       done,     no],
-  'account/restoreAccountByForm':       [signIn,    signIn, no,       no,         no,       done,     no],
-  'account/makeOperatorByForm':         [signIn,    no,    no,        no,         no,       done,     no],
-  'account/dismissOperatorByForm':      [signIn,    no,    no,        no,         no,       done,     no],
-  'publication/undoPublication':        [no,        no,    no,        no,         no,       done,     no],
-  'publication/removePublication':      [no,        no,    no,        no,         no,       done,     no],
+  'account/makePasswordLinkByForm': formOf(['operator']),
+  'account/removeAccount': formOf(['operator']),
+  'account/restoreAccountByForm': rowOf<Effect>('refused', {
+    'signed out': 'sign-in',
+    owner: 'sign-in',
+    operator: 'done',
+  }),
+  'account/makeOperatorByForm': formOf(['operator']),
+  'account/dismissOperatorByForm': formOf(['operator']),
+  'publication/undoPublication': doneBy(['operator']),
+  'publication/removePublication': doneBy(['operator']),
 } satisfies Readonly<Record<string, Row<Effect>>>;

@@ -22,7 +22,10 @@ function waitUntilAwake(page: Page): void {
     await idle();
     if (asked.size === 0) return;
     // An editor opens without an answer after two seconds.
-    await expect.poll(() => asked.size, { timeout: 3000 }).toBe(0).catch(() => undefined); // prettier-ignore
+    await expect
+      .poll(() => asked.size, { timeout: 3000 })
+      .toBe(0)
+      .catch(() => undefined);
     await idle();
   };
   const [goto, reload] = [page.goto.bind(page), page.reload.bind(page)];

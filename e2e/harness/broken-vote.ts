@@ -7,7 +7,13 @@ export const brokenRule = 'durable-before-send';
 
 const kata = 'raft-election';
 const message = 'Node 0 sent node 1 a RequestVote of term 1 at 152.5 ms, while its disk still said term 0.';
-const request = { id: 0, from: 0, to: 1, type: 'RequestVote', body: { term: 1, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 } }; // prettier-ignore
+const request = {
+  id: 0,
+  from: 0,
+  to: 1,
+  type: 'RequestVote',
+  body: { term: 1, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 },
+};
 const asleep = { currentTerm: 0, votedFor: null, state: 'Follower' };
 const awake = { currentTerm: 1, votedFor: 0, state: 'Candidate' };
 const trace = {
@@ -19,7 +25,15 @@ const trace = {
 };
 const verdict = {
   kind: 'failed',
-  ...{ kata, suite: '9b0f5335a7e0', seed: 1, schedules: 260, events: 14_104, elapsedMs: 610, traceHash: '779de52ef383e90f' }, // prettier-ignore
+  ...{
+    kata,
+    suite: '9b0f5335a7e0',
+    seed: 1,
+    schedules: 260,
+    events: 14_104,
+    elapsedMs: 610,
+    traceHash: '779de52ef383e90f',
+  },
   ...{ coverage: {}, invariants: 26 },
   violations: [
     {

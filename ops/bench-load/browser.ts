@@ -44,7 +44,11 @@ export function openBrowser(url: string, cookie: string, actionIds: ReadonlyMap<
     put: async (path, body) =>
       JSON.parse(await textOf(await send('PUT', path, { 'content-type': 'application/json' }, body))) as unknown,
     async act(path, name, input) {
-      const headers = { 'next-action': actionIds.get(name) ?? name, accept: 'text/x-component', 'content-type': 'text/plain' }; // prettier-ignore
+      const headers = {
+        'next-action': actionIds.get(name) ?? name,
+        accept: 'text/x-component',
+        'content-type': 'text/plain',
+      };
       return returnedBy(await textOf(await send('POST', path, headers, [input])));
     },
     async *follow(path) {

@@ -40,7 +40,10 @@ export function report({ learners, seconds, seed, machine, waits, acknowledged, 
     row('drafts saved', acknowledged.drafts),
     row('runs and submissions accepted', acknowledged.jobs),
     ...Object.entries(faultNames).map(([fault, name]) => row(name, faults[fault as keyof Faults])),
-    row('requests failed', failed.reduce((sum, [, count]) => sum + count, 0)), // prettier-ignore
+    row(
+      'requests failed',
+      failed.reduce((sum, [, count]) => sum + count, 0),
+    ),
     ...failed.map(([line, count]) => `  ${count} × ${line}`),
   ].join('\n');
 }

@@ -2,8 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { type Acknowledged, findFaults, spreadOf, type Stored } from './tally.ts';
 
 const draft = (revision: number, attempt = 'a', digest = `text ${revision}`) => ({ attempt, revision, digest });
-const job = (id: string, more: Partial<Stored['jobs'][number]> = {}) =>
-  ({ id, digest: `source ${id}`, outcome: 'passed', taken: 1, finished: 1, ...more }); // prettier-ignore
+const job = (id: string, more: Partial<Stored['jobs'][number]> = {}) => ({
+  id,
+  digest: `source ${id}`,
+  outcome: 'passed',
+  taken: 1,
+  finished: 1,
+  ...more,
+});
 
 const acknowledged: Acknowledged = {
   drafts: [draft(1), draft(2), draft(3)],

@@ -50,7 +50,9 @@ export async function openWorkbench(browser: Browser, kata: string, ledger: Ledg
     },
     async save({ language, source }, unsavedMs) {
       const draft = { tab, base, language, source, unsavedMs };
-      const answer = draftAnswerSchema.parse(await timed(ledger, 'save', () => browser.put(`/api/drafts/${attempt}`, draft))); // prettier-ignore
+      const answer = draftAnswerSchema.parse(
+        await timed(ledger, 'save', () => browser.put(`/api/drafts/${attempt}`, draft)),
+      );
       if (answer.kind !== 'saved') throw new Error(answer.kind);
       base = answer.revision;
       ledger.drafts.push({ attempt, revision: base, digest: digestOf(source) });

@@ -71,9 +71,15 @@ async function measureCpu(contenders: readonly Contender[], kata: MeasuredKata):
   const medians = names.map((_, column) => median(rows.map((row) => row[column]!)));
   return [
     ...names.map((name, column) => ({ what: `CPU time, median: ${name}`, value: medians[column]!, unit: 'ms' })),
-    ...names.map((name, column) => ({ what: `relative to ${names[0]}: ${name}`, value: medians[column]! / medians[0]!, unit: 'times' })).slice(1),
+    ...names
+      .map((name, column) => ({
+        what: `relative to ${names[0]}: ${name}`,
+        value: medians[column]! / medians[0]!,
+        unit: 'times',
+      }))
+      .slice(1),
     { what: 'verdicts that differ', value: differing, unit: `of ${submissionsTimed}` },
-  ].map((figure) => ({ kata: kata.slug, ...figure })); // prettier-ignore
+  ].map((figure) => ({ kata: kata.slug, ...figure }));
 }
 
 const outcomeOf = (verdict: Verdict): string => JSON.stringify({ ...verdict, suite: '', elapsedMs: 0 });

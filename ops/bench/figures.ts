@@ -11,6 +11,15 @@ export interface Figure {
   target?: { value: number; than: 'at most' | 'at least' };
 }
 
+/** A figure of a kata that is named elsewhere. */
+export type Row = [what: string, value: number, unit: string, target?: Figure['target']];
+
+export const atMost = (value: number): Figure['target'] => ({ value, than: 'at most' });
+export const atLeast = (value: number): Figure['target'] => ({ value, than: 'at least' });
+
+export const figuresOf = (kata: string, rows: readonly Row[]): Figure[] =>
+  rows.map(([what, value, unit, target]) => ({ kata, what, value, unit, ...(target && { target }) }));
+
 /** The middle value; of an even number, the lower of the two. NaN for none. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);

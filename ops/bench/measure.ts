@@ -1,6 +1,6 @@
 /** The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and noisy. */
 import type { Judge } from '../../grader/judge.ts';
-import { type Figure, median, worst } from './figures.ts';
+import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { firstViolation } from './first-violation.ts';
 import { grade, gradeInFreshProcess } from './grade.ts';
 import type { MeasuredKata, Program } from './katas.ts';
@@ -16,7 +16,7 @@ const fiveSeeds = [1, 2, 3, 4, 5];
 export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boolean): Promise<Figure[]> {
   const known = readShortestKnown();
   const ratios: number[] = [];
-  const rows: Figure[] = [];
+  const rows: Row[] = [];
   const firstSchedules: number[] = [];
   const firstMs: number[] = [];
   const verdictMs: number[] = [];
@@ -37,7 +37,12 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
       for (const violation of verdict.violations) {
         const times = timesTheShortest(known, kata.slug, mutant.file, violation);
         const length = lengthOf(violation);
-        rows.push({ kata: kata.slug, what: `${mutant.file}, seed ${seed}, ${violation.invariant}`, value: length, unit: 'events', target: { value: (2 * length) / times, than: 'at most' } }); // prettier-ignore
+        rows.push([
+          `${mutant.file}, seed ${seed}, ${violation.invariant}`,
+          length,
+          'events',
+          atMost((2 * length) / times),
+        ]);
         if (violation.invariant !== mutant.invariant) continue;
         killed++;
         lengths.push(length);
@@ -45,20 +50,25 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
       }
     }
   }
-  return [
-    { kata: kata.slug, what: `mutants killed by the expected rule, five seeds × ${kata.mutants.length}`, value: killed, unit: `of ${judged}`, target: { value: judged, than: 'at least' } },
-    { kata: kata.slug, what: 'first violation, median', value: median(firstMs), unit: 'ms' },
-    { kata: kata.slug, what: 'first violation, worst', value: worst(firstMs), unit: 'ms', target: { value: 500, than: 'at most' } },
-    { kata: kata.slug, what: 'first violation, median', value: median(firstSchedules), unit: 'schedules' },
-    { kata: kata.slug, what: 'first violation, worst', value: worst(firstSchedules), unit: 'schedules' },
-    { kata: kata.slug, what: 'failing verdict, shrunk and explained, median', value: median(verdictMs), unit: 'ms' },
-    { kata: kata.slug, what: 'failing verdict, shrunk and explained, worst', value: worst(verdictMs), unit: 'ms' },
-    { kata: kata.slug, what: 'counterexample, median', value: median(lengths), unit: 'events' },
-    { kata: kata.slug, what: 'counterexample, worst', value: worst(lengths), unit: 'events' },
-    { kata: kata.slug, what: 'counterexample relative to the shortest known, median', value: median(ratios), unit: 'times' },
-    { kata: kata.slug, what: 'counterexample relative to the shortest known, worst', value: worst(ratios), unit: 'times', target: { value: 2, than: 'at most' } },
+  return figuresOf(kata.slug, [
+    [
+      `mutants killed by the expected rule, five seeds × ${kata.mutants.length}`,
+      killed,
+      `of ${judged}`,
+      atLeast(judged),
+    ],
+    ['first violation, median', median(firstMs), 'ms'],
+    ['first violation, worst', worst(firstMs), 'ms', atMost(500)],
+    ['first violation, median', median(firstSchedules), 'schedules'],
+    ['first violation, worst', worst(firstSchedules), 'schedules'],
+    ['failing verdict, shrunk and explained, median', median(verdictMs), 'ms'],
+    ['failing verdict, shrunk and explained, worst', worst(verdictMs), 'ms'],
+    ['counterexample, median', median(lengths), 'events'],
+    ['counterexample, worst', worst(lengths), 'events'],
+    ['counterexample relative to the shortest known, median', median(ratios), 'times'],
+    ['counterexample relative to the shortest known, worst', worst(ratios), 'times', atMost(2)],
     ...(each ? rows : []),
-  ]; // prettier-ignore
+  ]);
 }
 
 /** Verdicts per second with every core busy, beside a fresh `node` process for each submission. */
@@ -68,16 +78,20 @@ export async function measureThroughput(judge: Judge, kata: MeasuredKata, childr
   const rate = async (times: number, once: () => Promise<unknown>) => {
     const startedAt = performance.now();
     let left = times;
-    await Promise.all(Array.from({ length: children }, async () => { while (left-- > 0) await once(); })); // prettier-ignore
+    await Promise.all(
+      Array.from({ length: children }, async () => {
+        while (left-- > 0) await once();
+      }),
+    );
     return (times / (performance.now() - startedAt)) * 1000;
   };
   const pooled = await rate(count, () => grade(judge, kata, program, { seed: 1 }));
   const spawned = await rate(count / 2, () => gradeInFreshProcess(kata, program, 1));
-  return [
-    { kata: kata.slug, what: `verdicts with ${children} children`, value: pooled, unit: 'per second' },
-    { kata: kata.slug, what: 'verdicts with a fresh process each', value: spawned, unit: 'per second' },
-    { kata: kata.slug, what: 'warm children relative to fresh processes', value: pooled / spawned, unit: 'times', target: { value: 10, than: 'at least' } },
-  ]; // prettier-ignore
+  return figuresOf(kata.slug, [
+    [`verdicts with ${children} children`, pooled, 'per second'],
+    ['verdicts with a fresh process each', spawned, 'per second'],
+    ['warm children relative to fresh processes', pooled / spawned, 'times', atLeast(10)],
+  ]);
 }
 
 /** Resident memory of the warm sandbox processes. */

@@ -8,10 +8,17 @@ const violation = (invariant: string, events: number): Violation => ({
   bonus: false,
   message: '',
   counterexample: {
-    seed: 1, schedule: [], violatedAt: events - 1, causes: [events - 1], shrunkFrom: events,
-    trace: { nodes: 1, events: Array.from({ length: events }, (_, at) => ({ at, node: 0, kind: 'local' as const, state: {} })) },
+    seed: 1,
+    schedule: [],
+    violatedAt: events - 1,
+    causes: [events - 1],
+    shrunkFrom: events,
+    trace: {
+      nodes: 1,
+      events: Array.from({ length: events }, (_, at) => ({ at, node: 0, kind: 'local' as const, state: {} })),
+    },
   },
-}); // prettier-ignore
+});
 
 test('a counterexample is measured against the shortest known for its mutant and its rule', () => {
   const known = { raft: { 'votes-twice.ts': { 'one-vote-per-term': 4 } } };

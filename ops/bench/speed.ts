@@ -2,7 +2,7 @@
 import type { Verdict } from '../../contract/verdict.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { bareEventsPerSecond } from './bare-loop.ts';
-import { type Figure, median, worst } from './figures.ts';
+import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { grade } from './grade.ts';
 import type { MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
@@ -25,18 +25,18 @@ async function timed(...graded: Parameters<typeof grade>): Promise<Speed> {
 }
 
 /** What is asked of kata 2 alone: it has the world's events, the others have calls. */
-const eventsPerSecond = { value: 1_000_000, than: 'at least' as const };
+const eventsPerSecond = atLeast(1_000_000);
 
-function speedFigures(kata: MeasuredKata, over: string, speeds: readonly Speed[]): Figure[] {
+function speedRows(kata: MeasuredKata, over: string, speeds: readonly Speed[]): Row[] {
   const clock = speeds.map(({ byClock }) => byClock);
   const processor = speeds.flatMap(({ byProcessor }) => byProcessor ?? []);
-  const target = kata.slug === 'raft-election' ? { target: eventsPerSecond } : {};
+  const target = kata.slug === 'raft-election' ? eventsPerSecond : undefined;
   return [
-    { kata: kata.slug, what: `simulated over ${over}, best solution`, value: worst(clock), unit: 'events/s', ...target },
-    { kata: kata.slug, what: `simulated over ${over}, median`, value: median(clock), unit: 'events/s' },
-    { kata: kata.slug, what: `simulated per CPU second, best solution`, value: worst(processor), unit: 'events/s' },
-    { kata: kata.slug, what: `simulated per CPU second, median`, value: median(processor), unit: 'events/s' },
-  ]; // prettier-ignore
+    [`simulated over ${over}, best solution`, worst(clock), 'events/s', target],
+    [`simulated over ${over}, median`, median(clock), 'events/s'],
+    [`simulated per CPU second, best solution`, worst(processor), 'events/s'],
+    [`simulated per CPU second, median`, median(processor), 'events/s'],
+  ];
 }
 
 const inSchedules = (schedules: number): string => `${schedules.toLocaleString('en-GB')} schedules`;
@@ -49,12 +49,12 @@ export async function measureSolutions(judge: Judge, kata: MeasuredKata): Promis
   const failed = speeds.filter(({ verdict }) => verdict.kind !== 'passed').length;
   const elapsed = speeds.map(({ verdict }) => verdict.elapsedMs);
   const many = inSchedules(kata.schedules);
-  return [
-    { kata: kata.slug, what: 'correct solutions failed', value: failed, unit: `of ${elapsed.length}`, target: { value: 0, than: 'at most' } },
-    { kata: kata.slug, what: `full verdict, ${many}, median`, value: median(elapsed), unit: 'ms', target: { value: 1000, than: 'at most' } },
-    { kata: kata.slug, what: 'full verdict, worst', value: worst(elapsed), unit: 'ms' },
-    ...speedFigures(kata, many, speeds),
-  ]; // prettier-ignore
+  return figuresOf(kata.slug, [
+    ['correct solutions failed', failed, `of ${elapsed.length}`, atMost(0)],
+    [`full verdict, ${many}, median`, median(elapsed), 'ms', atMost(1000)],
+    ['full verdict, worst', worst(elapsed), 'ms'],
+    ...speedRows(kata, many, speeds),
+  ]);
 }
 
 /** Correct solutions over many schedules, with each of five seeds; and how fast that goes once the engine has compiled what is hot. */
@@ -64,10 +64,10 @@ export async function measureEndurance(judge: Judge, kata: MeasuredKata, schedul
     for (const seed of [1, 2, 3, 4, 5]) speeds.push(await timed(judge, kata, program, { seed, schedules }));
   const failed = speeds.filter(({ verdict }) => verdict.kind !== 'passed').length;
   const many = inSchedules(schedules);
-  return [
-    { kata: kata.slug, what: `correct solutions failed, five seeds × ${many}`, value: failed, unit: `of ${speeds.length}`, target: { value: 0, than: 'at most' } },
-    ...speedFigures(kata, many, speeds),
-  ]; // prettier-ignore
+  return figuresOf(kata.slug, [
+    [`correct solutions failed, five seeds × ${many}`, failed, `of ${speeds.length}`, atMost(0)],
+    ...speedRows(kata, many, speeds),
+  ]);
 }
 
 /** The judge's own cost beside the submission's handlers, in processor time: both once the engine has compiled what is hot. */
@@ -81,9 +81,9 @@ export async function measureBareLoop(judge: Judge, kata: MeasuredKata): Promise
     bare.push(alone);
     if (byProcessor !== undefined) ratios.push(alone / byProcessor);
   }
-  return [
-    { kata: kata.slug, what: 'same handlers in a bare loop, per CPU second, best solution', value: worst(bare), unit: 'events/s' },
-    { kata: kata.slug, what: 'same handlers in a bare loop, per CPU second, median', value: median(bare), unit: 'events/s' },
-    { kata: kata.slug, what: `bare loop relative to the sandbox over ${inSchedules(10_000)}, median`, value: median(ratios), unit: 'times' },
-  ]; // prettier-ignore
+  return figuresOf(kata.slug, [
+    ['same handlers in a bare loop, per CPU second, best solution', worst(bare), 'events/s'],
+    ['same handlers in a bare loop, per CPU second, median', median(bare), 'events/s'],
+    [`bare loop relative to the sandbox over ${inSchedules(10_000)}, median`, median(ratios), 'times'],
+  ]);
 }

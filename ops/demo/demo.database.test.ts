@@ -26,7 +26,16 @@ async function everything(): Promise<Record<string, string>> {
 
 const review = (writingId: string, reviewerId: string) =>
   database().review.create({
-    data: { writingId, reviewerId, selfAssessed: false, outcome: 'accepted', marks: {}, remarks: [], reasons: '', createdAt: new Date() }, // prettier-ignore
+    data: {
+      writingId,
+      reviewerId,
+      selfAssessed: false,
+      outcome: 'accepted',
+      marks: {},
+      remarks: [],
+      reasons: '',
+      createdAt: new Date(),
+    },
   });
 
 // A class day in the afternoon, and a night at a weekend.
@@ -67,7 +76,9 @@ it('goes without a trace, whatever real people did in it', async () => {
   await seedDemo(database(), { learners: 10 }, someApproaches);
   const [cohort] = await database().cohort.findMany();
   expect(await joinCohort(learner, cohort!.joinCode)).toMatchObject({ kind: 'done' });
-  const teacher = await database().account.findFirstOrThrow({ where: { demo: true, memberships: { some: { role: 'instructor' } } } }); // prettier-ignore
+  const teacher = await database().account.findFirstOrThrow({
+    where: { demo: true, memberships: { some: { role: 'instructor' } } },
+  });
   await review(own.id, teacher.id);
   await database().grant.create({
     data: { attemptId: attempt, minutes: 5, grantedById: teacher.id, grantedAt: new Date() },

@@ -33,10 +33,13 @@ describe.each(moments)('a term that is told on %s', (now) => {
   });
 
   it('has everything happen before now', () => {
-    const latest = (dates: readonly unknown[]): number => dates.reduce<number>((most, date) => Math.max(most, +(date as Date)), 0); // prettier-ignore
+    const latest = (dates: readonly unknown[]): number =>
+      dates.reduce<number>((most, date) => Math.max(most, +(date as Date)), 0);
     expect(latest(rows.attempts.map(({ startedAt, endedAt }) => endedAt ?? startedAt))).toBeLessThan(+now);
     expect(latest(rows.drafts.map(({ savedAt }) => savedAt))).toBeLessThan(+now);
-    expect(latest([...rows.submissions, ...rows.writings, ...rows.reviews].map((row) => row.createdAt))).toBeLessThan(+now); // prettier-ignore
+    expect(latest([...rows.submissions, ...rows.writings, ...rows.reviews].map((row) => row.createdAt))).toBeLessThan(
+      +now,
+    );
     expect(latest(rows.spottings.map(({ answeredAt }) => answeredAt))).toBeLessThan(+now);
   });
 

@@ -31,7 +31,7 @@ export function handInText(learner: Learner, about: About, texts: Texts, at: Dat
 function write({ id: accountId, random, rows }: Learner, about: About, prose: Prose, at: Date): string {
   const parsed = parseText(about.kind, prose);
   if (parsed.kind === 'refused' || !parsed.complete)
-    throw new Error(`Invalid demo text: ${parsed.kind === 'refused' ? parsed.message : parsed.lacks.join(' ')}`); // prettier-ignore
+    throw new Error(`Invalid demo text: ${parsed.kind === 'refused' ? parsed.message : parsed.lacks.join(' ')}`);
   const id = idAt(random, at);
   const { text, words, complete } = parsed;
   rows.writings.push({ id, accountId, ...about, text: encodeWriting(text), words, complete, createdAt: at });

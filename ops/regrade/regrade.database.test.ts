@@ -84,7 +84,10 @@ it('a right program that an older suite failed gains a pass, counted from when i
     submission: { id, outcome: 'passed', usedMs: 5 * minuteMs },
   });
   // Both verdicts are kept, and the learner reads that there were two.
-  expect(await database().regrade.findUnique({ where: { submissionId: id } })).toMatchObject({ earlierVerdict: oldVerdict, pass: null }); // prettier-ignore
+  expect(await database().regrade.findUnique({ where: { submissionId: id } })).toMatchObject({
+    earlierVerdict: oldVerdict,
+    pass: null,
+  });
   const submission = await selectOptionalSubmission(actor, id);
   expect((await selectSurroundings(actor, submission!)).regraded).toMatchObject({
     outcome: 'crashed',
@@ -160,7 +163,11 @@ it('a regrade that is stopped goes on with what is left, where a pass counts fir
       return judge.grade(request);
     },
   };
-  expect(await find({ judge: stoppingJudge, signal: stopping.signal })).toMatchObject({ judged: 1, left: 1, gains: [{ id: first }] }); // prettier-ignore
+  expect(await find({ judge: stoppingJudge, signal: stopping.signal })).toMatchObject({
+    judged: 1,
+    left: 1,
+    gains: [{ id: first }],
+  });
   const rest = await regrade();
   expect(rest).toMatchObject({ judged: 1, left: 0 });
   expect(rest.gains.map(({ id }) => id)).toContain(later);

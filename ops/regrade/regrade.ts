@@ -29,7 +29,10 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
   const left = await listLeft(database, { suites, since });
   const unjudged: string[] = [];
   let judged = 0;
-  const telling = setInterval(() => log(`Judged ${judged} of ${left.length}. Learners’ new work takes priority.`), tellMs); // prettier-ignore
+  const telling = setInterval(
+    () => log(`Judged ${judged} of ${left.length}. Learners’ new work takes priority.`),
+    tellMs,
+  );
   try {
     await judgeAgain(left, { database, judge, signal }, (id, outcome) => {
       judged += 1;

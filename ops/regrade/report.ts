@@ -33,7 +33,11 @@ export function reportText({ judged, left, unjudged, gains }: Report): string {
       '',
     ]),
     `Rejudged ${counted(judged, 'submission')}. ${gains.length === 0 ? 'No new passes.' : `${passesOf(gains.length)} for ${counted(learners.length, 'learner')}.`}`,
-    ...(unjudged.length > 0 ? [`The judge hit an internal error on ${counted(unjudged.length, 'submission')}, which the next run will retry: ${unjudged.join(', ')}`] : []), // prettier-ignore
+    ...(unjudged.length > 0
+      ? [
+          `The judge hit an internal error on ${counted(unjudged.length, 'submission')}, which the next run will retry: ${unjudged.join(', ')}`,
+        ]
+      : []),
     ...(left > 0 ? [`Stopped with ${counted(left, 'submission')} left. Run the command again to continue.`] : []),
   ].join('\n');
 }
@@ -43,6 +47,8 @@ export const passesOf = (count: number): string =>
 
 /** Names and errors are other people's: on one line, without escape sequences. */
 const shown = (text: string): string => {
-  const line = stripVTControlCharacters(text).replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').trim(); // prettier-ignore
+  const line = stripVTControlCharacters(text)
+    .replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ')
+    .trim();
   return line.length > 200 ? `${line.slice(0, 200)}…` : line;
 };

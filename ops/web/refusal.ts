@@ -24,7 +24,9 @@ export function refusalOf({
     return { status: 405, text: 'Method not allowed.', headers: { Allow: methods.join(', ') } };
   // Routes under /api check origin and size themselves, each with its own limit and answer.
   if (method !== 'POST' || url.startsWith('/api/')) return null;
-  const host = String(headers['x-forwarded-host'] ?? headers.host).split(',')[0]!.trim(); // prettier-ignore
+  const host = String(headers['x-forwarded-host'] ?? headers.host)
+    .split(',')[0]!
+    .trim();
   if (headers.origin !== undefined && URL.parse(headers.origin)?.host !== host)
     return { status: 403, text: 'This form was sent from another site.' };
   if (Number(headers['content-length']) > formBytesMax) return { status: 413, text: 'This form is too large.' };

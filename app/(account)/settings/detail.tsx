@@ -16,7 +16,10 @@ interface DetailProps {
   act: string;
   action: Action;
   /** The form's fields, with what was typed before a refusal and what was wrong with it. */
-  children: (typed: (name: string) => string | undefined, refusalOf: (field: FormField) => string | undefined) => ReactNode; // prettier-ignore
+  children: (
+    typed: (name: string) => string | undefined,
+    refusalOf: (field: FormField) => string | undefined,
+  ) => ReactNode;
 }
 
 export function Detail({ term, value, act, action, children }: DetailProps) {

@@ -4,12 +4,27 @@ import { byDay, timeOfDay } from './days.ts';
 const at = (iso: string) => Date.parse(iso);
 const now = at('2026-11-23T10:00:00Z');
 const names = (times: string[], timeZone = 'UTC', from = now) =>
-  byDay(times.map((iso) => ({ at: at(iso) })), from, timeZone).map(({ name, things }) => [name, things.length]); // prettier-ignore
+  byDay(
+    times.map((iso) => ({ at: at(iso) })),
+    from,
+    timeZone,
+  ).map(({ name, things }) => [name, things.length]);
 
 test('what is of one day stands under its name', () => {
   expect(
-    names(['2026-11-23T09:00:00Z', '2026-11-23T00:00:00Z', '2026-11-22T23:59:00Z', '2026-11-19T12:00:00Z', '2025-11-19T12:00:00Z']), // prettier-ignore
-  ).toEqual([['Today', 2], ['Yesterday', 1], ['Thursday 19 November', 1], ['Wednesday 19 November 2025', 1]]); // prettier-ignore
+    names([
+      '2026-11-23T09:00:00Z',
+      '2026-11-23T00:00:00Z',
+      '2026-11-22T23:59:00Z',
+      '2026-11-19T12:00:00Z',
+      '2025-11-19T12:00:00Z',
+    ]),
+  ).toEqual([
+    ['Today', 2],
+    ['Yesterday', 1],
+    ['Thursday 19 November', 1],
+    ['Wednesday 19 November 2025', 1],
+  ]);
 });
 
 test('days are those of the reader’s own clock', () => {

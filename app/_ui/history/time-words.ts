@@ -16,4 +16,8 @@ export function spanText(ms: number): string {
 
 /** A pause in words: "4 min", "2 h 10 min", "3 d 1 h". */
 export const pauseText = (ms: number): string =>
-  ms < hourMs ? `${Math.round(ms / 60_000)} min` : ms < 100 * 60_000 ? `1 h ${String(Math.floor((ms - hourMs) / 60_000)).padStart(2, '0')} min` : spanText(ms); // prettier-ignore
+  ms < hourMs
+    ? `${Math.round(ms / 60_000)} min`
+    : ms < 100 * 60_000
+      ? `1 h ${String(Math.floor((ms - hourMs) / 60_000)).padStart(2, '0')} min`
+      : spanText(ms);

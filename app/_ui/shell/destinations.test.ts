@@ -10,7 +10,16 @@ const instructs = { instructs: true, waiting: 7 };
 const titles = (query: string) => matching(destinationsFor(katas, true, learns), query).map(({ title }) => title);
 
 test('only an operator is offered the people', () => {
-  expect(destinationsFor(katas, false, learns).map(({ href }) => href)).toEqual(['/', '/standing', '/attempts', '/concepts', '/katas/logical-clocks', '/katas/raft-election', '/spotting', '/settings']); // prettier-ignore
+  expect(destinationsFor(katas, false, learns).map(({ href }) => href)).toEqual([
+    '/',
+    '/standing',
+    '/attempts',
+    '/concepts',
+    '/katas/logical-clocks',
+    '/katas/raft-election',
+    '/spotting',
+    '/settings',
+  ]);
   expect(destinationsFor(katas, true, learns).map(({ href }) => href)).toContain('/people');
 });
 
@@ -26,7 +35,21 @@ test('reviews and cohorts are for whoever instructs, cohorts also for an operato
 });
 
 test('an empty query lists everything, in order', () => {
-  expect(titles('  ')).toEqual(['Katas', 'Standing', 'History', 'Concepts', 'Lamport and vector clocks', 'Raft leader election', 'Spotting', 'Settings', 'Cohorts', 'Installation', 'People', 'Publications', 'Changes']); // prettier-ignore
+  expect(titles('  ')).toEqual([
+    'Katas',
+    'Standing',
+    'History',
+    'Concepts',
+    'Lamport and vector clocks',
+    'Raft leader election',
+    'Spotting',
+    'Settings',
+    'Cohorts',
+    'Installation',
+    'People',
+    'Publications',
+    'Changes',
+  ]);
 });
 
 test('words match anywhere and in any order, whatever their case', () => {

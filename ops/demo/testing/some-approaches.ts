@@ -10,7 +10,17 @@ const violation = (invariant: string) => ({
 });
 
 function program(kata: string, language: Program['language'], name: string, rules: readonly string[] | null): Program {
-  const common = { kata, suite: 'a', seed: 1, schedules: 1000, events: 1, elapsedMs: 1, traceHash: '', coverage: {}, invariants: 9 }; // prettier-ignore
+  const common = {
+    kata,
+    suite: 'a',
+    seed: 1,
+    schedules: 1000,
+    events: 1,
+    elapsedMs: 1,
+    traceHash: '',
+    coverage: {},
+    invariants: 9,
+  };
   const verdict = rules === null ? { kind: 'passed' } : { kind: 'failed', violations: rules.map(violation) };
   return {
     kata,

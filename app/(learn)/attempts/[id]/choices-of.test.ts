@@ -42,7 +42,6 @@ test('the work of other attempts stands under their names, in the order in which
       [{ ...earlier, drafts: [...earlier.drafts], submissions: [...earlier.submissions] }],
     ),
   ).toEqual([
-    // prettier-ignore
     'd3 | Draft 3 | Timed, second attempt',
     'd4 | Draft 4 | Timed, second attempt',
     's | Submission | Practice, first attempt',

@@ -7,7 +7,15 @@ const minute = (count: number) => new Date(start + count * 60_000);
 const timeline = { id: 'a', kata: 'logical-clocks', deadlineAt: minute(20) };
 const describeIt = (event: TimelineEvent, now = minute(30)) => describeEvent(event, timeline, now.getTime());
 
-const draft = { kind: 'draft', at: minute(1), revision: 3, language: 'typescript', added: 12, removed: 3, words: null } as const; // prettier-ignore
+const draft = {
+  kind: 'draft',
+  at: minute(1),
+  revision: 3,
+  language: 'typescript',
+  added: 12,
+  removed: 3,
+  words: null,
+} as const;
 const submission = (over: object, inTime = true): TimelineEvent => ({
   kind: 'submission',
   at: inTime ? minute(5) : minute(25),
@@ -32,7 +40,12 @@ const submission = (over: object, inTime = true): TimelineEvent => ({
 
 describe('a draft', () => {
   it('says how many lines it added and removed, and opens its source', () => {
-    expect(describeIt(draft)).toMatchObject({ id: 'd3', figures: '+12 −3', href: '/attempts/a/drafts/3', comparable: true }); // prettier-ignore
+    expect(describeIt(draft)).toMatchObject({
+      id: 'd3',
+      figures: '+12 −3',
+      href: '/attempts/a/drafts/3',
+      comparable: true,
+    });
     expect(describeIt({ ...draft, removed: 0 }).figures).toBe('+12');
   });
 
@@ -48,7 +61,10 @@ describe('a submission', () => {
   });
 
   it('that threw has its error as words and not as a rule', () => {
-    expect(describeIt(submission({ outcome: 'crashed', headline: 'TypeError' }))).toMatchObject({ detail: 'TypeError', invariant: false }); // prettier-ignore
+    expect(describeIt(submission({ outcome: 'crashed', headline: 'TypeError' }))).toMatchObject({
+      detail: 'TypeError',
+      invariant: false,
+    });
   });
 
   it('is told from one that the deadline handed in, and from one that came after it', () => {
@@ -65,7 +81,10 @@ describe('a submission', () => {
   });
 
   it('that is not judged yet shows how far the judge is', () => {
-    expect(describeIt(submission({ outcome: null, headline: null, state: 'queued' })).glyph).toEqual({ kind: 'submission', outcome: 'queued' }); // prettier-ignore
+    expect(describeIt(submission({ outcome: null, headline: null, state: 'queued' })).glyph).toEqual({
+      kind: 'submission',
+      outcome: 'queued',
+    });
   });
 });
 

@@ -65,8 +65,6 @@ function SortHead({ column, title, hint, end = false, sort, onSort, children }: 
       className={end ? 'num' : undefined}
       aria-sort={current ? (sort.reversed ? 'descending' : 'ascending') : undefined}
     >
-      {' '}
-      {/* prettier-ignore */}
       <button
         type="button"
         className="board-sort"

@@ -28,8 +28,7 @@ export function CohortHead({ cohort, waiting }: { cohort: CohortDetail; waiting:
               </span>{' '}
               is active.
             </>
-          )}{' '}
-          {/* prettier-ignore */}
+          )}
         </p>
       </div>
       {!archived && (

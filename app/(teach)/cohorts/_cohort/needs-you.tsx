@@ -8,9 +8,13 @@ const shownLearners = 6;
 
 export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly BoardRow[] }) {
   const stuck = rows
-    .flatMap(({ id, name, atWork, work }) => (work?.stuck[0] ? [{ id, name, atWork, work, why: work.stuck[0].why }] : []))
+    .flatMap(({ id, name, atWork, work }) =>
+      work?.stuck[0] ? [{ id, name, atWork, work, why: work.stuck[0].why }] : [],
+    )
     // Learners who are at work now can be helped now.
-    .toSorted((one, other) => Number(other.atWork) - Number(one.atWork) || (other.work.seenMs ?? 0) - (one.work.seenMs ?? 0)); // prettier-ignore
+    .toSorted(
+      (one, other) => Number(other.atWork) - Number(one.atWork) || (other.work.seenMs ?? 0) - (one.work.seenMs ?? 0),
+    );
   if (stuck.length === 0) return <p className="py-3 text-13 text-ink-3">No one is stuck.</p>;
   return (
     <ul className="lines">

@@ -1,6 +1,7 @@
 import { fileNameIn } from '../../../../../contract/languages.ts';
 import { currentActor } from '../../../../_server/account/session.ts';
 import { selectOptionalSubmission } from '../../../../_server/submission/queries.ts';
+import { missingFile } from '../../../../_ui/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
@@ -8,7 +9,7 @@ export const dynamic = 'force-dynamic';
 export async function GET(_request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const actor = await currentActor();
   const submission = actor && (await selectOptionalSubmission(actor, (await params).id));
-  if (!submission) return new Response('Submission not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'private, no-store' } }); // prettier-ignore
+  if (!submission) return missingFile('Submission not found.');
   const { id, kata, language, source } = submission;
   return new Response(source, {
     headers: {

@@ -37,7 +37,8 @@ export function KataDates({ kata, edits, saved, odd, refused, today }: KataDates
     const wall = wallOf(saved, role, slug);
     const contested = isContested(`${role}-day:${slug}`) || isContested(`${role}-time:${slug}`);
     const which = role === 'due' ? 'due' : 'opening';
-    if (contested) return `Someone else ${wall === null ? `cleared the ${which} date` : `changed the ${which} date to ${wallWords(wall, today)}`}. Saving will overwrite their change.`; // prettier-ignore
+    if (contested)
+      return `Someone else ${wall === null ? `cleared the ${which} date` : `changed the ${which} date to ${wallWords(wall, today)}`}. Saving will overwrite their change.`;
     const strange = odd.find((one) => one.kata === slug && one.role === role);
     if (strange === undefined || wall !== { opens, due }[role]) return [];
     return strange.kind === 'twice'

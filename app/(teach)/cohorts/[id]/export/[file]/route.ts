@@ -1,5 +1,6 @@
 import { currentActor } from '../../../../../_server/account/session.ts';
 import { selectOptionalExport } from '../../../../../_server/export/select-export.ts';
+import { missingFile } from '../../../../../_ui/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
@@ -11,7 +12,7 @@ interface Context {
 export async function GET(_request: Request, { params }: Context): Promise<Response> {
   const [{ id, file }, actor] = await Promise.all([params, currentActor()]);
   const found = actor && (await selectOptionalExport(actor, id, file));
-  if (!found) return new Response('File not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
+  if (!found) return missingFile();
   return new Response(found.body, {
     headers: {
       'Content-Type': found.type,

@@ -1,5 +1,6 @@
 import { currentActor } from '../../../../../_server/account/session.ts';
 import { selectOptionalLinks } from '../../../../../_server/roster/links-file.ts';
+import { missingFile } from '../../../../../_ui/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
@@ -7,7 +8,7 @@ export const dynamic = 'force-dynamic';
 export async function GET({ headers }: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const [{ id }, actor] = await Promise.all([params, currentActor()]);
   const file = actor && (await selectOptionalLinks(actor, id, headers));
-  if (!file) return new Response('File not found.\n', { status: 404, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }); // prettier-ignore
+  if (!file) return missingFile();
   return new Response(file, {
     headers: {
       'Content-Type': 'text/csv; charset=utf-8',

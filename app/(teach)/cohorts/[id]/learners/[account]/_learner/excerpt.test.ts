@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { excerptOf } from './excerpt.ts';
 
 const source = ['class Node {', '', '  vote() {', '    this.send();', '    this.save();', '  }', '', '}'].join('\n');
-const shown = (line: number) => excerptOf(source, line).map(({ number, text, marked }) => `${number}${marked ? '>' : ' '}${text}`); // prettier-ignore
+const shown = (line: number) =>
+  excerptOf(source, line).map(({ number, text, marked }) => `${number}${marked ? '>' : ' '}${text}`);
 
 test('a line stands between its neighbours, without the indentation that they share', () => {
   expect(shown(4)).toEqual(['3 vote() {', '4>  this.send();', '5   this.save();', '6 }']);

@@ -45,7 +45,9 @@ describe('the line of an attempt', () => {
   });
 
   it('of two attempts shows the same minute at the same place', () => {
-    expect(layoutLine(attempt(20, 20, 12), scale).marks[0]!.at).toBe(layoutLine(attempt(60, 60, 12), scale).marks[0]!.at); // prettier-ignore
+    expect(layoutLine(attempt(20, 20, 12), scale).marks[0]!.at).toBe(
+      layoutLine(attempt(60, 60, 12), scale).marks[0]!.at,
+    );
   });
 
   it('that left the scale says so, and keeps every submission', () => {

@@ -31,13 +31,17 @@ const line = (over: Partial<SheetAttempt>) => lineOf(attempt(over), after(60));
 
 describe('an attempt', () => {
   it('that passed took the time to its first pass, and says whether that was pasted', () => {
-    const passed = line({ submissions: [submission(10, 'failed', ['a']), submission(22, 'passed'), submission(40, 'passed')] }); // prettier-ignore
+    const passed = line({
+      submissions: [submission(10, 'failed', ['a']), submission(22, 'passed'), submission(40, 'passed')],
+    });
     expect(passed).toMatchObject({ usedMs: 22 * 60_000, lengthMs: 50 * 60_000, passedPercent: 97 });
     expect(passed.outcome).toEqual({ kind: 'attempt', outcome: 'passed' });
   });
 
   it('that failed says how many rules its last submission broke', () => {
-    expect(line({ submissions: [submission(10, 'failed', ['a']), submission(20, 'failed', ['a', 'b'])] }).outcome).toEqual({ kind: 'rules', count: 2 }); // prettier-ignore
+    expect(
+      line({ submissions: [submission(10, 'failed', ['a']), submission(20, 'failed', ['a', 'b'])] }).outcome,
+    ).toEqual({ kind: 'rules', count: 2 });
   });
 
   it('that is open has taken the time until now, of all that was granted', () => {
@@ -46,12 +50,22 @@ describe('an attempt', () => {
 
   it('in practice is as long as there was work at it', () => {
     const practice = { mode: 'practice', deadlineAt: null, endedAt: after(5000) } as const;
-    expect(line({ ...practice, submissions: [submission(8, 'failed', ['a'])] })).toMatchObject({ lengthMs: 8 * 60_000, limitMs: null, about: 'attempt 3, practice' }); // prettier-ignore
+    expect(line({ ...practice, submissions: [submission(8, 'failed', ['a'])] })).toMatchObject({
+      lengthMs: 8 * 60_000,
+      limitMs: null,
+      about: 'attempt 3, practice',
+    });
   });
 });
 
 it('each submission is named by its number, its minute and what became of it', () => {
-  const { marks } = line({ submissions: [submission(9, 'failed', ['one-vote-per-term', 'b']), submission(12, 'crashed'), submission(20, 'passed')] }); // prettier-ignore
+  const { marks } = line({
+    submissions: [
+      submission(9, 'failed', ['one-vote-per-term', 'b']),
+      submission(12, 'crashed'),
+      submission(20, 'passed'),
+    ],
+  });
   expect(marks.map(({ name }) => name)).toEqual([
     'Submission 1, after 9:00: failed, one-vote-per-term',
     'Submission 2, after 12:00: threw',

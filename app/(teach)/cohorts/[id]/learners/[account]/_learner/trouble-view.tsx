@@ -69,7 +69,11 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
 }
 
 const shareWords = (alike: number, judged: number): string =>
-  alike < judged ? `${alike} of ${judged} submissions` : judged === 1 ? 'the only submission' : `all ${judged} submissions`; // prettier-ignore
+  alike < judged
+    ? `${alike} of ${judged} submissions`
+    : judged === 1
+      ? 'the only submission'
+      : `all ${judged} submissions`;
 
 /** `broke`: a rule, rather than itself. */
 function Excerpt({ line, lines, broke }: { line: number; lines: readonly ExcerptLine[]; broke: boolean }) {
