@@ -1,6 +1,6 @@
 /**
- * The map of docs/architecture.md as rules: an import that no line allows is refused. Rules name folders and kinds of file, never a
- * single file. If two callers need one function, move it to a floor that both stand on.
+ * The map of docs/architecture.md as rules: an import that no line allows is refused. Rules name folders and kinds of
+ * file, never a single file. If two callers need one function, move it to a floor that both stand on.
  */
 const kata = '^content/(katas|examples)/[^/]+/';
 
@@ -116,7 +116,7 @@ export default {
     may(pages, contract, publicContent, records, server, ui),
     packages(`${ui}|${pages}`, 'react', 'react-dom', 'next', 'zod', 'diff', 'lucide-react', '@fontsource-variable'),
     packages(`${ui}|${pages}`, 'react-markdown', 'remark-gfm', 'rehype-highlight', 'lowlight', 'highlight[.]js'),
-    packages(`${ui}|${pages}`, 'cmdk', 'react-resizable-panels', 'monaco-editor', 'monaco-vim'),
+    packages(`${ui}|${pages}`, 'react-resizable-panels', 'monaco-editor', 'monaco-vim'),
     packages('^app/api/auth/', 'next-auth'),
 
     // Commands start the site and the worker as processes, and import neither.

@@ -1,7 +1,7 @@
 import reactHooks from 'eslint-plugin-react-hooks';
 import tseslint from 'typescript-eslint';
 
-/** What a replay may depend on is its seed alone, so the judge's world knows no clock, no chance, no timer and no locale. */
+/** A replay may depend only on its seed, so the judge's world has no clock, randomness, timers or locale. */
 const worldOnly = [
   ...[
     'Date',
@@ -47,6 +47,8 @@ export default tseslint.config(
     ],
   },
   ...tseslint.configs.recommended,
+  // If Prettier prints something badly, reshape it: a builder, named constants or a table of tuples.
+  { rules: { 'no-warning-comments': ['error', { terms: ['prettier-ignore'] }] } },
   {
     files: ['app/**/*.{ts,tsx}'],
     ignores: ['app/_server/**'],
@@ -78,7 +80,7 @@ export default tseslint.config(
     },
   },
   {
-    // The judge of one seed, wherever it stands.
+    // All code that must give the same result for the same seed.
     files: ['grader/{sim,check,kit}/**/*.ts', 'content/{katas,examples}/*/suite/**/*.ts'],
     // A suite's static checks run outside the isolate and replay nothing.
     ignores: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],

@@ -4,7 +4,7 @@ export default {
   entry: [
     'app/**/{page,layout,loading,error,not-found,global-error,route,template,default}.{ts,tsx}',
     'app/_ui/editor/*.worker.ts',
-    // Put in the place of one of Monaco's by next.config.mjs.
+    // next.config.mjs substitutes it for one of Monaco's modules.
     'app/_ui/editor/create-worker.ts',
     'worker/main.ts',
     'ops/bench/fresh-process.ts',
@@ -35,7 +35,7 @@ export default {
     'content/{katas,examples}/*/solutions/**',
     'content/{katas,examples}/*/{starter,memory}.ts',
   ],
-  // What a file also uses itself may be exported: tests and later readers name it.
+  // A file may export what it also uses itself, for tests and later callers.
   ignoreExportsUsedInFile: true,
   exclude: ['duplicates'],
   ignoreDependencies: [
@@ -44,6 +44,6 @@ export default {
     'tailwindcss',
     '@prisma/client', // Imported by what is generated.
   ],
-  // Tools of the machine, where it has them.
+  // System tools, used if the machine has them.
   ignoreBinaries: ['useradd', 'adduser', 'apt-get', 'mkfifo'],
 } satisfies KnipConfig;

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-// Several builds can stand side by side, such as that of the browser tests. Next rewrites the tsconfig.json that it is given, to
-// include what it generates: each build has one of its own for that, and the repository's stays as it is.
+// Several builds can coexist, such as the browser tests'. Next rewrites the tsconfig.json that it is given to include
+// its generated files, so each build gets its own and the repository's stays unchanged.
 const distDir = process.env.NEXT_DIST_DIR ?? '.next';
 const tsconfigPath = `${distDir}.tsconfig.json`;
 const include = ['**/*.ts', '**/*.tsx', `${distDir}/types/**/*.ts`, `${distDir}/dev/types/**/*.ts`];
@@ -14,30 +14,33 @@ if (!existsSync(tsconfigFile) || readFileSync(tsconfigFile, 'utf8') !== tsconfig
 /** @type {import('next').NextConfig} */
 export default {
   distDir,
-  // Builds of the same sources share an id. If it differed between two machines, going from one's page to the other's would be a full reload.
+  // Builds of the same sources share an id. If it differed between two machines, going from one's page to the other's
+  // would be a full reload.
   generateBuildId: () => process.env.INPUTS_HASH?.slice(0, 20) ?? null,
   poweredByHeader: false,
   // The development badge would cover the viewer's first button.
   devIndicators: false,
   reactStrictMode: true,
-  // A checkout may lie below another one: Next would take the wrong lockfile for the root.
+  // If this checkout lies inside another, Next would take the wrong lockfile for the root.
   turbopack: {
     root: import.meta.dirname,
     resolveAlias: {
-      // As Monaco's language modes ask for it. The reason stands in the file.
+      // The path by which Monaco's language modes import it. The replacement explains why.
       '../../../internal/common/workers.js': './app/_ui/editor/create-worker.ts',
-      // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer exports.
+      // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer
+      // exports.
       'monaco-vim': './node_modules/monaco-vim/dist/index.mjs',
       'monaco-editor/esm/vs/editor/editor.api': 'monaco-editor/editor/editor.api.js',
       'monaco-editor/esm/vs/editor/common/commands/shiftCommand':
         'monaco-editor/editor/common/commands/shiftCommand.js',
     },
   },
-  // Each of them is a program of its own, with native code or workers: required at run time, never bundled.
+  // These have native code or workers, so they are required at run time and never bundled.
   serverExternalPackages: ['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
-  // `npm test` checks the types of the whole house; an operator's build need not wait for it.
+  // `npm test` checks all types, so an operator's build need not.
   typescript: { ignoreBuildErrors: true, tsconfigPath },
-  // A source of 1 MB is accepted and recorded (app/_server/submission/hand-in.ts); as JSON, a character may take six bytes.
+  // A source of 1 MB is accepted and recorded (app/_server/submission/hand-in.ts); as JSON, a character may take six
+  // bytes.
   experimental: { serverActions: { bodySizeLimit: '6.5mb' } },
   headers: async () => [
     {

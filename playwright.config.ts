@@ -1,7 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 
-/** Chromium without a word to the outside: as root it has no sandbox of its own, and its background services would only fail. */
+/**
+ * Keeps Chromium off the network, where its background services would only fail. As root, it cannot use its own
+ * sandbox.
+ */
 const chromiumFlags = [
   '--disable-gpu',
   '--disable-quic',
@@ -17,17 +20,17 @@ export default defineConfig({
   outputDir: 'test-results/browser',
   // Each worker has an installation of its own (e2e/harness/test.ts), so that no test sees another's.
   fullyParallel: true,
-  // One more than there are cores, as each of them often waits: for a draft to be saved, or for a verdict.
+  // One more than there are cores, because tests often wait for a save or a verdict.
   workers: Math.min(availableParallelism() + 1, 4),
-  // What passes only at its second try is named at the end of `npm test`: it has found something, and holds nobody up.
+  // `npm test` names each test that needed its retry: it has found something, but blocks nobody.
   retries: 1,
   forbidOnly: true,
-  // Only what fails takes as long: patience costs nothing on a machine that is busy with something else.
+  // Only a failing test takes this long, and a busy machine needs the slack.
   timeout: 900_000,
   expect: { timeout: 45_000 },
   use: {
     viewport: { width: 1440, height: 900 },
-    // Each test finds its context empty, as if new; what the browser has compiled of the site stays.
+    // Each test gets an emptied context, but the browser keeps the site's compiled code.
     reuseContext: true,
     // Once in a long while Chromium never answers a click. Without a limit that would take the test's whole time.
     actionTimeout: 90_000,

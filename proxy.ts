@@ -2,8 +2,8 @@ import { NextResponse } from 'next/server';
 import type { NextRequest } from 'next/server';
 
 /**
- * Tells pages their own path, which Next does not, so that whoever must sign in first comes back to it. Whatever the browser
- * sent under this name is overwritten. Nothing is authorised here: every page, action and route does that itself.
+ * Tells pages their own path, which Next does not, so that a user returns there after signing in. It overwrites any
+ * such header from the browser. Nothing is authorised here: every page, action and route does that itself.
  */
 export function proxy(request: NextRequest): NextResponse {
   const headers = new Headers(request.headers);

@@ -1,5 +1,5 @@
 'use client';
-/** Stands in for the whole page where even its frame failed: brings its own. */
+/** Replaces the whole page if even the layout failed, so it brings its own. */
 import './globals.css';
 import { OurFault } from './_ui/our-fault.tsx';
 import { Mark } from './_ui/shell/brand.tsx';

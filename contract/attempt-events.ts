@@ -1,4 +1,7 @@
-/** What an open page is told of its attempt: one message of GET /api/attempts/[id]/events, whole each time. Times are ms since 1970, of the server's clock. */
+/**
+ * One message of GET /api/attempts/[id]/events. Each holds the attempt's whole state. Times are ms since 1970, by the
+ * server's clock.
+ */
 import { z } from 'zod';
 
 export const attemptNewsSchema = z.object({
@@ -13,12 +16,12 @@ export const attemptNewsSchema = z.object({
   ]),
   deadlineAt: z.number().nullable(),
   minutesGranted: z.array(z.object({ minutes: z.number().int(), by: z.string() })),
-  /** The newest draft, without its text: whoever did not write it asks for it when it is wanted. Null before the first. */
+  /** The newest draft without its text, which other tabs fetch when they need it. Null before the first save. */
   draft: z.object({ revision: z.number().int(), tab: z.uuid(), savedAt: z.number() }).nullable(),
-  /** The attempt of this kata that takes work, where it is no longer this one. */
+  /** The kata's attempt that now accepts work, if it is no longer this one. */
   current: z.uuid().nullable(),
 });
 export type AttemptNews = z.infer<typeof attemptNewsSchema>;
 
-/** GET /api/attempts/[id]: the same, the draft with its text, and what time it is. */
+/** GET /api/attempts/[id]: the same, plus the draft's text and the server's time. */
 export const serverTimeSchema = z.object({ serverNow: z.number() });

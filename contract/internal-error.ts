@@ -1,8 +1,11 @@
-/** What is said where the judge itself failed: nothing about the submission, and an id under which the operator's log tells more. */
+/**
+ * The verdict for a failure of the judge itself. It says nothing about the submission, and gives an id to look up in
+ * the operator's log.
+ */
 import type { RunReport } from './run-report.ts';
 import type { Verdict } from './verdict.ts';
 
-/** `id` of the submission also names the failure: the log has a line with it. */
+/** The submission's `id` also identifies the failure in the log. */
 export const internalErrorVerdict = ({ id, kata }: { id: string; kata: string }): Verdict => ({
   kind: 'internal-error',
   id,

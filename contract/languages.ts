@@ -1,11 +1,17 @@
-/** The languages that a submission may be written in, one record each. Code that treats languages differently asks this table. */
+/**
+ * The languages that a submission may be written in, one record each. Code that treats languages differently asks this
+ * table.
+ */
 import { z } from 'zod';
 
 export const languages = ['typescript', 'javascript'] as const;
 export const languageSchema = z.enum(languages);
 export type Language = z.infer<typeof languageSchema>;
 
-/** How the judge admits and runs a source. A new engine is a new member, and the compiler then names every switch that lacks it. */
+/**
+ * How the judge admits and runs a source. A new engine is a new member, and the compiler then names every switch that
+ * lacks it.
+ */
 export type Engine = {
   /** esbuild reprints the source as a module, and an isolate runs it. */
   kind: 'isolate';

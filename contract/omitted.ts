@@ -1,9 +1,9 @@
-/** What a trace no longer knows when some of its events are left out. */
+/** Tracks the gaps in a trace when events are left out. */
 import type { Omitted, Trace } from './trace.ts';
 
 /**
- * The gaps of a trace of which only `kept` remains: indices, in order. `missed` says which of the others are missing for a reader; whoever
- * leaves out only what changed nothing, or came after the story, has none. Gaps that meet become one.
+ * Computes a trace's gaps when only the events at the indices `kept` remain. `missed` lists the dropped events that a
+ * reader should be told about. It is empty if they changed nothing or came after the story. Adjacent gaps merge.
  */
 export function omittedAmong(
   { omitted = [] }: Pick<Trace, 'omitted'>,
@@ -16,7 +16,7 @@ export function omittedAmong(
   let place = 0;
   for (const { before: old, events, what } of gaps.sort((a, b) => a.before - b.before)) {
     while (place < kept.length && kept[place]! < old) place++;
-    // Nothing follows: the story has ended before.
+    // No kept event follows, so the story ended before this gap.
     if (place === kept.length) break;
     const met = found.get(place);
     found.set(

@@ -1,13 +1,13 @@
-/** What a page can be told about a submission or a run while it waits: one message of its event stream. */
+/** One message of a submission's or run's event stream. */
 import { z } from 'zod';
 import { runReportSchema } from './run-report.ts';
 import { ruleOutcomes, verdictSchema } from './verdict.ts';
 
 const queued = z.object({
   kind: z.literal('queued'),
-  /** Submissions and runs, of anybody, that are being judged or come before it. */
+  /** How many jobs, of any account, are being judged or queued before this one. */
   ahead: z.number().int().nonnegative(),
-  /** Others go first, because judging took too long lately for whoever sent this (turns.ts). */
+  /** Others go first, because the sender has recently used too much judging time (turns.ts). */
   overBudget: z.boolean().optional(),
 });
 const running = z.object({
@@ -18,11 +18,11 @@ const running = z.object({
   of: z.number().int().nonnegative(),
 });
 
-/** What the site adds to a verdict's list of rules for this reader. The judge knows none of it. */
+/** Notes that the site adds to a verdict's rules for this reader. The judge knows nothing of them. */
 const ruleNotesSchema = z.discriminatedUnion('kind', [
   /** Ids of the rules that a pass keeps, and that the learner had broken since their previous pass. */
   z.object({ kind: z.literal('mended'), ids: z.array(z.string()) }),
-  /** A from-memory attempt is open: so many required rules were taken off the list. */
+  /** A from-memory attempt is open, so this many required rules were removed from the list. */
   z.object({ kind: z.literal('withheld'), counts: z.record(z.enum(ruleOutcomes), z.number().int().nonnegative()) }),
 ]);
 export type RuleNotes = z.infer<typeof ruleNotesSchema>;

@@ -1,4 +1,4 @@
-/** What is asked of the judge. */
+/** Requests to the judge. */
 import { z } from 'zod';
 import { languageSchema } from './languages.ts';
 import { replaySchema } from './replay.ts';
@@ -11,8 +11,8 @@ export const gradeRequestSchema = z.object({
   language: languageSchema,
   source: z.string(),
   /**
-   * Default: a hash of suite and source, keyed by the installation's secret (`grade` at a terminal uses no key). Within one installation,
-   * the same submission always gets the same verdict.
+   * Default: a hash of suite and source, keyed by the installation's secret (`grade` at a terminal uses no key). Within
+   * one installation, the same submission always gets the same verdict.
    */
   seed: seedSchema.optional(),
   /** Default: the kata's budget. */

@@ -1,4 +1,7 @@
-/** What Run shows: the visible scenario executed once, printed, never recorded as a submission and never compared with any rule. */
+/**
+ * The result of Run: one execution of the visible scenario. It is never recorded as a submission or checked against a
+ * rule.
+ */
 import { z } from 'zod';
 import { traceSchema } from './trace.ts';
 import { crashedSchema, exhaustedSchema, internalErrorSchema, rejectedSchema, remarkSchema } from './verdict.ts';
@@ -7,7 +10,7 @@ const common = {
   kata: z.string(),
   seed: z.number().int().nonnegative(),
   elapsedMs: z.number().nonnegative(),
-  /** What the submission printed: the beginning and the end if it was long. Lines as the learner's own source numbers them. */
+  /** What the code printed, or its start and end if it was long. Line numbers refer to the learner's source. */
   console: z.string(),
 };
 
@@ -15,11 +18,14 @@ export const runReportSchema = z.discriminatedUnion('kind', [
   z.object({
     ...common,
     kind: z.literal('ran'),
-    /** The submission's own trace, where its shape allowed one to be read. */
+    /** The submission's own trace, if its shape was readable. */
     trace: traceSchema,
-    /** The submission's answer to "which events are concurrent": pairs of indices into `trace.events`. Absent where the kata has no such question. */
+    /**
+     * The submission's answer to "which events are concurrent", as pairs of indices into `trace.events`. Absent if the
+     * kata does not ask that.
+     */
     pairs: z.array(z.tuple([z.number().int(), z.number().int()])).optional(),
-    /** What could not be read as the contract says, one sentence each; empty for a well-formed answer. */
+    /** A sentence for each part of the answer that breaks the contract. Empty for a well-formed answer. */
     complaints: z.array(z.string()),
     remarks: z.array(remarkSchema).optional(),
   }),

@@ -1,4 +1,4 @@
-/** What the site's server (ops/web.ts) knows and hands to the routes, which Next bundles apart from it. */
+/** Values that the site's server (ops/web.ts) passes to the routes, which Next bundles separately. */
 
 /** `1` or `0`. The server sets it on every request, whatever the client sent. */
 export const fromThisMachineHeader = 'x-from-this-machine';

@@ -1,6 +1,7 @@
 /**
- * Rules of a kata that are about what is handed in rather than about what it does, and that need more than an isolate has: a formatter, a
- * parser. Checked outside the sandbox, without running anything. A kata's `suite/static/index.ts` default-exports them.
+ * Rules about a submission's text rather than its behaviour. They need a formatter or a parser, which an isolate lacks,
+ * so they are checked outside the sandbox without running anything. A kata's `suite/static/index.ts` default-exports
+ * them.
  */
 import { type Language } from './languages.ts';
 import type { TraceEvent } from './trace.ts';
@@ -8,7 +9,7 @@ import type { TraceEvent } from './trace.ts';
 export interface Submitted {
   source: string;
   language: Language;
-  /** The exports that are text by contract, as the submission evaluated to: hostile, to be parsed at most. */
+  /** The values of the exports that the contract declares as text. They are hostile: parse them, never run them. */
   texts: Readonly<Record<string, string>>;
 }
 
@@ -16,7 +17,7 @@ export interface StaticFinding {
   invariant: string;
   /** One or two sentences, as in a violation. */
   message: string;
-  /** What was looked at, to be shown beside the sentence. */
+  /** The evidence to show beside the message. */
   state: TraceEvent['state'];
 }
 
@@ -28,10 +29,13 @@ export interface StaticRule {
 export interface StaticChecks {
   /** Worst first. */
   invariants: readonly StaticRule[];
-  /** Loads whatever takes its time to load. */
+  /** Loads the slow dependencies in advance. */
   warm(): Promise<void>;
-  /** What breaks a rule, worst first; empty where all hold. Hostile input never makes it reject; what it does then is our failure. */
+  /**
+   * Returns the violations, worst first, or none. Hostile input must never make it reject, so a rejection is our
+   * failure.
+   */
   check(submitted: Submitted): Promise<StaticFinding[]>;
-  /** False once a text has left a parser in a state in which it is to be asked nothing more: a fresh process takes its place. Default: true. */
+  /** False once an input has left a parser unusable, so that a fresh process replaces it. Default: true. */
   sound?(): boolean;
 }

@@ -1,21 +1,24 @@
 /**
- * What one execution looked like, event by event: enough to draw it and to step through it without running anything again.
+ * One execution, event by event: enough to draw it and step through it without running anything.
  *
- * The shape is one for all katas. What differs between them (a vector clock, a Raft term, a ledger) lives in `state` and `ledger`,
- * as plain JSON under names the kata chooses.
+ * All katas share this shape. Their own data (a vector clock, a Raft term, a ledger) goes in `state` and `ledger`, as
+ * plain JSON under names that the kata chooses.
  */
 import { z } from 'zod';
 
-/** Where a message goes; `id` is shared by its send, its delivery and its loss, and by no other message. */
+/** A message. Its send, delivery and loss share `id`, and no other message has it. */
 export const messageSchema = z.object({
   id: z.number().int().nonnegative(),
   from: z.number().int(),
   to: z.number().int(),
-  /** The kata's own word for it, such as `RequestVote`; absent where messages have no type. */
+  /** The kata's name for it, such as `RequestVote`. Absent if messages have no type. */
   type: z.string().optional(),
   /** What it carried, as the submission wrote it. */
   body: z.json().optional(),
-  /** When it arrives, in the trace's time, and its duplicate after it; empty if the network loses it. Absent if the judge kept no note. */
+  /**
+   * Its arrival time, followed by its duplicate's. Empty if the network loses it, and absent if the judge did not
+   * record it.
+   */
   arrives: z.array(z.number()).optional(),
 });
 export type TraceMessage = z.infer<typeof messageSchema>;
@@ -37,26 +40,26 @@ export const eventKinds = [
 ] as const;
 
 export const traceEventSchema = z.object({
-  /** Virtual milliseconds; in kata 1, where there is no clock but the logical one, the tick. */
+  /** Virtual milliseconds, or the tick in a kata that has only logical time. */
   at: z.number(),
-  /** The node it happened to, by index into the lanes. */
+  /** The index of its node's lane. */
   node: z.number().int().nonnegative(),
   kind: z.enum(eventKinds),
   message: messageSchema.optional(),
-  /** What the node sent within this event, where the kata's sends are no events of their own. */
+  /** The messages sent during this event, in katas whose sends are not separate events. */
   sent: z.array(messageSchema).optional(),
   /** The node's observable state after the event, as the submission reported it. */
   state: z.record(z.string(), z.json()),
-  /** What the judge's own books say after the event; only what differs from `state` or has no place there. */
+  /** The judge's own record after the event. It holds only what differs from `state` or does not belong there. */
   ledger: z.record(z.string(), z.json()).optional(),
-  /** When the node's timers are due, as they stand after the event: the next ten at most, the earliest first. */
+  /** When the node's next timers are due after the event, earliest first and at most ten. */
   timers: z.array(z.number()).optional(),
   /** What the submission printed during the event: its beginning, with an ellipsis, if it was long. */
   console: z.string().optional(),
 });
 export type TraceEvent = z.infer<typeof traceEventSchema>;
 
-/** One direction of a link that loses every message for a while; without `until`, to the end of the trace. */
+/** One direction of a link that loses every message for a while. Without `until`, it lasts to the end of the trace. */
 export const cutSchema = z.object({
   from: z.number().int().nonnegative(),
   to: z.number().int().nonnegative(),
@@ -65,13 +68,13 @@ export const cutSchema = z.object({
 });
 export type Cut = z.infer<typeof cutSchema>;
 
-/** Events of which the trace tells no more than that they were. */
+/** Events that the trace counts but does not describe. */
 export const omittedSchema = z.object({
-  /** Index into `events`: they took place between this one and the one before it. */
+  /** An index into `events`. They happened just before that event. */
   before: z.number().int().nonnegative(),
   /** How many. */
   events: z.number().int().positive(),
-  /** What they were, where few words tell: `2,455 more calls of get`. */
+  /** A short description, if there is one: `2,455 more calls of get`. */
   what: z.string().optional(),
 });
 export type Omitted = z.infer<typeof omittedSchema>;
@@ -79,15 +82,17 @@ export type Omitted = z.infer<typeof omittedSchema>;
 export const traceSchema = z.object({
   /** How many lanes. */
   nodes: z.number().int().positive(),
-  /** What the nodes call one another, by index; absent where each one's id is its index. */
+  /** The nodes' ids, by index. Absent if each id equals its index. */
   ids: z.array(z.number().int()).optional(),
-  /** What the lanes are called, by index, where they are no nodes: `Request A`, `Store`. */
+  /** Names of lanes that are not nodes, by index: `Request A`, `Store`. */
   lanes: z.array(z.string()).optional(),
-  /** In the order in which they took place. A counterexample’s leaves out timers that ran out and changed nothing. */
+  /** In order. A counterexample leaves out timers that fired and changed nothing. */
   events: z.array(traceEventSchema),
   /** Partitions, link by link. */
   cuts: z.array(cutSchema).optional(),
-  /** Where events are missing that were too many to keep, in order. Absent where none are, and in older verdicts. */
+  /**
+   * The places, in order, at which there were too many events to keep. Absent if there are none, and in older verdicts.
+   */
   omitted: z.array(omittedSchema).optional(),
 });
 export type Trace = z.infer<typeof traceSchema>;

@@ -1,24 +1,26 @@
 /**
- * Whose turn it is to be judged. Everybody has one job in hand before anybody has two, and of those with as many, the one goes first whose
- * last job was begun longest ago. So nobody waits behind a second job of somebody else, however many that one has sent.
+ * Decides whose job is judged next. Everyone gets one job running before anyone gets two. Among equals, the account
+ * whose last job started longest ago goes first. So nobody waits behind another person's second job, however many that
+ * person sent.
  *
- * Site and workers read the order by the same query, from the queue itself: it holds for any number of workers, and after any of them died.
+ * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
+ * even after one dies.
  */
 import { judgingQueue } from './queue.ts';
 
-/** Processor time that judging may take for one person in a minute. Beyond it their work waits until nobody else does; none is refused. */
+/** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
 export const budgetMs = 20_000;
 
 /** One unfinished job, as `lineSql` returns it. */
 export interface InLine {
   id: string;
-  /** The account whose work it is. */
+  /** The job's owner. */
   account: string;
   inHand: boolean;
   /** 1 for the first unfinished job of its account, 2 for the second, and so on. */
   turn: number;
   overBudget: boolean;
-  /** Jobs that are in hand or come before it. */
+  /** How many jobs are running or come before it. */
   ahead: number;
 }
 

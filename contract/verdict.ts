@@ -1,10 +1,13 @@
-/** The outcome of judging one submission: the one value that leaves the judge. Fixed: pages, exports and other tools build on it. */
+/**
+ * The result of judging one submission, and the only value that leaves the judge. Its shape is fixed, because pages,
+ * exports and other tools rely on it.
+ */
 import { z } from 'zod';
 import { traceSchema } from './trace.ts';
 
 /**
- * One decision of a schedule, as data: what the judge made happen, in order. A counterexample's list replays it, whatever the kata;
- * `kind` is the kata's word for the decision (`local`, `send`, `deliver`, `crash` …), the rest are its plain arguments.
+ * One decision of a schedule, as data. In any kata, a counterexample's list of them replays it. `kind` is the kata's
+ * word for the decision (`local`, `send`, `deliver`, `crash` …), and the other fields are its arguments.
  */
 export const scheduleEntrySchema = z
   .object({ kind: z.string() })
@@ -13,15 +16,21 @@ export type ScheduleEntry = z.infer<typeof scheduleEntrySchema>;
 
 export const counterexampleSchema = z.object({
   seed: z.number().int().nonnegative(),
-  /** As shrunk, enough to replay. */
+  /** The shrunk schedule. With the seed, it is enough for `grade --replay`. */
   schedule: z.array(scheduleEntrySchema),
   /** Index into `trace.events`. */
   violatedAt: z.number().int().nonnegative(),
-  /** Indices into `trace.events`: those that the message cites, in the order of its sentence; the latest one is `violatedAt`. */
+  /**
+   * Indices into `trace.events`: those that the message cites, in the order of its sentence; the latest one is
+   * `violatedAt`.
+   */
   causes: z.array(z.number().int().nonnegative()),
-  /** For each cause, where in the message its words end: an index into the text. Absent in older verdicts, and where no sentence cites. */
+  /**
+   * For each cause, the index in the message at which its words end. Absent in older verdicts, and if the message cites
+   * nothing.
+   */
   cited: z.array(z.number().int().nonnegative()).optional().catch(undefined),
-  /** Events of the execution as found, before shrinking. */
+  /** How many events the execution had before shrinking. */
   shrunkFrom: z.number().int().nonnegative(),
   trace: traceSchema,
 });
@@ -33,16 +42,19 @@ export const violationSchema = z.object({
   bonus: z.boolean(),
   /** One or two sentences: what happened to whom, when, and which rule that breaks. */
   message: z.string(),
-  /** The line of the learner's source, from 1, that broke the rule. Absent if that is not certain, and in older verdicts. */
+  /**
+   * The line of the learner's source, from 1, that broke the rule. Absent if that is not certain, and in older
+   * verdicts.
+   */
   line: z.number().int().positive().optional(),
   counterexample: counterexampleSchema,
 });
 export type Violation = z.infer<typeof violationSchema>;
 
-/** What may explain a verdict and broke no rule by itself, such as a global that the program reached for in vain. */
+/** A hint that may explain a verdict but broke no rule, such as a missing global that the program tried to use. */
 export const remarkSchema = z.object({
   message: z.string(),
-  /** Of the learner's source, from 1. */
+  /** In the learner's source, from 1. */
   line: z.number().int().positive().optional(),
 });
 export type Remark = z.infer<typeof remarkSchema>;
@@ -50,17 +62,20 @@ export type Remark = z.infer<typeof remarkSchema>;
 /** `held`: a schedule put the rule to the test, and none broke it. `not-reached`: no schedule put it to the test. */
 export const ruleOutcomes = ['broken', 'not-reached', 'held'] as const;
 
-/** What became of one rule. It carries its title, so that a verdict stays readable after the suite has changed. */
+/** One rule's outcome. It carries its title, so that a verdict stays readable after the suite changes. */
 export const ruleResultSchema = z.object({
   id: z.string(),
-  /** Code stands in backticks. */
+  /** Code is in backticks. */
   title: z.string(),
   bonus: z.boolean(),
   outcome: z.enum(ruleOutcomes),
 });
 export type RuleResult = z.infer<typeof ruleResultSchema>;
 
-/** Every rule of the suite, worst first. Absent in older verdicts, and if the judge was stopped before it could conclude. */
+/**
+ * Every rule of the suite, worst first. Absent in older verdicts, and if the judge was stopped before it could
+ * conclude.
+ */
 const rules = z.array(ruleResultSchema).optional();
 
 const provenance = {
@@ -73,33 +88,35 @@ const provenance = {
   /** Events simulated, over all schedules. */
   events: z.number().int().nonnegative(),
   elapsedMs: z.number().nonnegative(),
-  /** Hash of every event of every schedule, as 16 hex digits; empty where nothing ran. */
+  /** A hash of every event of every schedule, as 16 hex digits. Empty if nothing ran. */
   traceHash: z.string(),
-  /** How often what was reached, by learner-facing words: `{ 'Messages delivered': 9214 }`. */
+  /** How often each situation occurred, keyed by words for the learner: `{ 'Messages delivered': 9214 }`. */
   coverage: z.record(z.string(), z.number()),
-  /** How many invariants the suite checks, bonuses apart. */
+  /** How many rules the suite checks, not counting bonuses. */
   invariants: z.number().int().nonnegative(),
 };
 
 export const rejectionReasons = ['syntax', 'import', 'missing-export', 'too-large'] as const;
 export const resources = ['time', 'memory', 'output'] as const;
 
-/** Kinds shared by a verdict and by the report of a run: what ends an execution before it says anything about the rules. */
+/**
+ * Verdicts and run reports share the following kinds, which end an execution before it says anything about the rules.
+ */
 export const crashedSchema = z.object({
   kind: z.literal('crashed'),
   error: z.string(),
-  /** Of the learner's source, from 1. */
+  /** In the learner's source, from 1. */
   line: z.number().int().positive().optional(),
 });
 export const exhaustedSchema = z.object({
   kind: z.literal('exhausted'),
   resource: z.enum(resources),
-  /** Milliseconds of processor time, MiB, or KiB of output: what an execution leaves to show. Verdicts of earlier versions count the console, too. */
+  /** Milliseconds of CPU time, MiB of memory, or KiB of traces. In older verdicts the KiB include console output. */
   limit: z.number(),
-  /** What did not come to its end, where that could be told. */
+  /** The function that never returned, if the judge could tell. */
   endless: z
     .object({
-      /** The function's; empty where it has none. */
+      /** Empty for an anonymous function. */
       name: z.string(),
       /** Where it begins in the learner's source, from 1. */
       line: z.number().int().positive(),
@@ -131,7 +148,7 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     ...provenance,
     kind: z.literal('failed'),
     violations: z.array(violationSchema).min(1),
-    /** Absent where there are none, and in older verdicts. */
+    /** Absent if there are none, and in older verdicts. */
     remarks: z.array(remarkSchema).optional(),
     rules,
   }),

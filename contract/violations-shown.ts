@@ -1,2 +1,2 @@
-/** A verdict names so many broken rules at most, the worst first and bonuses last: of the others it says nothing. */
+/** A verdict shows at most this many violations, worst first and bonuses last. */
 export const violationsShown = 5;

@@ -12,7 +12,7 @@ import { expect, test } from './harness/test.ts';
 
 const source = Buffer.from('export class Process {}');
 
-/** Something of the owner's for every address, by what its brackets stand for. Of two that fit, the first counts. */
+/** Creates an example of the owner's for every bracketed parameter. If two match an address, the first wins. */
 async function someWork(database: PrismaClient, owner: TestAccount, cohort: string): Promise<[string, string][]> {
   const accountId = owner.id;
   const { id: attempt } = await someAttempt(database, accountId);
@@ -64,10 +64,10 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
   ];
 }
 
-/** What is saved where a route takes a draft. */
+/** The body for routes that take a draft. */
 const save = JSON.stringify({ tab: randomUUID(), base: 1, language: 'typescript', source: '', prose: {} });
 
-/** Asks as somebody with this cookie, and reads the whole of a page. A stream is answered once it begins, and then left. */
+/** Requests a page with this cookie and reads it all. For a stream, it stops once the response begins. */
 async function ask(site: string, method: string, path: string, cookie: string): Promise<[Answer | number, string]> {
   const sent = method === 'PUT' ? { body: save, headers: { 'content-type': 'application/json' } } : {};
   const headers = { ...sent.headers, cookie, origin: site };
@@ -88,7 +88,7 @@ function answerOf({ status, headers }: Response): Answer | number {
 const ownerName = 'Olive Owner';
 const clocks = 'Lamport and vector clocks';
 
-/** What the title of a page with a parameter names, by how its address starts. Of two that fit, the first counts. */
+/** What a parameterised page's title must name, by the start of its address. If two match, the first wins. */
 const subjects: [string, string][] = [
   ['/attempts/', `Attempt 1 · ${clocks}`],
   ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
@@ -110,7 +110,7 @@ const subjects: [string, string][] = [
   ['/submissions/', clocks],
 ];
 
-/** `pages`: the HTML that somebody got, by address. */
+/** `pages`: the HTML that one role got, by address. */
 function expectTellingTitles(pages: ReadonlyMap<string, string>): void {
   const titles = [...pages].map(([address, html]) => {
     const title = /<title>([^<]*) · Quorum Dojo<\/title>/.exec(html)?.[1];

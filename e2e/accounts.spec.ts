@@ -3,7 +3,10 @@ import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
-test('whoever is signed out comes back, after signing in, to the page they asked for', async ({ page, account }) => {
+test('a visitor who is signed out comes back, after signing in, to the page they asked for', async ({
+  page,
+  account,
+}) => {
   await page.goto('/katas/logical-clocks');
   await expect(page).toHaveURL('/sign-in?to=%2Fkatas%2Flogical-clocks');
   await page.getByLabel('Email').fill(account.email);
@@ -65,7 +68,7 @@ test('a wrong password says how many tries are left, and after the last the righ
   await expect(page).toHaveURL('/sign-in');
 });
 
-test('whoever starts an attempt, or submits, on the last day of their session stays signed in, and goes on typing', async ({
+test('a learner who starts an attempt, or submits, on the last day of their session stays signed in, and goes on typing', async ({
   signedIn,
   context,
   installation,

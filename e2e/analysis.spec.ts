@@ -18,7 +18,7 @@ const incident = 'github-2018-10-21';
 const desk = `/katas/outage-postmortem/${incident}`;
 
 const start = (page: Page) => startAnalysis(page, incident);
-/** An analysis in order. */
+/** Writes a complete analysis. */
 const writeAll = (page: Page) => writeAnalysis(page, goodGithubAnalysis);
 
 const openAttempt = (page: Page): Promise<string> =>

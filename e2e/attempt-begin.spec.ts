@@ -8,7 +8,10 @@ import { Workbench } from './harness/workbench.ts';
 
 const kata = (file: string) => readFileSync(join(import.meta.dirname, '../content/katas/logical-clocks', file), 'utf8');
 const signatures = kata('memory.ts');
-/** Stretches of the prompt, contract and hints of kata 1 that stand on one line without any markup, and not in the signatures. */
+/**
+ * Passages of the first kata's prompt, contract and hints that are on one line, have no markup and are not in the
+ * signatures.
+ */
 const promptSentences = ['prompt.md', 'hints.md', 'api.d.ts'].flatMap((file) =>
   kata(file)
     .split(/[\n`*"'’<>&{}[\]]/)
@@ -46,7 +49,7 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
   await typed('// one');
   await signedIn.keyboard.press('Shift+Insert');
   await typed('// two');
-  // Monaco's menu lets a click pass that comes while it opens.
+  // Monaco's menu ignores a click while it is opening.
   await expect(async () => {
     await workbench.text.click({ button: 'right' });
     await signedIn.getByRole('menuitem', { name: 'Paste' }).click();

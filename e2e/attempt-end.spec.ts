@@ -135,7 +135,7 @@ test('time runs out without a connection: the page stays, and what was written o
   await workbench.open('/katas/logical-clocks', 'timed');
   await workbench.typeLine('// in time');
   await workbench.expectSaved('saved');
-  // What is told still comes through, and whatever is asked for does not.
+  // Open streams still deliver, but new requests fail.
   await context.setOffline(true);
   await workbench.typeLine('// too late');
   await workbench.expectSaved('offline');

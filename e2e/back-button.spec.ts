@@ -7,16 +7,16 @@ import { expect, test } from './harness/test.ts';
 import { passMinutes } from './harness/time.ts';
 import { Workbench } from './harness/workbench.ts';
 
-/** No news of attempts: what a page opens with is not put right afterwards. */
+/** Blocks attempt news, so that nothing corrects the draft that a page opens with. */
 const silenceNews = (page: Page) => page.route('**/api/attempts/*/events', (route) => route.abort());
 
-/** The server does not answer what the newest draft is, until the returned function is called, and still takes new ones. */
+/** Holds back requests for the newest draft until the returned function is called. Saves still go through. */
 async function withholdDrafts(page: Page): Promise<() => Promise<void>> {
   let answer = () => {};
   const answered = new Promise<void>((resolve) => (answer = resolve));
   await page.route('**/api/drafts/**', async (route) => {
     if (route.request().method() === 'GET') await answered;
-    // The editor may wait no more for this one.
+    // The editor may have stopped waiting for this request.
     await route.continue().catch(() => undefined);
   });
   return async () => {
@@ -25,7 +25,7 @@ async function withholdDrafts(page: Page): Promise<() => Promise<void>> {
   };
 }
 
-/** In the page: until the event stream of an attempt has told of its second revision. */
+/** Runs in the page, and waits until the attempt's event stream reports its second revision. */
 const untilTold = (attempt: string) =>
   new Promise<void>((resolve) => {
     const stream = new EventSource(`/api/attempts/${attempt}/events`);
@@ -36,7 +36,7 @@ const untilTold = (attempt: string) =>
     });
   });
 
-/** By a link and back, within one document: Next shows the page as it was made the first time. */
+/** Leaves by a link within one document, so that on Back Next shows the page as it was first rendered. */
 async function leave(page: Page): Promise<void> {
   await page.getByRole('banner').getByRole('link').first().click();
   await page.waitForURL((at) => at.pathname === '/');
@@ -58,7 +58,7 @@ test('Back shows the work that was saved last, in every language, and the langua
   await workbench.expectSaved('saved');
   await workbench.choose('typescript');
   await leaveAndReturn(page);
-  // The first text that it shows: nothing older can be written in for a moment.
+  // This must be the first text shown, so that nobody can type into an older one even briefly.
   await expect(workbench.text).toHaveText(/\S/);
   expect(await workbench.text.innerText()).toMatch(/mine.in.TypeScript/);
   await workbench.choose('javascript');

@@ -5,7 +5,7 @@ import { mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
-// The one whom `signedIn` is runs the installation and instructs; `other` learns.
+// `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 

@@ -10,7 +10,7 @@ import { expect, test } from './harness/test.ts';
 const cohortName = 'From nothing to complete';
 const reason = 'Answer 3 says what clocks did not do. Say what order did.';
 
-// The one whom `signedIn` is runs the installation and instructs; `other` learns.
+// `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });
 
 test.afterEach(async ({ database }) => {

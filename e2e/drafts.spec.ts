@@ -39,7 +39,7 @@ test('a draft is there again after a crash: from the server in another browser, 
   await again.expectSaved('saved');
 });
 
-/** All that IndexedDB has, which is what a killed browser leaves for sure: localStorage reaches the disk as rarely as once a minute. */
+/** Reads IndexedDB, which reliably survives a killed browser. localStorage may reach the disk only once a minute. */
 const onDisk = (page: Page): Promise<string> =>
   page.evaluate(
     () =>
@@ -157,7 +157,7 @@ test('signed out elsewhere, a page says in whole sentences why nothing is saved,
   await expect(page.locator('.offline-bar')).toHaveCount(0);
 });
 
-test('whoever has used up the quota of a day is told so, keeps all in the browser, and goes on the day after', async ({
+test('a learner who has used up the quota of a day is told so, keeps all in the browser, and goes on the day after', async ({
   workbench,
   database,
   account,

@@ -9,7 +9,7 @@ test('where TypeScript’s worker could not be loaded, it starts once there is a
 }) => {
   const workbench = new Workbench(page);
   let refused = 0;
-  // The first script of every worker; page.route alone does not see what workers ask for.
+  // Intercepts every worker's first script. page.route alone does not see workers' requests.
   await context.route('**/turbopack-worker-*', (route) => {
     refused += 1;
     return route.abort('internetdisconnected');

@@ -156,11 +156,11 @@ test('all of the workbench is within reach of the keyboard, and Tab leaves the e
   await expect(input).toBeFocused();
   await page.keyboard.press('Control+M');
   await expect(toggle).toHaveAttribute('aria-pressed', 'false');
-  // Its draft is not on its way any more when the account is removed.
+  // Lets the save finish before the account is removed.
   await workbench.expectSaved('saved');
 });
 
-test('on a phone, whoever submits or runs by the keyboard is where the answer comes', async ({ workbench }) => {
+test('on a phone, a learner who submits or runs by the keyboard is where the answer comes', async ({ workbench }) => {
   const { page } = workbench;
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [keys, tab] of [

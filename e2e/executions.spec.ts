@@ -8,7 +8,10 @@ import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
-/** `store` keeps a submission with a verdict and returns its execution's address; `address` is that of one in kata 1. */
+/**
+ * `store` saves a submission with a verdict and returns its execution's URL. `address` is such a URL for the first
+ * kata.
+ */
 const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promise<string>; address: string }>({
   store: ({ database, account }, provide) =>
     provide(async (verdict, rule) => {
@@ -78,7 +81,7 @@ execution('an instructor fills the screen with it, without a keyboard', async ({
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeHidden();
   await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
   await page.getByRole('button', { name: 'Back one step' }).click();
-  // Ticks 1 and 2 are no causes, so the step passes over them.
+  // Ticks 1 and 2 are not causes, so the step skips them.
   await expect(page.getByText('tick 0', { exact: true })).toBeVisible();
   await page.getByRole('slider').press('PageDown');
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);

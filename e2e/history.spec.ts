@@ -90,7 +90,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
 
   await test.step('a draft opens its source, as a page of its own', async () => {
     await page.goBack();
-    // Not that of the comparison, which may still be there.
+    // Avoids matching the comparison, which may still be showing.
     await page
       .getByRole('list', { name: 'Timeline' })
       .getByRole('link', { name: /^Draft / })

@@ -18,7 +18,7 @@ const hostile =
   '<img src=x onerror="document.title=1"><script>document.title=1</script> \u202Eevil\u202C [x](javascript:alert(1))';
 
 const start = (page: Page) => startAnalysis(page, incident);
-/** An analysis in order. */
+/** Writes a complete analysis. */
 const writeAll = (page: Page) => writeAnalysis(page, goodGithubAnalysis);
 
 test('an explanation of two sentences is refused, and one of one sentence is taken', async ({ signedIn: page }) => {
@@ -58,7 +58,7 @@ test('what fell short is handed in again, and what is refused stays in the field
   await expect(page.locator('[data-check=size]')).toContainText('the limit is 10,000');
   await second.press('End');
   await page.keyboard.type('xx');
-  // With kerning, a word of that length took most of a minute: more than a test waits.
+  // With kerning, a word this long took most of a minute, which is longer than a test waits.
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}`);
   await takeScreenshots(page, 'writing-again', expectAccessible);
   await page.keyboard.press('Control+Enter');

@@ -22,7 +22,7 @@ test('an operator, a monitor and Prometheus all learn that the queue is stuck', 
   mkdirSync(backups, { recursive: true });
   writeFileSync(join(backups, 'status.json'), JSON.stringify({ last: null, failure }));
   await database.account.update({ where: { id: other.id }, data: { passwordAskedAt: new Date() } });
-  // Its job is held back, so that no worker takes it, or sends it anew as a lost one.
+  // Holds its job back, so that no worker takes it or resends it as lost.
   await database.$executeRaw`
     with run as (
       insert into "Run" (id, "accountId", kata, language, source, "createdAt")

@@ -1,4 +1,7 @@
-/** The package, from an empty folder to its second release. The judge’s libraries come from the registry, as they do for an operator. */
+/**
+ * The package, from an empty folder to its second release. The judge’s libraries come from the registry, as they do for
+ * an operator.
+ */
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -116,7 +116,7 @@ test.describe('an operator', () => {
   });
 });
 
-test('whoever is no operator finds no publications, and no incident that there is not', async ({ signedIn: page }) => {
+test('only an operator finds publications, and only for known incidents', async ({ signedIn: page }) => {
   for (const path of [
     '/publications',
     '/katas/outage-postmortem/no-such',

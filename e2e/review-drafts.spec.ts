@@ -4,7 +4,7 @@ import { makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
-// The one whom `signedIn` is runs the installation and instructs; `other` learns.
+// `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 

@@ -8,7 +8,7 @@ const second =
   'A leader needs a majority, any two majorities share a node, and a node writes its one vote of a term to disk before it answers.';
 const hostile = 'Where is the vote kept? <img src=x onerror="document.title=1"> \u202Eevil\u202C';
 
-// The one whom `signedIn` is runs the installation and instructs; `other` learns.
+// `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 

@@ -5,7 +5,7 @@ import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
-// The one whom `signedIn` is instructs; `other` has an account and is in no cohort.
+// `signedIn` is the instructor. `other` has an account but no cohort.
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
@@ -59,7 +59,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await expect(importing).toHaveAttribute('aria-disabled', 'true');
 
   await mistyped.fill('ines@example.test');
-  // What was mended is not lost with the page.
+  // Corrections survive a reload.
   await page.reload();
   await expect(mistyped).toHaveValue('ines@example.test');
   expect(await database.invitation.count({ where: { cohortId: cohort } })).toBe(0);

@@ -34,13 +34,13 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
   database,
 }) => {
   const cohort = await makeCohort(database, account, other);
-  const sitting = { kata: 'logical-clocks', accountId: other.id };
+  const theirs = { kata: 'logical-clocks', accountId: other.id };
   const attempt = await database.attempt.create({
-    data: { ...sitting, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' },
+    data: { ...theirs, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' },
   });
   const code = { language: 'typescript', source: Buffer.from('const mine = 1;') };
   const verdict = { kind: 'failed', violations: [violation] };
-  await database.submission.create({ data: { ...sitting, ...code, attemptId: attempt.id, state: 'done', verdict } });
+  await database.submission.create({ data: { ...theirs, ...code, attemptId: attempt.id, state: 'done', verdict } });
 
   const rule = `/cohorts/${cohort}/rules/logical-clocks/own-entry-counts-events`;
   await page.goto(rule);

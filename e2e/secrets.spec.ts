@@ -14,7 +14,7 @@ test.use({ languageService: true });
 
 const secret = 'const onlyTheOwnerReadsThis = 1;';
 
-/** Something that somebody handed in and ran, as it stands in the records. */
+/** Stores a submission and a run. */
 async function handedIn(database: PrismaClient, { id }: TestAccount): Promise<{ submission: string; run: string }> {
   const attempt = await someAttempt(database, id);
   const row = { accountId: id, kata: 'logical-clocks', language: 'typescript', source: Buffer.from(secret) };
@@ -55,7 +55,11 @@ test(`somebody else's submission is as if it were not there, on its page and in 
   expect([run.status(), await run.text()]).toEqual([404, 'Not found.']);
 });
 
-test('whoever is signed out gets no event stream, no page and no judging', async ({ request, account, database }) => {
+test('a visitor who is signed out gets no event stream, no page and no judging', async ({
+  request,
+  account,
+  database,
+}) => {
   const { submission, run } = await handedIn(database, account);
   for (const path of [`/api/submissions/${submission}/events`, `/api/runs/${run}/events`])
     expect((await request.get(path)).status()).toBe(401);

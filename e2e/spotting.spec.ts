@@ -6,7 +6,7 @@ import { conceptIds } from '../content/concepts/concept-ids.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
-/** Presses Enter in the very moment in which the result is there. Resolves to whether it is right. */
+/** Presses Enter the moment the result appears. Returns whether the answer was right. */
 const enterOnceAnswered = (page: Page) =>
   page.evaluate(
     () =>
@@ -75,7 +75,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   });
 });
 
-test('after the day’s new stories there is an end, and whoever wants to goes on', async ({
+test('after the day’s new stories there is an end, and a learner may go on', async ({
   signedIn: page,
   account,
   database,
@@ -91,7 +91,7 @@ test('after the day’s new stories there is an end, and whoever wants to goes o
   await expect(page.getByText(`${introduction.length - newPerDay} new.`)).toBeVisible();
 });
 
-test('whoever opens the glossary in the middle of a story comes back to that story, as it was left', async ({
+test('a learner who opens the glossary in the middle of a story comes back to that story, as it was left', async ({
   signedIn: page,
   account,
   database,
@@ -126,7 +126,7 @@ test('whoever opens the glossary in the middle of a story comes back to that sto
     await expect(picked).toHaveValue(choice!);
   });
 
-  await test.step('so does whoever reloads', async () => {
+  await test.step('so does a learner who reloads', async () => {
     await page.reload();
     await expect(picked).toHaveValue(choice!);
     await expect(story).toHaveAttribute('data-vignette', id);

@@ -18,7 +18,7 @@ const passed = {
 } as Verdict;
 const failed = { ...common, kind: 'crashed', error: 'TypeError: x is undefined' } as Verdict;
 
-interface Sitting {
+interface AttemptPlan {
   number: number;
   mode: 'practice' | 'timed' | 'from_memory';
   daysAgo: number;
@@ -26,9 +26,13 @@ interface Sitting {
   verdict: Verdict;
 }
 
-/** An attempt that has ended, with its one submission, as they stand in the records. */
-async function sit(database: PrismaClient, { id: accountId }: TestAccount, sitting: Sitting): Promise<string> {
-  const { number, mode, daysAgo, minutes, verdict } = sitting;
+/** Stores an ended attempt with one submission. */
+async function storeAttempt(
+  database: PrismaClient,
+  { id: accountId }: TestAccount,
+  plan: AttemptPlan,
+): Promise<string> {
+  const { number, mode, daysAgo, minutes, verdict } = plan;
   const startedAt = new Date(Date.now() - daysAgo * dayMs);
   const at = new Date(startedAt.getTime() + minutes * minuteMs);
   const clock =
@@ -64,8 +68,8 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   });
 
   await test.step('practice and overtime are shown and not counted', async () => {
-    await sit(database, account, { number: 1, mode: 'practice', daysAgo: 9, minutes: 30, verdict: passed });
-    await sit(database, account, { number: 2, mode: 'timed', daysAgo: 8, minutes: 21, verdict: passed });
+    await storeAttempt(database, account, { number: 1, mode: 'practice', daysAgo: 9, minutes: 30, verdict: passed });
+    await storeAttempt(database, account, { number: 2, mode: 'timed', daysAgo: 8, minutes: 21, verdict: passed });
     await page.reload();
     await expect(first).toContainText('Not met');
     await expect(first.getByRole('row', { name: /Attempt 1/ })).toContainText('practice, not counted');
@@ -73,15 +77,15 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   });
 
   await test.step('one timed pass is half of it', async () => {
-    await sit(database, account, { number: 3, mode: 'timed', daysAgo: 7, minutes: 15.8, verdict: passed });
-    await sit(database, account, { number: 4, mode: 'timed', daysAgo: 6, minutes: 19.2, verdict: failed });
+    await storeAttempt(database, account, { number: 3, mode: 'timed', daysAgo: 7, minutes: 15.8, verdict: passed });
+    await storeAttempt(database, account, { number: 4, mode: 'timed', daysAgo: 6, minutes: 19.2, verdict: failed });
     await page.reload();
     await expect(first).toContainText('1 of 2');
     await expect(first).toContainText('Pass it once more, from memory.');
   });
 
   await test.step('one from memory meets it, and both link to their attempts', async () => {
-    const attempt = await sit(database, account, {
+    const attempt = await storeAttempt(database, account, {
       number: 5,
       mode: 'from_memory',
       daysAgo: 5,
@@ -116,7 +120,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
 });
 
 test('a kata that is due says so, and is repeated from memory', async ({ signedIn: page, account, database }) => {
-  await sit(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passed });
+  await storeAttempt(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passed });
   await page.goto('/');
   const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
   await expect(row).toContainText(/Due \d+ days ago/);

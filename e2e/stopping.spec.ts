@@ -1,4 +1,4 @@
-/** A service manager knows one process, `npm`: told to stop or killed, it takes the whole installation with it. */
+/** A service manager knows only the `npm` process. Stopping or killing it must take down the whole installation. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,11 +9,11 @@ import { expect, test } from './harness/test.ts';
 const started = 'Ctrl-C stops everything.';
 const sandboxed = expect.arrayContaining([expect.stringContaining('grader/sandbox/child.ts')]);
 
-/** Nothing here measures the machine: a stopping site gives open requests a moment, a worker what it has in hand. */
+/** This asserts no speed: a stopping site waits for open requests, and a worker for its current jobs. */
 const expectNothingLeft = (command: NpmCommand) =>
   expect.poll(() => command.processes(), { timeout: 60_000 }).toEqual([]);
 
-/** PostgreSQL's own note of how it ended: the field `state` of its control file; 1 is "shut down", after a last checkpoint. */
+/** Reads the `state` field of PostgreSQL's control file. 1 means "shut down", after a final checkpoint. */
 const endOfPostgres = (dataDir: string) => readFileSync(join(dataDir, 'postgres/global/pg_control')).readUInt32LE(16);
 
 for (const [signal, how] of [

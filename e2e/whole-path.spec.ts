@@ -7,7 +7,7 @@ const sentence = 'correct horse battery staple';
 
 test.use({ languageService: true });
 
-test('whoever starts an installation makes the first account, solves kata 1, breaks it, and finds both verdicts again', async ({
+test('an operator who starts an installation makes the first account, solves kata 1, breaks it, and finds both verdicts again', async ({
   browser,
   newInstallation: { url, setUpLink },
 }) => {

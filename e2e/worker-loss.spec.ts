@@ -1,7 +1,10 @@
 import { correct, inLocalEvent } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
 
-/** Right, and slow enough to be interrupted: about one second of its five, so that a machine half as fast judges it, too. */
+/**
+ * Correct, and slow enough to interrupt. It uses about one of its five seconds, so a machine half as fast still passes
+ * it.
+ */
 const slow = inLocalEvent('for (let i = 0; i < 10_000; i++) this.vector[0]! * i;').source;
 
 test('the worker dies in the middle of judging, and the verdict arrives all the same on the page that waits for it', async ({

@@ -1,11 +1,11 @@
 /**
- * `npm run bench:load`: a class at work. Says how long its learners wait, and whether anything that the site acknowledged was lost or
- * judged twice. To reach: 1 s for 95 % of pages and saves, with 200 learners on two cores.
+ * `npm run bench:load`: a class at work. Reports how long learners wait, and whether anything that the site
+ * acknowledged was lost or judged twice. The target is 1 s for 95 % of pages and saves, with 200 learners on two cores.
  *
  *     npm run --silent bench:load -- [--learners 200] [--seconds 180] [--seed 1] [--json]
  *
- * It measures an installation of its own, which is gone afterwards. Exits 1 if the records are not in order; being slow is no failure,
- * because a machine that is busy with something else measures that.
+ * It uses a temporary installation. It exits 1 if the records are wrong. Slowness is not a failure, because it may come
+ * from other load on the machine.
  */
 import { readOptions } from './bench-load/options.ts';
 import { exitWith, runCommand } from '../contract/command/failure.ts';

@@ -1,11 +1,10 @@
 /**
- * `npm run bench:pages`: how long an instructor waits for each page of a large cohort, and how many queries it takes. These must not grow
- * with the number of learners, so they are counted in a small cohort, too.
+ * `npm run bench:pages`: how long an instructor waits for each page of a large cohort, and how many queries it takes.
+ * Queries must not grow with the number of learners, so it counts them in a small cohort too.
  *
  *     npm run --silent bench:pages -- [--json]
  *
- * It measures an installation of its own, which is gone afterwards. Not part of the tests: a machine that is busy with something else
- * measures that.
+ * It uses a temporary installation. It is not a test, because other load on the machine changes the result.
  */
 import { parseArgs } from 'node:util';
 import { runCommand } from '../contract/command/failure.ts';

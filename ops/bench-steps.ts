@@ -1,11 +1,11 @@
 /**
- * `npm run bench:steps`: how long a counterexample takes to open, and what Chromium's main thread works for a step while → is held: with
- * 20 events, with 5,000 and with 50,000, none of which folds.
+ * `npm run bench:steps`: how long a counterexample takes to open, and how much Chromium's main thread works per step
+ * while → is held. It tries 20, 5,000 and 50,000 events, none of which fold.
  *
  *     npm run --silent bench:steps -- [--json]
  *
- * It measures an installation of its own, which is gone afterwards. Not part of the tests: on a busy machine, pages
- * open late, and frames are missed; the work for a step changes little.
+ * It uses a temporary installation. It is not a test: on a busy machine pages open late and frames are missed, although
+ * the work per step changes little.
  */
 import { parseArgs } from 'node:util';
 import type { StepFigures } from './bench-steps/measure-steps.ts';

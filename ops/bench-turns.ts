@@ -1,11 +1,11 @@
 /**
- * `npm run bench:turns`: how long a learner waits for a verdict while another floods the judge with endless loops, beside the same on an
- * idle judge. To reach: 3 s.
+ * `npm run bench:turns`: how long a learner waits for a verdict while another floods the judge with endless loops,
+ * compared with an idle judge. The target is 3 s.
  *
  *     npm run --silent bench:turns -- [--json]
  *
- * It measures an installation of its own, without a site, which is gone afterwards. Not part of the tests: a machine that is busy with
- * something else measures that.
+ * It uses a temporary installation without a site. It is not a test, because other load on the machine changes the
+ * result.
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ interface Queue {
 }
 
 let sources = 0;
-/** Somebody new hands in each of these; resolves to the ids. No two sources are the same. */
+/** Submits each of these as a new account, and returns the ids. Every source is unique. */
 async function submit({ database, boss }: Queue, texts: readonly string[]): Promise<string[]> {
   const account = { id: randomUUID(), email: `${randomUUID()}@example.test`, name: 'Somebody', passwordHash: '' };
   const { id: accountId } = await database.account.create({ data: account });
@@ -57,7 +57,7 @@ async function submit({ database, boss }: Queue, texts: readonly string[]): Prom
 const isDone = async ({ database }: Queue, id: string): Promise<boolean> =>
   (await database.submission.findUniqueOrThrow({ where: { id }, select: { state: true } })).state === 'done';
 
-/** Milliseconds from handing in to the verdict. */
+/** Milliseconds from submission to verdict. */
 async function measureVerdict(queue: Queue): Promise<number> {
   const startedAt = performance.now();
   const [id] = await submit(queue, [solution]);
@@ -68,7 +68,7 @@ async function measureVerdict(queue: Queue): Promise<number> {
 async function measureFlooded(queue: Queue): Promise<number> {
   const flood = await submit(queue, Array<string>(loops).fill(`${solution}\nwhile (true);`));
   const ms = await measureVerdict(queue);
-  // What is in hand ends by itself.
+  // Running jobs end by themselves.
   const ofFlood = { id: { in: flood } };
   await queue.database.submission.updateMany({ where: { ...ofFlood, state: 'queued' }, data: { state: 'done' } });
   await queue.boss.deleteQueuedJobs(judgingQueue);

@@ -1,13 +1,17 @@
 /**
- * `npm run bench`: the figures that the judge is held to, beside what there is to reach, measured on this machine, now.
+ * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
  *
- * `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about a quarter of an hour.
- * `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known. `--shortest` measures nothing: it
- * searches for shorter ones, for some twenty minutes, and keeps them in bench/shortest-known.json.
- * `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes hours. Not part of the tests:
- * a machine that is busy with something else measures that.
+ * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
+ *   a quarter of an hour.
+ * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
+ * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
+ *   bench/shortest-known.json.
+ * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
+ *   hours.
+ *
+ * It is not a test, because other load on the machine changes the result.
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';

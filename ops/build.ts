@@ -1,4 +1,6 @@
-/** Makes everything that a first start would, and starts nothing: for an image that is built once and run many times. */
+/**
+ * Makes everything that a first start would, and starts nothing: for an image that is built once and run many times.
+ */
 import { runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 

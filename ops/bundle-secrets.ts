@@ -1,20 +1,20 @@
 /**
- * Looks for the judge's secrets in what browsers are given. A bundler renames, but keeps what stands in quotation marks: so the
- * long strings of suites, solutions, mutants and keys are the canaries, less those that a kata's public half says itself.
+ * Searches the browser bundles for the judge's secrets. A bundler renames identifiers but keeps strings. So the
+ * canaries are the long strings of suites, solutions, mutants and keys, minus those that also appear in public code.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Leak {
-  /** Of the bundle, below `distDir`. */
+  /** The bundle's path below `distDir`. */
   file: string;
   canary: string;
 }
 
-/** Suites, solutions and mutants; and the keys of what people judge. */
+/** Suites, solutions, mutants, and the keys for work that people review. */
 const secretPath =
   /^content\/(katas\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|solutions|[^/]+-key)|spotting\/.*)\.(ts|js|json)$/;
-/** A sentence that also stands here is no secret. */
+/** A sentence that also appears here is no secret. */
 const publicPath = /^(app|contract|records|content(?!\/(examples|generated|testing)\/))\//;
 const leastLength = 24;
 
@@ -24,7 +24,10 @@ export function longStrings(source: string): string[] {
   return parts.map((part) => part.replace(/^['"`}]|['"]$/g, '').trim()).filter((part) => part.length >= leastLength);
 }
 
-/** The canaries of the repository at `root`; throws if there are suspiciously few, as then the search would prove nothing. */
+/**
+ * The canaries of the repository at `root`. Throws if there are suspiciously few, because the search would then prove
+ * nothing.
+ */
 export function canaries(root: string): string[] {
   const files = ['app', 'content', 'contract', 'records'].flatMap((folder) => filesBelow(root, folder));
   const told = files

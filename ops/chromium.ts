@@ -1,10 +1,13 @@
-/** The browser for the browser tests: one that the machine has, or Debian's, installed where we may. Playwright's own would be a download. */
+/**
+ * Finds a browser for the tests: the machine's own, or Debian's if we may install it. Playwright's own would be a
+ * download.
+ */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { OperatorError } from '../contract/command/failure.ts';
 
-/** First the one without windows: it takes an eighth less processor time for the same pages. */
+/** The headless shell comes first, because it takes an eighth less CPU time for the same pages. */
 const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const applications = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
@@ -30,7 +33,7 @@ export function findChromium(env: Record<string, string | undefined> = process.e
   return [...names.flatMap((name) => folders.map((folder) => join(folder, name))), ...applications].find(runs);
 }
 
-/** Finds Chromium, or installs Debian's; throws an OperatorError that says what to install where neither works. */
+/** Finds Chromium or installs Debian's. If neither works, throws an OperatorError that says what to install. */
 export function requireChromium(log: (line: string) => void): string {
   const found = findChromium();
   if (found) return found;

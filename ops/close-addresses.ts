@@ -1,4 +1,6 @@
-/** Which addresses somebody may have meant who typed one that nobody has: those that hold it, or differ by a few letters. Nearest first, three at most. */
+/**
+ * Suggests up to three addresses for an unknown one, nearest first: those that contain it or differ by a few letters.
+ */
 export function closeAddresses(typed: string, addresses: readonly string[]): string[] {
   return addresses
     .map((address) => ({ address, edits: address.includes(typed) ? 0 : editsBetween(typed, address) }))

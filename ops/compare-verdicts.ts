@@ -1,6 +1,6 @@
 /**
- * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if a verdict differs
- * in more than its wording.
+ * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if
+ * a verdict differs in more than its wording.
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';

@@ -5,7 +5,10 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { OperatorError } from '../contract/command/failure.ts';
 
-/** Makes the data directory where missing, readable by its owner alone. Throws an OperatorError where we may not write in it. */
+/**
+ * Creates the data directory if it is missing, readable only by its owner. Throws an OperatorError if it is not
+ * writable.
+ */
 export function openDataDirectory(path: string): void {
   try {
     mkdirSync(path, { recursive: true, mode: 0o700 });
@@ -18,7 +21,7 @@ export function openDataDirectory(path: string): void {
   }
 }
 
-/** A secret of 64 hexadecimal digits kept in a file of this name, mode 0600: made on first use, the same ever after. */
+/** Returns the secret of 64 hex digits in the named file. Creates it, with mode 0600, on first use. */
 export function keepSecret(dataDir: string, name: string): string {
   const file = join(dataDir, name);
   try {
@@ -31,7 +34,7 @@ export function keepSecret(dataDir: string, name: string): string {
   return secret;
 }
 
-/** A note to the next start, such as a port. `undefined` where there is none. */
+/** Reads a note from the previous start, such as a port. Undefined if there is none. */
 export function readNote(dataDir: string, name: string): string | undefined {
   try {
     return readFileSync(join(dataDir, name), 'utf8').trim();

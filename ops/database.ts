@@ -10,9 +10,9 @@ export interface OpenDatabase {
   builtIn: boolean;
   /** Signs sessions. Empty for a worker that runs by itself. */
   authSecret: string;
-  /** What the operator may be told of it. */
+  /** A description that is safe to show the operator. */
   description: string;
-  /** Resolves with one line if the database ends and cannot be started again; never where it is not ours. */
+  /** Resolves with one line if the database stops and cannot be restarted. Never resolves for an external database. */
   ended: Promise<string>;
   close(): Promise<void>;
 }

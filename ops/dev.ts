@@ -1,10 +1,10 @@
 /**
- * The platform with the site compiled as one edits it. Several may run at once in one checkout, each with its own
- * DATA_DIR, PORT and NEXT_DIST_DIR:
+ * Runs the platform with hot reloading for the site. Several can run in one checkout, each with its own DATA_DIR, PORT
+ * and NEXT_DIST_DIR:
  *
  *     PORT=4000 DATA_DIR=.data-mine NEXT_DIST_DIR=.next-mine npm run dev
  *
- * Restarts neither the worker nor itself: for those, stop and start.
+ * After a change to the worker or to this command, stop it and start it again.
  */
 import { runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';

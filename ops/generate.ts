@@ -1,4 +1,7 @@
-/** Generates the Prisma client and the words of the rules if their sources changed: type checks, lint and tests need them. */
+/**
+ * Generates the Prisma client, the rule texts and the kata lists if their sources changed. Type checks, lint and tests
+ * need them.
+ */
 import { runCommand } from '../contract/command/failure.ts';
 import { ensureGenerated } from './products.ts';
 

@@ -33,7 +33,7 @@ async function file(name: string, text: string): Promise<string> {
   return path;
 }
 
-/** Each starts processes of its own, some of them two at once: time for a machine that is busy. */
+/** Each test starts its own processes, and some start two at once. */
 describe('the grade command', () => {
   test('passes a correct solution and prints what was done', async () => {
     const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
@@ -155,7 +155,7 @@ describe('the grade command', () => {
       Buffer.from('// '),
       Buffer.from([0xff]),
     ]);
-    // What is invalid takes three bytes where it is replaced.
+    // The invalid byte becomes a three-byte replacement character.
     const full = Buffer.concat([odd, Buffer.alloc(65_536 - odd.length - 2, 'x')]);
     const path = join(folder, 'odd.js');
     await writeFile(path, full);

@@ -1,4 +1,7 @@
-/** Stores the text of a publisher's page, so that quotations can be checked against it. import-text/arguments.ts has the usage. */
+/**
+ * Stores the text of a publisher's page, so that quotations can be checked against it. import-text/arguments.ts has the
+ * usage.
+ */
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { exitWith, runCommand } from '../contract/command/failure.ts';
 import { parseArguments, usage } from './import-text/arguments.ts';

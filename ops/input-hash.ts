@@ -2,12 +2,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What is never an input, wherever it lies: products, data, and what no product is made of. */
+/** Never inputs, wherever they are: products, data, and files that no product depends on. */
 const ignored = /^(node_modules|generated|\..*|.*\.(test|spec)\.tsx?|tsconfig\.tsbuildinfo|next-env\.d\.ts)$/;
 
 /**
- * A hash over the names and contents of everything below the given files and folders (relative to `root`), the same on every
- * machine: it changes when a file is added, renamed, changed or removed. Missing ones count as empty. About 20 ms for this repository.
+ * A hash over the names and contents of everything below the given files and folders (relative to `root`), the same on
+ * every machine: it changes when a file is added, renamed, changed or removed. Missing ones count as empty. About 20 ms
+ * for this repository.
  */
 export function hashInputs(root: string, inputs: readonly string[]): string {
   const hash = createHash('sha256');

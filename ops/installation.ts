@@ -1,4 +1,7 @@
-/** What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up and down in order. */
+/**
+ * What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up
+ * and down in order.
+ */
 import { createLog } from '../contract/log/log.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { tryPort } from '../prisma/free-port.ts';
@@ -21,15 +24,15 @@ export interface Installation {
 
 export interface InstallationOptions {
   settings: Settings;
-  /** `production` serves what was built before; `development` compiles as it goes. */
+  /** `production` serves an existing build. `development` compiles on demand. */
   mode: 'production' | 'development';
   parts: readonly ('web' | 'worker')[];
   log(line: string): void;
-  /** Each time a process of this installation has started. */
+  /** Called each time that one of this installation's processes starts. */
   onProcess?(part: 'web' | 'worker', pid: number): void;
 }
 
-/** Brings an installation up; resolves once the site answers. Throws, with everything stopped again, where it cannot. */
+/** Starts an installation, and resolves once the site answers. If that fails, it stops everything and throws. */
 export async function startInstallation({
   settings,
   mode,
@@ -37,7 +40,7 @@ export async function startInstallation({
   log,
   onProcess,
 }: InstallationOptions): Promise<Installation> {
-  // What happens later goes to the log proper; `log` is for the person who watches the start.
+  // Later events go to the real log. `log` is for the person watching the start.
   const later = createLog('start', { level: settings.logLevel });
   const note = (line: string, level: 'info' | 'warn' | 'error' = 'error'): void => later[level](line);
   const database = await openDatabase(settings, note);
@@ -57,7 +60,7 @@ export async function startInstallation({
       builtInDatabase: database.builtIn,
     });
     const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1', NODE_ENV: mode, ...ours };
-    // The worker signs nothing, so it is told neither the secret nor the key derived from it.
+    // The worker signs nothing, so it gets neither the secret nor the key derived from it.
     const secrets = {
       AUTH_SECRET: undefined,
       METRICS_TOKEN: undefined,
@@ -75,7 +78,8 @@ export async function startInstallation({
       }));
     if (parts.includes('worker')) begin('worker', 'The worker', 'worker/main.ts', workerEnv);
     if (parts.includes('web')) await begin('web', 'The site', 'ops/web.ts', env).ready;
-    // For commands that print links to the site (operator.ts). With a database of the operator's there may be no data directory.
+    // For commands that print links to the site (operator.ts). With an external database there may be no data
+    // directory.
     if (parts.includes('web') && database.builtIn) writeNote(settings.dataDir, 'site-address', settings.publicUrl);
     if (parts.includes('web')) backups = startDailyBackups({ settings, databaseUrl: database.url, log: note });
     const { url: databaseUrl, authSecret, ended: failed } = database;
@@ -86,7 +90,7 @@ export async function startInstallation({
   }
 }
 
-/** What would make a start fail in the end, found before anything takes time: throws an OperatorError. */
+/** Checks early for problems that would fail the start later, and throws an OperatorError. */
 export async function requireReachable(settings: Settings, parts: InstallationOptions['parts']): Promise<void> {
   const noJudge = parts.includes('worker') ? whyNoJudge() : undefined;
   if (noJudge !== undefined) throw new OperatorError(noJudge);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { keepPostgres } from './keep-postgres.ts';
 
-/** Servers of which each start in turn succeeds or fails, as told. */
+/** Fake servers whose starts succeed or fail in the given order. */
 function servers(...starts: boolean[]) {
   const made: { die(): void; stopped: boolean }[] = [];
   const make = (): Parameters<typeof keepPostgres>[0] => {

@@ -69,7 +69,8 @@ describe('the lock of a data directory', () => {
   it('is won by one of many that find a void lock at the same moment', () => {
     writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: 1 << 30, began: '' }));
     const race = Array.from({ length: 6 }, () => 'node "$@" & ').join('');
-    // Whoever has it keeps it until all have tried: else the last to come would find a void lock and rightly take it.
+    // The winner holds the lock until all have tried. Otherwise the last contender would find a stale lock and rightly
+    // take it.
     const contender = `import { readdirSync, writeFileSync } from 'node:fs';
 import { lockDataDirectory } from ${JSON.stringify(join(import.meta.dirname, 'lock.ts'))};
 const folder = process.argv[1];

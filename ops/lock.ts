@@ -8,11 +8,15 @@ import { OperatorError } from '../contract/command/failure.ts';
 const holderSchema = z.object({ pid: z.int().positive(), began: z.string() });
 
 /**
- * Takes the data directory for this process, so that no two starts ever share it, and returns what gives it back.
+ * Locks the data directory for this process, so that two starts never share it. Returns a function that unlocks it, or
+ * throws an OperatorError that names the holder.
  *
- * The lock is a file that names its process and when that process began. A killed process leaves its file behind; its lock
- * is void because no process of that number and beginning is alive. Every step is atomic in the file system (link, remove),
- * so that two starts at the same moment cannot both win. Throws an OperatorError that names the holder.
+ * The lock is a file with the holder's pid and start time. A killed process leaves its file behind, but the lock is
+ * stale because no such process exists. Every step is atomic (link, remove), so two simultaneous starts cannot both
+ * win.
+ *
+ * proper-lockfile judges staleness by the file's age instead. A start after a kill would have to wait, and a suspended
+ * holder would lose its lock.
  */
 export function lockDataDirectory(dataDir: string, platform: string = process.platform): () => void {
   const file = join(dataDir, 'lock');
@@ -34,7 +38,7 @@ export function lockDataDirectory(dataDir: string, platform: string = process.pl
   return () => rmSync(file, { force: true });
 }
 
-/** Removes the lock if its holder is gone; throws if it is not. */
+/** Removes the lock if its holder is gone, and throws otherwise. */
 function removeVoidLock(dataDir: string, file: string, mine: string, platform: string): void {
   const seen = readIfThere(file);
   if (seen === undefined) return;
@@ -43,14 +47,15 @@ function removeVoidLock(dataDir: string, file: string, mine: string, platform: s
     throw new OperatorError(
       `${dataDir} is in use by another Quorum Dojo (process ${pid}), or was copied from it while it ran; stop it first, or set DATA_DIR.`,
     );
-  // Of many that saw the same void lock one removes it: whoever links this name first. Until then nobody can put another in its place.
+  // Of all processes that saw the same stale lock, only the first to link this name removes it. Until then nobody can
+  // replace it.
   const removing = `${file}.void.${createHash('sha256').update(seen).digest('hex').slice(0, 12)}`;
   try {
     linkSync(mine, removing);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     const other = readIfThere(removing);
-    // Killed in the middle of it.
+    // That process was killed while removing it.
     if (other !== undefined && livingHolder(other, platform) === undefined) rmSync(removing, { force: true });
     return;
   }
@@ -64,7 +69,7 @@ function removeVoidLock(dataDir: string, file: string, mine: string, platform: s
 function livingHolder(content: string, platform: string): number | undefined {
   const holder = readHolder(content);
   if (holder === undefined || !isAlive(holder.pid)) return undefined;
-  // Without /proc, older versions noted no beginning.
+  // On systems without /proc, older versions recorded no start time.
   if (holder.began === '') return (identifyProcess(holder.pid)?.name ?? 'node') === 'node' ? holder.pid : undefined;
   const began = processBegan(holder.pid, platform);
   // A process that we cannot inspect may be the holder.
@@ -83,14 +88,15 @@ function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
-    // EPERM: alive, and another user's.
+    // EPERM means that it is alive and belongs to another user.
     return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }
 
 /**
- * A text that differs between two processes of the same number; `''` if the system does not tell. On Linux it is the boot id and the start
- * time in clock ticks (proc(5), field 22). The command may hold spaces and parentheses, so fields are counted from the last `)`.
+ * A string that distinguishes two processes with the same pid, or `''` if the system cannot tell. On Linux it is the
+ * boot id and the start time in clock ticks (proc(5), field 22). The command may contain spaces and parentheses, so
+ * fields are counted from the last `)`.
  */
 function processBegan(pid: number, platform: string): string {
   if (platform !== 'linux') return String(identifyProcess(pid)?.startedSeconds ?? '');

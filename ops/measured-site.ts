@@ -1,4 +1,4 @@
-/** A site of its own for a measurement, with an empty database: nobody else reaches it, and nothing of it is left afterwards. */
+/** A temporary site with an empty database, for a benchmark. Nobody else can reach it, and it leaves nothing behind. */
 import { encode } from 'next-auth/jwt';
 import { createPrisma } from '../prisma/client.ts';
 import { withScratchPostgres } from '../prisma/embedded/server.ts';
@@ -9,7 +9,10 @@ import { readSettings } from './settings.ts';
 import { siteFirst } from './site-first.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
-/** As long as a new session lasts. The site would renew a shorter one on every request, and render the page anew after each action. */
+/**
+ * A new session's lifetime. The site would renew a shorter one on every request, and re-render the page after each
+ * action.
+ */
 const maxAge = 30 * 24 * 3600;
 
 export interface MeasuredSite {

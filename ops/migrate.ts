@@ -1,9 +1,9 @@
 /**
  * The commands for migrations.
  *
- *     node ops/migrate.ts               applies what is missing to DATABASE_URL
- *     node ops/migrate.ts new NAME      writes a migration from what schema.prisma adds
- *     node ops/migrate.ts check         exits 1 where schema.prisma and the migrations disagree
+ *     node ops/migrate.ts               applies missing migrations to DATABASE_URL
+ *     node ops/migrate.ts new NAME      writes a migration from the changes in schema.prisma
+ *     node ops/migrate.ts check         exits 1 if schema.prisma and the migrations disagree
  */
 import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { applyMigrations, pendingSql } from '../prisma/migrate.ts';

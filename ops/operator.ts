@@ -1,10 +1,10 @@
 /**
- * What an operator does with accounts at the terminal, where nobody has to be signed in.
+ * Account commands for the operator's terminal, which need no sign-in.
  *
- *     npm run operator -- reset-password EMAIL      prints a link by which they set a new password
+ *     npm run operator -- reset-password EMAIL      prints a link to set a new password
  *     npm run operator -- make-operator EMAIL       lets them run the installation
  *     npm run operator -- restore EMAIL             brings a removed account back
- *     npm run operator -- list                      everybody with an account
+ *     npm run operator -- list                      lists all accounts
  */
 import { plainEmail } from '../records/account/email-address.ts';
 import { makeOperator } from '../records/account/operators.ts';
@@ -23,7 +23,7 @@ import { stopSignal } from './stop-signal.ts';
 
 type Deed = (database: PrismaClient, account: Account, site: string) => Promise<string>;
 
-/** Each answers with what it prints. What is so already is no failure. */
+/** Each returns the text to print. Asking for a state that already holds is not an error. */
 const deeds: Record<string, Deed> = {
   async 'reset-password'(database, { id, name, email }, site) {
     const made = await makePasswordLink(database, id, null);
@@ -84,7 +84,7 @@ async function selectAccount(database: PrismaClient, typed: string): Promise<Acc
   throw new OperatorError(`no account found for ${email}; ${advice}`);
 }
 
-/** As the environment says, or else as the last start was told: whoever is locked out need not remember its settings. */
+/** From the environment, or else from the last start, so that a locked-out operator need not remember its settings. */
 function siteAddress({ publicUrl, dataDir }: Settings): string {
   const isSaid = Boolean(process.env.PUBLIC_URL || process.env.PORT);
   return isSaid ? publicUrl : (readNote(dataDir, 'site-address') ?? publicUrl);

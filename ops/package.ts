@@ -1,4 +1,7 @@
-/** `npm run package [-- FOLDER]`: what `npm pack` makes, with the built site in it, so that a first start need not build. */
+/**
+ * `npm run package [-- FOLDER]`: what `npm pack` makes, with the built site in it, so that a first start need not
+ * build.
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** What is made from the sources before anything runs: the Prisma client, the words of the rules and the site. Each is made anew when its inputs changed. */
+/** Build products: the Prisma client, the rule texts and the site. Each is rebuilt when its inputs change. */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -25,7 +25,8 @@ export const prismaClient: Product = {
   inputs: ['prisma/schema.prisma', 'prisma.config.ts', 'node_modules/prisma/package.json'],
   module: 'node_modules/prisma/build/index.js',
   arguments: ['generate', '--no-hints'],
-  // `generate` needs no schema engine, and yet looks for one on a host that an installation may not reach, unless told where one is.
+  // `generate` needs no schema engine, but unless it is given a path it downloads one from a host that may be
+  // unreachable.
   env: { PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, CHECKPOINT_DISABLE: '1', PRISMA_HIDE_UPDATE_MESSAGE: '1' },
 };
 
@@ -40,9 +41,10 @@ export const ruleWords: Product = {
 };
 
 /**
- * Next derives the id of a server action from this salt, the file and the function's name. With one salt for all, every build of the same
- * sources has the same ids, and a form from one machine can be submitted to another. The salt is no secret: a running site encrypts with
- * its installation's own key (ops/settings.ts), and a build encrypts nothing. Next requires 32 bytes in base64.
+ * Next derives the id of a server action from this salt, the file and the function's name. With one salt for all, every
+ * build of the same sources has the same ids, and a form from one machine can be submitted to another. The salt is no
+ * secret: a running site encrypts with its installation's own key (ops/settings.ts), and a build encrypts nothing. Next
+ * requires 32 bytes in base64.
  */
 export const actionSalt = Buffer.from('the same for all, and no secret.').toString('base64');
 
@@ -73,14 +75,14 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
   },
 });
 
-/** Makes what the rest of the repository imports or reads as if it were source. */
+/** Generates the files that the rest of the repository imports or reads like source. */
 export async function ensureGenerated(log: (line: string) => void, signal?: AbortSignal): Promise<void> {
   for (const product of [prismaClient, ruleWords]) await ensure(product, log, signal);
 }
 
 /**
- * Makes the product if its inputs changed since it was last complete. Quiet but for the time it takes; where it fails, throws an
- * OperatorError with the tool's own output. `signal` ends it early.
+ * Builds the product if its inputs have changed since the last complete build. Logs only the time. On failure, throws
+ * an OperatorError with the tool's output. `signal` aborts it.
  */
 export async function ensure(product: Product, log: (line: string) => void, signal?: AbortSignal): Promise<void> {
   const stamp = join(root, product.stamp);

@@ -1,12 +1,12 @@
-/** What a long step says of itself while it runs: a line every ten seconds on standard error, where ops/test-step.ts passes it on. */
+/** Progress of a long step: a line every ten seconds on standard error, which ops/test-step.ts passes on. */
 
 const pauseMs = 10_000;
 const mark = '  … ';
 
-/** Whether a line is meant to be seen at once, though the rest is kept for the case of a failure. */
+/** Whether to show a line at once. Other output is shown only after a failure. */
 export const isProgress = (line: string): boolean => line.startsWith(mark);
 
-/** Says every ten seconds what `line` answers with, until the returned function is called. */
+/** Prints the result of `line` every ten seconds, until the returned function is called. */
 export function tellProgress(line: () => string, say: (line: string) => void): () => void {
   const timer = setInterval(() => say(`${mark}${line()}`), pauseMs);
   return () => clearInterval(timer);

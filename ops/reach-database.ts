@@ -15,9 +15,9 @@ import type { Settings } from './settings.ts';
 type Work<T> = (databaseUrl: string) => Promise<T>;
 
 /**
- * Calls `work` with the address of the database that the settings name, or of the built-in one: the one that a running installation
- * has started, or else one that is made if missing, migrated, and runs for as long as `work` takes. Throws an OperatorError where
- * none can be reached.
+ * Calls `work` with the URL of the configured database or the built-in one. If the built-in one is not running, it is
+ * created if missing, migrated, and run for as long as `work` takes. Throws an OperatorError if no database is
+ * reachable.
  */
 export const withDatabase = <T>(settings: Settings, work: Work<T>): Promise<T> =>
   reach(settings, async (url, startedByUs) => {
@@ -63,7 +63,7 @@ async function reach<T>(settings: Settings, work: (url: string, startedByUs: boo
   }
 }
 
-/** `undefined` where nothing answers as ours at the place where it was last. */
+/** Undefined if our server does not answer on its last known port. */
 async function runningBuiltIn({ dataDir }: Settings): Promise<string | undefined> {
   const [port, password] = [readNote(dataDir, 'postgres-port'), readNote(dataDir, 'postgres-password')];
   if (port === undefined || password === undefined) return undefined;

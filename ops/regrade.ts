@@ -1,11 +1,12 @@
 /**
- * Judges again what an older suite failed, and adds the passes at the time when the work was handed in. It takes no pass away.
+ * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. It never removes a
+ * pass.
  *
  *     npm run regrade                            shows who would gain a pass, and why; changes nobody's record
  *     npm run regrade -- --apply                 shows the same, then adds the passes
  *     npm run regrade -- --kata raft-election --since 2026-11-01 --json
  *
- * It may run beside the site. After Ctrl-C the next run goes on where this one stopped.
+ * It may run beside the site. After Ctrl-C, the next run continues where this one stopped.
  */
 import { constants, setPriority } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -50,7 +51,7 @@ async function main(): Promise<void> {
 }
 
 async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags, signal: AbortSignal): Promise<void> {
-  // The judge's processes inherit it: whatever else this machine has to do goes first.
+  // The judge's processes inherit this priority, so all other work on the machine goes first.
   setPriority(constants.priority.PRIORITY_LOW);
   const [{ createJudge }, { readSeedKey }, { findGains }, { addPass }, { passesOf, reportText }] = await Promise.all([
     import('../grader/judge.ts'),
@@ -63,7 +64,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   const report = await findGains({ ...scope, database, judge, signal, log }).finally(() => judge.close());
   if (!json) console.log(reportText(report));
   let added = 0;
-  // What was stopped has not shown everything yet.
+  // An interrupted run has not shown everything yet.
   if (apply && !signal.aborted) for (const { id } of report.gains) if (await addPass(database, id)) added += 1;
   if (json) console.log(JSON.stringify({ ...report, added }, null, 2));
   else if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
@@ -96,7 +97,7 @@ function readFlags(): Flags {
 const isDay = (text: string, day: Date): boolean =>
   !Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === text;
 
-/** A site that runs has migrated its database to its own version, which may be an older one. */
+/** A running site has migrated the database only to its own version, which may be older. */
 async function requireTable(database: PrismaClient): Promise<void> {
   const [row] = await database.$queryRaw<{ there: boolean }[]>`select to_regclass('"Regrade"') is not null as there`;
   if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');

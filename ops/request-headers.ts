@@ -1,15 +1,16 @@
-/** What is done to every request before the site sees it. */
+/** Header changes that the server makes before the site sees a request. */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Settings } from './settings.ts';
 
 /**
- * Rewrites the forwarding headers, so that the site believes nothing that a client claims:
+ * Rewrites the forwarding headers, so that the site trusts nothing that a client claims:
  *
- * - X-Forwarded-For is the client's address alone. Without a trusted proxy that is the socket's; behind one it is the last entry, the only
- *   one that the proxy itself wrote.
- * - X-Forwarded-Host is the host in Origin if one of the site's own pages sent the request. Next accepts a form only if the two match, and
- *   a proxy may ask for another host than the browser did, as nginx does by default.
- * - X-Forwarded-Proto is removed. Next uses it to fetch the page that follows a form from this very process, which speaks no https.
+ * - X-Forwarded-For becomes the client's address alone. Without a trusted proxy, that is the socket's. Behind one, it
+ *   is the last entry, the only one that the proxy itself wrote.
+ * - X-Forwarded-Host becomes the host in Origin if one of the site's own pages sent the request. Next accepts a form
+ *   only if the two match, and a proxy may request another host than the browser did, as nginx does by default.
+ * - X-Forwarded-Proto is removed. Next uses it to fetch the page that follows a form from this very process, which
+ *   speaks no HTTPS.
  */
 export function normaliseForwarding(
   { headers, socket }: IncomingMessage,
@@ -28,8 +29,8 @@ export function normaliseForwarding(
 }
 
 /**
- * The host of the page that sent a request, if the page is the site's own. PUBLIC_URL tells, or the browser does in Sec-Fetch-Site, which it
- * leaves out on plain HTTP except for localhost. No page can forge that header or Origin.
+ * The host of the page that sent a request, if that page is the site's own. We know from PUBLIC_URL or from
+ * Sec-Fetch-Site, which browsers omit on plain HTTP except for localhost. No page can forge that header or Origin.
  */
 function ownPageHost({ origin, 'sec-fetch-site': site }: IncomingHttpHeaders, publicUrl: string): string | undefined {
   const isOwn = site === 'same-origin' || origin === new URL(publicUrl).origin;
@@ -42,8 +43,8 @@ export function keepEventStreamPlain(request: IncomingMessage): void {
 }
 
 /**
- * Nothing from elsewhere, no inline script but Next's own, which carry the nonce; Monaco places inline styles and starts its
- * workers from blobs. Development also needs `eval`, for React's stacks.
+ * Allows nothing from other origins, and no inline script except Next's, which carry the nonce. Monaco needs inline
+ * styles and blob workers. Development also needs `eval`, for React's stacks.
  */
 export function contentSecurityPolicy(nonce: string, development: boolean): string {
   return [
@@ -60,7 +61,7 @@ export function contentSecurityPolicy(nonce: string, development: boolean): stri
   ].join('; ');
 }
 
-/** Whether a request's path is the encoding of some text. */
+/** Whether a request's path can be percent-decoded. */
 export function isWellFormed(url: string | undefined): boolean {
   try {
     return decodeURI(url ?? '/') !== '';

@@ -1,9 +1,9 @@
 /**
- * Fills an installation with a believable term to look at: two cohorts, an instructor to sign in as, and learners who are none.
+ * Fills an installation with a believable term: two cohorts, an instructor to sign in as, and made-up learners.
  *
  *     npm run seed:demo                                             40 learners
- *     npm run seed:demo -- --learners 600 --submissions 40000       to measure with
- *     npm run seed:demo -- --remove                                 takes all of it away again, and nothing else
+ *     npm run seed:demo -- --learners 600 --submissions 40000       for benchmarks
+ *     npm run seed:demo -- --remove                                 removes all of it, and nothing else
  */
 import { parseArgs } from 'node:util';
 import { commandLine } from '../contract/command/command-line.ts';

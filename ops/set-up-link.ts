@@ -4,9 +4,9 @@ import { createPrisma } from '../prisma/client.ts';
 const minutesValid = 30;
 
 /**
- * The one-time link with which the first account is made, so that no stranger can be first; `undefined` once there is an
- * account besides those of the demo. The database keeps only the token's SHA-256. Links printed earlier and not yet expired stay valid
- * until one is used.
+ * Creates the one-time link for the first account, so that no stranger can be first. Returns undefined once a real
+ * account exists. The database keeps only the token's SHA-256. Earlier links stay valid until they expire or one is
+ * used.
  */
 export async function createSetUpLink(databaseUrl: string, publicUrl: string, now: Date): Promise<string | undefined> {
   const prisma = createPrisma(databaseUrl);

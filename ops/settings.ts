@@ -16,7 +16,7 @@ export interface Settings {
   /** Absolute. */
   dataDir: string;
   signUp: 'open' | 'closed';
-  /** Whether a reverse proxy in front of the site writes X-Forwarded-For and its kin. */
+  /** Whether a reverse proxy in front of the site writes X-Forwarded-For and related headers. */
   trustProxy: boolean;
   /** Signs sessions. `undefined`: generated once and kept in `dataDir`. */
   authSecret: string | undefined;
@@ -69,8 +69,8 @@ export const environment = z.object({
 });
 
 /**
- * Reads the settings. An empty variable counts as unset, as in a `.env` file with the value left out.
- * A machine that runs only a worker signs nothing, and is better off without the secret. Throws an OperatorError that names the first variable that does not hold.
+ * Reads the settings. An empty variable counts as unset, as in a `.env` file with the value left out. A worker-only
+ * machine signs nothing, so it needs no secret. Throws an OperatorError that names the first invalid variable.
  */
 export function readSettings(env: Record<string, string | undefined> = process.env, { signs = true } = {}): Settings {
   const given = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== ''));
@@ -100,20 +100,23 @@ export function readSettings(env: Record<string, string | undefined> = process.e
   };
 }
 
-/** An https address needs a proxy in front of the site. Unless that is trusted, all people come from its address and share every limit by address. */
+/**
+ * An HTTPS address needs a proxy in front of the site. Unless that is trusted, everyone appears to come from its
+ * address and shares the per-address limits.
+ */
 export const proxyWarning = ({ publicUrl, trustProxy }: Pick<Settings, 'publicUrl' | 'trustProxy'>): string | null =>
   publicUrl.startsWith('https:') && !trustProxy
     ? 'PUBLIC_URL is https, but TRUST_PROXY is 0, so all visitors appear to share one IP address. Someone guessing passwords can block others\nfrom signing in on a new browser, and one visitor can use up the sign-up limit. Set TRUST_PROXY=1 if your proxy sets X-Forwarded-For.'
     : null;
 
 /**
- * The key with which Next encrypts what a server action captures from its page: 32 bytes in base64. Derived from AUTH_SECRET, it is the same
- * on all machines of an installation, wherever their site was built (ops/products.ts).
+ * The key with which Next encrypts what a server action captures from its page: 32 bytes in base64. Derived from
+ * AUTH_SECRET, it is the same on all machines of an installation, wherever their site was built (ops/products.ts).
  */
 const actionKey = (authSecret: string): string =>
   createHmac('sha256', authSecret).update('server actions').digest('base64');
 
-/** What the site and the worker are started with: the settings spelt out, so that neither has a default of its own. */
+/** The environment of the site and the worker. It spells out every setting, so that neither needs defaults. */
 export function processEnvironment(
   settings: Settings,
   resolved: { databaseUrl: string; authSecret: string; builtInDatabase: boolean },

@@ -1,5 +1,6 @@
 /**
- * What `npm start` runs once everything is installed (ops/bootstrap.cjs): the whole platform on one machine, or one part of it.
+ * What `npm start` runs once everything is installed (ops/bootstrap.cjs): the whole platform on one machine, or one
+ * part of it.
  *
  *     node ops/start.ts            the site, one worker, and without DATABASE_URL the built-in PostgreSQL
  *     node ops/start.ts web        the site alone, with DATABASE_URL

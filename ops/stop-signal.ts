@@ -1,6 +1,6 @@
 /**
- * Aborted once this process is told to stop: by Ctrl-C, by SIGTERM, by its terminal closing, or by whoever started it
- * vanishing. From then on further Ctrl-C are ignored while things are put away, which takes seconds.
+ * Aborts when this process is told to stop: by Ctrl-C, SIGTERM, a closing terminal or a vanished parent. Further
+ * Ctrl-Cs are then ignored during the few seconds of shutdown.
  */
 export function stopSignal(): AbortSignal {
   const controller = new AbortController();

@@ -1,34 +1,34 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 
-/** A process that is to be there: started again whenever it ends unasked. */
+/** A process that is restarted whenever it exits unexpectedly. */
 export interface Supervised {
-  /** Resolves when the process has first said that it is ready; rejects if it ends before. */
+  /** Resolves when the process first reports ready. Rejects if it exits before that. */
   ready: Promise<void>;
-  /** Asks the process to stop, insists after `patienceMs`, and resolves once it is gone. */
+  /** Asks the process to stop, kills it after `patienceMs`, and resolves once it is gone. */
   stop(): Promise<void>;
 }
 
 export interface SuperviseOptions {
   name: string;
-  /** Of a module of ours, from the root of the repository, and Node's own flags before it. */
+  /** Node's flags, then a module's path from the repository's root. */
   arguments: string[];
   env: NodeJS.ProcessEnv;
   log(line: string): void;
-  /** Each time the process has started. */
+  /** Called each time that the process starts. */
   onStart?: ((pid: number) => void) | undefined;
 }
 
 const patienceMs = 8000;
 const longLifeMs = 60_000;
 
-/** How long to wait before start number `attempt` (0 is the first again): 0.25 s, doubled each time, 30 s at most. */
+/** The delay before restart number `attempt`, from 0. It starts at 0.25 s and doubles up to 30 s. */
 export const backoffMs = (attempt: number): number => Math.min(250 * 2 ** attempt, 30_000);
 
 /**
- * Starts a process and keeps it started. It runs in a session of its own: the terminal's Ctrl-C reaches the start alone, which
- * then stops it in order. Should the start vanish, kill -9 included, the channel to it closes, and the process is to take that
- * ('disconnect') as the order to stop, so that nothing is left running.
+ * Starts a process and keeps it running. It gets its own session, so the terminal's Ctrl-C reaches only the supervisor,
+ * which then stops things in order. If the supervisor vanishes, even by kill -9, the IPC channel closes. The process
+ * must take that 'disconnect' as an order to stop.
  */
 export function supervise({ name, arguments: args, env, log, onStart }: SuperviseOptions): Supervised {
   let child: ChildProcess;

@@ -1,4 +1,4 @@
-/** What the reports of vitest and Playwright say, as far as `npm test` passes it on. */
+/** Reads the counts that `npm test` reports from vitest's and Playwright's JSON. */
 import { readFileSync } from 'node:fs';
 
 export interface Count {
@@ -18,13 +18,13 @@ interface BrowserSuite {
   specs?: { file: string; title: string; tests: { status: string; results: { error?: { message?: string } }[] }[] }[];
 }
 
-/** Of vitest's JSON report; nothing where the step ended before it wrote one. */
+/** Reads vitest's JSON report. Counts nothing if the step ended before writing one. */
 export function readUnitReport(file: string): Count {
   const { numPassedTests = 0, numFailedTests = 0 } = readJson<{ numPassedTests: number; numFailedTests: number }>(file);
   return { passed: numPassedTests, failed: numFailedTests };
 }
 
-/** Of Playwright's JSON report. A flaky test has passed. */
+/** Reads Playwright's JSON report. A flaky test counts as passed. */
 export function readBrowserReport(file: string): Count & { flaky: Flaky[] } {
   const { stats, suites = [] } = readJson<{
     stats: { expected: number; unexpected: number; flaky: number };
@@ -51,6 +51,6 @@ function readJson<T>(file: string): Partial<T> {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as T;
   } catch {
-    return {}; // The step's failure speaks.
+    return {}; // The step's own failure is reported instead.
   }
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { isProgress, tellProgress } from './progress.ts';
 
-/** A check that did not hold: one line, and what its tool printed. */
+/** A failed check: one line, and its tool's output. */
 export class StepFailure extends Error {
   override name = 'StepFailure';
   readonly output: string;
@@ -19,15 +19,15 @@ export interface Step {
   command: string;
   args: string[];
   env?: Record<string, string>;
-  /** It says itself how far it is (ops/progress.ts). */
+  /** The step reports its own progress (ops/progress.ts). */
   tellsProgress?: boolean;
   /** Ends it early. */
   signal?: AbortSignal;
 }
 
 /**
- * Runs a tool from the root of the repository. Shows its progress while it runs and how long it took; throws a StepFailure with all else
- * that it printed if it fails.
+ * Runs a tool from the repository's root, and shows its progress and duration. If it fails, throws a StepFailure with
+ * the rest of its output.
  */
 export async function runStep(step: Step, log: (line: string) => void): Promise<void> {
   const { name, command, args, env, tellsProgress = false, signal } = step;

@@ -1,9 +1,9 @@
 /**
- * What `npm test` runs once everything is installed: every check of the house. The checks run beside the build, then the unit tests and
- * the browser tests, each of which uses every core by itself. A step that fails ends no other that can do without it.
+ * `npm test` runs this once everything is installed. The static checks run beside the build. The unit tests and the
+ * browser tests follow, each using every core. A failed step stops only the steps that need it.
  *
- * What failed comes last, with its output, and then one line, `N passed, N failed`, counted over the unit and the browser tests; a failed
- * check counts as one failure. A browser test that passes at its second try has passed, and is named.
+ * Failures are printed last, with their output, followed by one line, `N passed, N failed`. It counts unit and browser
+ * tests, and each failed check as one failure. A browser test that passes on its retry counts as passed, and is named.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ const tool = (name: string, program: string, ...args: string[]) => ({
   args,
 });
 
-/** Does a part of the run and keeps its failure for the end. Resolves to whether it held. */
+/** Runs one part, and saves its failure for the end. Returns whether it passed. */
 async function holds(part: () => Promise<void>): Promise<boolean> {
   try {
     await part();
@@ -77,7 +77,7 @@ async function build(): Promise<void> {
   log('No judge secrets found in browser bundles.');
 }
 
-/** Adds what a report says; a step that failed before it could count a failure is one. */
+/** Adds a report's counts. A step that failed without counting a failure counts as one. */
 function add({ passed, failed }: Count, held: boolean): void {
   total.passed += passed;
   total.failed += held ? failed : Math.max(failed, 1);

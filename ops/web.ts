@@ -1,9 +1,9 @@
 /**
  * Runs the site in its own process. Its environment comes from `processEnvironment` (ops/settings.ts).
  *
- * This is a custom server because `next start` trusts a client's X-Forwarded-For: it fills in the header only when it is missing, and
- * application code cannot see the socket. A client could then claim any address and evade the per-address rate limits. This server
- * rewrites the forwarding headers before Next reads them (ops/request-headers.ts).
+ * This is a custom server because `next start` trusts a client's X-Forwarded-For: it fills in the header only when it
+ * is missing, and application code cannot see the socket. A client could then claim any address and evade the
+ * per-address rate limits. This server rewrites the forwarding headers before Next reads them (ops/request-headers.ts).
  */
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -20,12 +20,12 @@ import { isFromThisMachine } from './web/from-this-machine.ts';
 import { refusalOf } from './web/refusal.ts';
 import { requestContext, watchRequests } from './web/watch-requests.ts';
 
-/** How long open requests may still take once the site is told to stop; event streams do not end by themselves. */
+/** How long open requests may continue after a stop. Event streams never end by themselves. */
 const graceMs = 1500;
 
 /**
- * How long an idle connection stays open: longer than proxies keep theirs (nginx and AWS load balancers: 60 s). A form that a proxy sends
- * down a connection just being closed is lost, because proxies do not retry a POST.
+ * How long an idle connection stays open: longer than proxies keep theirs (nginx and AWS load balancers: 60 s). A form
+ * that a proxy sends down a connection just being closed is lost, because proxies do not retry a POST.
  */
 const keepAliveMs = 75_000;
 
@@ -46,7 +46,7 @@ async function main(): Promise<void> {
   const handle = site.getRequestHandler();
 
   const answer = (request: IncomingMessage, response: ServerResponse): void => {
-    // For this host alone: the operator's other hosts are not ours to bind.
+    // Only for this host, because we must not bind the operator's other hosts.
     if (settings.publicUrl.startsWith('https:')) response.setHeader('Strict-Transport-Security', 'max-age=31536000');
     request.headers[fromThisMachineHeader] = isFromThisMachine(request, settings) ? '1' : '0';
     normaliseForwarding(request, settings);

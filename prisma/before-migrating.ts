@@ -1,4 +1,7 @@
-/** What happens under the migration lock before anything changes: refuse what we cannot migrate, back up, and say what will be done. */
+/**
+ * What happens under the migration lock before anything changes: refuse what we cannot migrate, back up, and say what
+ * will be done.
+ */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type pg from 'pg';

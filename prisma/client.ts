@@ -2,7 +2,7 @@ import { PrismaPg } from '@prisma/adapter-pg';
 import { poolMs, poolOptions, type Program } from './connection.ts';
 import { PrismaClient } from './generated/client.ts';
 
-/** A client with a pool of its own, at most ten connections, opened on first use. End it with `$disconnect()`. */
+/** A client with its own pool of at most ten connections, opened on first use. End it with `$disconnect()`. */
 export const createPrisma = (databaseUrl: string, program: Program = 'command'): PrismaClient =>
   new PrismaClient({
     adapter: new PrismaPg({ ...poolOptions(databaseUrl, program), max: 10 }),

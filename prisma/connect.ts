@@ -1,8 +1,8 @@
-/** One connection for a command, as against the pools of the site and the workers. */
+/** A single connection for a command. The site and the workers use pools instead. */
 import pg from 'pg';
 import { OperatorError } from '../contract/command/failure.ts';
 
-/** Throws an OperatorError, which names neither user nor password, where the database cannot be reached. */
+/** If the database is unreachable, throws an OperatorError that names neither user nor password. */
 async function connect(databaseUrl: string): Promise<pg.Client> {
   const client = new pg.Client({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
   client.on('error', () => {}); // A lost connection also fails the query that it concerns.
@@ -16,7 +16,10 @@ async function connect(databaseUrl: string): Promise<pg.Client> {
   }
 }
 
-/** The connection ends with `work`, and with it its locks and any open transaction. `signal` cuts it at once, even while it waits. */
+/**
+ * The connection ends with `work`, and with it its locks and any open transaction. `signal` cuts it at once, even while
+ * it waits.
+ */
 export async function withConnection<T>(
   databaseUrl: string,
   work: (client: pg.Client) => Promise<T>,

@@ -1,11 +1,13 @@
 /**
- * Connections that give up on a silent database. After a failover, or behind a firewall that drops packets, the server neither answers
- * nor hangs up, and pg waits for ever by default.
+ * Connections that give up on a silent database. After a failover, or behind a firewall that drops packets, the server
+ * neither answers nor hangs up, and pg waits for ever by default.
  */
 import pg from 'pg';
 import { withPatience } from './patience.ts';
 
-/** Not counting this process's own work: a cold site under load can compute for longer than this between two packets. */
+/**
+ * Not counting this process's own work: a cold site under load can compute for longer than this between two packets.
+ */
 const connectMs = 10_000;
 /** How long a query may wait for a free connection in its pool. */
 export const poolMs = 30_000;
@@ -25,8 +27,9 @@ export const answerMs = {
 export type Program = keyof typeof answerMs;
 
 /**
- * Drops its socket when an answer is overdue. pg's own `query_timeout` only rejects the query and keeps the connection, which Prisma then
- * returns to the pool with its transaction still open: later writes would join that transaction and never be committed.
+ * Drops its socket when an answer is overdue. pg's own `query_timeout` only rejects the query and keeps the connection,
+ * which Prisma then returns to the pool with its transaction still open: later writes would join that transaction and
+ * never be committed.
  */
 export class Connection extends pg.Client {
   #overdue: NodeJS.Timeout | undefined;

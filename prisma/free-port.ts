@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 
-/** Whether something can be bound to this port now. `error.code` of a refusal otherwise, such as EADDRINUSE or EACCES. */
+/** Tries to bind this port. A failure gives its `error.code`, such as EADDRINUSE or EACCES. */
 export const tryPort = (port: number, host: string): Promise<{ port: number } | { code: string }> =>
   new Promise((resolve) => {
     const server = createServer();

@@ -20,7 +20,7 @@ withTestDatabase({
 const names = queues.map(({ name }) => name);
 const sql = async (text: string): Promise<{ id: string }[]> => (await boss.getDb().executeSql(text)).rows;
 
-/** Two jobs in every queue, one of them in a worker's hands, as they stand after weeks in which nothing ran. */
+/** Two jobs in every queue, one of them taken by a worker, as they would be after weeks of downtime. */
 async function leftForWeeks(): Promise<string[]> {
   const ids = await Promise.all([...names, ...names].map((name) => boss.send(name, {}, { id: randomUUID() })));
   for (const name of names) expect(await boss.fetch(name)).toHaveLength(1);
@@ -29,7 +29,10 @@ async function leftForWeeks(): Promise<string[]> {
   return ids.map(String).sort();
 }
 
-/** What the first worker to start has pg-boss do after five seconds: it gives back what dead workers had, then deletes what is too old. */
+/**
+ * The sweep that the first worker has pg-boss run after five seconds. It releases dead workers' jobs, then deletes jobs
+ * that are too old.
+ */
 async function sweep(): Promise<void> {
   await sql('update pgboss.queue set maintain_on = null, monitor_on = null, monitor_claim_on = null');
   await boss.supervise();

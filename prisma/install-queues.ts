@@ -2,8 +2,8 @@ import { PgBoss } from 'pg-boss';
 import { queues } from '../contract/queue.ts';
 
 /**
- * When a job is sent, pg-boss notes in it until when it may wait. Jobs that were sent under an older definition of their queue get
- * the time that the queue gives now; those in hand do, too, as they wait again if their worker died.
+ * pg-boss stores in each job how long it may wait. This gives jobs that were sent under an older queue definition the
+ * current limit. It includes running jobs, because they wait again if their worker dies.
  */
 const keepWaiting = `
   update pgboss.job set keep_until = job.start_after + queue.retention_seconds * interval '1s'
@@ -12,8 +12,8 @@ const keepWaiting = `
     and job.keep_until < job.start_after + queue.retention_seconds * interval '1s'`;
 
 /**
- * Installs or updates pg-boss' own schema and brings every queue, and what waits in it, to its definition. Sites and workers then open
- * it with `migrate: false`. A worker's first sweep, which deletes what has waited too long, comes after this.
+ * Installs or updates pg-boss's schema, and updates every queue and its waiting jobs to the current definition. Sites
+ * and workers then open it with `migrate: false`. This runs before a worker's first sweep, which deletes overdue jobs.
  */
 export async function installQueues(databaseUrl: string): Promise<void> {
   const boss = new PgBoss({
@@ -23,7 +23,7 @@ export async function installQueues(databaseUrl: string): Promise<void> {
     schedule: false,
     registerInstance: false,
   });
-  boss.on('error', () => {}); // What matters is thrown by the call it concerns.
+  boss.on('error', () => {}); // Errors that matter are thrown by the call that they concern.
   await boss.start();
   try {
     const existing = new Set((await boss.getQueues()).map((queue) => queue.name));

@@ -1,4 +1,6 @@
-/** Brings a database up to prisma/migrations, as `prisma migrate deploy` does and with the same `_prisma_migrations`. */
+/**
+ * Brings a database up to prisma/migrations, as `prisma migrate deploy` does and with the same `_prisma_migrations`.
+ */
 import { readFile } from 'node:fs/promises';
 import { beforeMigrating, type Precautions } from './before-migrating.ts';
 import { withConnection } from './connect.ts';
@@ -9,8 +11,9 @@ import { differenceSql, noFilter, withSchemaEngine } from './schema-engine.ts';
 import { migrationLock } from './schema-version.ts';
 
 /**
- * Backs up if there is anything to lose, applies the missing migrations, installs the queues, and returns the names of what was applied.
- * Safe to call from many machines at once. `precautions` is `null` only for a database that was made a moment ago.
+ * Backs up if there is anything to lose, applies the missing migrations, installs the queues, and returns the names of
+ * what was applied. Safe to call from many machines at once. `precautions` is `null` only for a database that was made
+ * a moment ago.
  */
 export const applyMigrations = (databaseUrl: string, precautions: Precautions | null): Promise<string[]> =>
   withConnection(databaseUrl, async (lock) => {
@@ -24,7 +27,10 @@ export const applyMigrations = (databaseUrl: string, precautions: Precautions | 
     return applied.appliedMigrationNames;
   });
 
-/** SQL that a schema, schema.prisma unless given, has and the migrations have not; `''` where they agree. Compared in a database made for the purpose. */
+/**
+ * The SQL that the migrations lack compared with a schema, by default schema.prisma. Empty if they agree. It uses a
+ * temporary database.
+ */
 export const pendingSql = (given?: string): Promise<string> =>
   withScratchPostgres(async (databaseUrl) => {
     const migrations = await readMigrations();
@@ -32,5 +38,5 @@ export const pendingSql = (given?: string): Promise<string> =>
     return withSchemaEngine(databaseUrl, (engine) => differenceSql(engine, migrations, schema));
   });
 
-/** Throws an OperatorError, which names neither user nor password, where the database cannot be reached. */
+/** If the database is unreachable, throws an OperatorError that names neither user nor password. */
 export const requireDatabase = (databaseUrl: string): Promise<void> => withConnection(databaseUrl, async () => {});

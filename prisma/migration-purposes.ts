@@ -1,4 +1,7 @@
-/** What an operator reads during an upgrade: one sentence per migration. They are here because a merged migration.sql never changes. */
+/**
+ * What an operator reads during an upgrade: one sentence per migration. They are here because a merged migration.sql
+ * never changes.
+ */
 export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261123062913_records': 'Creates the tables for accounts, submissions, runs and workers.',
   '20261123091829_sittings_and_prose':

@@ -1,4 +1,7 @@
-/** A deadline for somebody else's answer. It leaves out the time that this process spends computing, during which it cannot hear one. */
+/**
+ * A deadline for another process's answer. It excludes the time that this process spends computing, when it could not
+ * receive one.
+ */
 import { performance } from 'node:perf_hooks';
 
 /** Less computing than this does not extend the wait. */

@@ -50,8 +50,8 @@ const internalChar = 18;
 const internalCharArray = 1002;
 
 /**
- * The engine reads the catalogue, and the adapter, made for applications, has no name for the type "char" but for arrays of it.
- * So a "char" passes through the adapter in the array's name, and gets its own back in `queryRaw` below.
+ * The engine reads the catalogue, but the adapter is made for applications and knows only arrays of the type "char". So
+ * a "char" passes through the adapter under the array's type, and gets its own back in `queryRaw` below.
  */
 class CataloguePool extends pg.Pool {
   override async query(...given: never[]): Promise<never> {
@@ -77,7 +77,7 @@ async function connectToCatalogue(url: string): Promise<Awaited<ReturnType<Prism
 function adapterFactory(databaseUrl: string): PrismaPg & { close(): Promise<void> } {
   const pool = new pg.Pool({ connectionString: databaseUrl, max: 2 });
   const factory = Object.assign(new PrismaPg(pool), { close: () => pool.end() });
-  // The adapter's own way drops the shadow database while it is still connected to it, which PostgreSQL refuses.
+  // The adapter's default drops the shadow database while still connected to it, which PostgreSQL refuses.
   factory.connectToShadowDb = async () => {
     const name = `shadow_${crypto.randomUUID().replaceAll('-', '')}`;
     const owner = await factory.connect();
@@ -95,7 +95,7 @@ function adapterFactory(databaseUrl: string): PrismaPg & { close(): Promise<void
   return factory;
 }
 
-/** SQL that leads from what the migrations make to what `schema` says; `''` where they agree. Needs the right to create a database. */
+/** The SQL that leads from the migrations to `schema`. Empty if they agree. Needs the right to create a database. */
 export async function differenceSql(
   engine: SchemaEngine,
   migrationsList: MigrationList,

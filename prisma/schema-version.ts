@@ -4,7 +4,10 @@ import bossPackage from 'pg-boss/package.json' with { type: 'json' };
 import { OperatorError } from '../contract/command/failure.ts';
 import { migrationNames } from './migration-files.ts';
 
-/** Any constant. Whoever migrates or restores holds it alone; backups share it, so that none sees half a migration. */
+/**
+ * An arbitrary constant. A migration or restore holds it exclusively. Backups share it, so that none sees half a
+ * migration.
+ */
 export const migrationLock = 7_243_119;
 
 export interface SchemaVersion {

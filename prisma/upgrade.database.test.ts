@@ -57,7 +57,7 @@ test('three machines upgrade the released data at once: one backs up, explains a
   for (const name of (await migrationNames()).slice(released._prisma_migrations.rows))
     expect(migrating[0]!.stdout).toContain(`${name}: ${migrationPurposes[name]}`);
 
-  // The worker took its row along when it stopped, after the hashes were taken.
+  // The worker removed its row when it stopped, after the hashes were taken.
   expect(await fingerprints(url)).toEqual({ ...released, Worker: expect.objectContaining({ rows: 0 }) });
   expect(waiting).toHaveLength(9);
   expect(await query(url, waitingJobs)).toEqual(waiting);

@@ -1,4 +1,7 @@
-/** Jobs and news, written as part of a transaction: they exist if and when it commits. The site and the worker both send through here. */
+/**
+ * Jobs and news, written as part of a transaction: they exist if and when it commits. The site and the worker both send
+ * through here.
+ */
 import { fromPrisma, type PgBoss, type PrismaTransactionLike } from 'pg-boss';
 import { deadlineQueue, judgingChannel, judgingQueue } from '../contract/queue.ts';
 import type { DeadlineJob, JudgingJob, PieceOfNews } from '../contract/queue.ts';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { requireTeacher, selectTeaching } from '../_server/review/teaching.ts';
 import { SignedIn } from '../_ui/shell/signed-in.tsx';
 
-/** For teachers and operators; each page asks for what it needs besides. */
+/** For instructors and operators. Each page checks any further permission that it needs. */
 export default async function TeachLayout({ children }: { children: ReactNode }) {
   const actor = await requireTeacher();
   return (

@@ -1,5 +1,5 @@
 'use client';
-/** A button that first says in a dialog what would happen, and does it only then. */
+/** A button that explains the consequences in a dialog, and acts only after confirmation. */
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useActionState, useId, useState } from 'react';
 import { type FormState, idle } from '../../contract/form-state.ts';
@@ -7,19 +7,19 @@ import { Button, buttonClass } from './button.tsx';
 import { Modal } from './shell/modal.tsx';
 
 interface AskFirstProps {
-  /** On the button that asks. `name`: for screen readers, where several buttons say the same. */
+  /** The opening button's label. `name` is for screen readers, if several buttons share a label. */
   label: ReactNode;
   name?: string;
   quiet?: boolean;
   question: ReactNode;
-  /** What follows from it, in a sentence or two. */
+  /** The consequences, in a sentence or two. */
   children: ReactNode;
-  /** On the button that does it, and on the one that does not. */
+  /** The labels of the confirm and cancel buttons. */
   yes: string;
   no: string;
   action: (state: FormState, data: FormData) => Promise<FormState>;
   fields: Readonly<Record<string, string>>;
-  /** After it is done; the page is made anew in any case. */
+  /** Called after success. The page refreshes in any case. */
   onDone?: (message: string) => void;
 }
 
@@ -46,7 +46,7 @@ export function AskFirst({ label, name, quiet, question, children, yes, no, acti
 
 type QuestionProps = Omit<AskFirstProps, 'label' | 'name' | 'quiet'> & { onClose: () => void };
 
-/** The dialog alone, where something else than a button opens it. */
+/** The dialog alone, for callers that open it without a button. */
 export function Question({ question, children, yes, no, action, fields, onDone, onClose }: QuestionProps) {
   const heading = useId();
   const router = useRouter();

@@ -1,6 +1,6 @@
 /**
- * Signing in and out from the browser, over next-auth's own endpoints. Its React client is not used: where a request fails it leaves
- * for an error page of its own, and what was typed is gone.
+ * Signs in and out through next-auth's endpoints. We avoid its React client, which navigates to its own error page when
+ * a request fails, and so loses the typed text.
  */
 import { z } from 'zod';
 
@@ -22,7 +22,10 @@ export async function signIn(email: string, password: string): Promise<SignInAns
   }
 }
 
-/** Ends this browser's session and leaves for the sign-in page or `to`, by a full load: nothing of the page before may stay. */
+/**
+ * Ends this browser's session and goes to the sign-in page or `to`. It uses a full page load, so that nothing of the
+ * previous page stays.
+ */
 export async function signOut(to = '/sign-in'): Promise<void> {
   await post('signout', {});
   window.location.assign(to);

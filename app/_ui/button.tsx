@@ -1,4 +1,4 @@
-/** Buttons, and links that look like one: one filled per screen at most. */
+/** Buttons, and links that look like them. Use at most one filled button per screen. */
 import type { ComponentProps } from 'react';
 
 export type ButtonLook = {

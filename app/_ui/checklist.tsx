@@ -1,4 +1,4 @@
-/** What there is to do first, each line ticked by the records. The first open line that can be acted on has the filled button. */
+/** A list of first steps, ticked from the records. The first open step with an action gets the filled button. */
 import { Check, Circle } from 'lucide-react';
 import Link from 'next/link';
 import { useId } from 'react';
@@ -9,7 +9,7 @@ export interface Step {
   done: boolean;
   title: string;
   note: string;
-  /** What to do about it while it is open. */
+  /** Offered while the step is open. */
   action: { label: string; href: string } | null;
 }
 

@@ -1,4 +1,4 @@
-/** Puts text on the clipboard; false where the browser refuses. */
+/** Puts text on the clipboard. Returns false if the browser refuses. */
 export async function copyText(text: string): Promise<boolean> {
   const written = await navigator.clipboard?.writeText(text).then(
     () => true,
@@ -7,7 +7,7 @@ export async function copyText(text: string): Promise<boolean> {
   return written ?? copySelected(text);
 }
 
-/** Without https a browser gives pages no clipboard, and still copies what is selected. */
+/** Without HTTPS, browsers give pages no clipboard API, but they still copy a selection. */
 function copySelected(text: string): boolean {
   const focused = document.activeElement;
   const field = document.createElement('textarea');

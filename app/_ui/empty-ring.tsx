@@ -1,4 +1,4 @@
-/** Nothing here yet: the mark's five nodes, none of them joined. */
+/** The empty state: the logo's five nodes, none of them joined. */
 export function EmptyRing({ size = 64 }: { size?: number }) {
   const centre = 32;
   const radius = 23;

@@ -1,4 +1,7 @@
-/** Follows one of the server's event streams. Each begins with the whole state, so nothing is missed between two connections. */
+/**
+ * Follows one of the server's event streams. Each begins with the whole state, so nothing is missed between two
+ * connections.
+ */
 
 export interface StreamListeners {
   /** `state` is unchecked JSON. */
@@ -6,12 +9,16 @@ export interface StreamListeners {
   onConnection?(connection: 'live' | 'lost'): void;
 }
 
-/** Milliseconds before a refused stream is requested again. Browsers reconnect by themselves only after a network failure. */
+/**
+ * Milliseconds before a refused stream is requested again. Browsers reconnect by themselves only after a network
+ * failure.
+ */
 const retryMs = 3000;
 
 /**
- * Listens to the stream at `path` until the returned function is called, but only while the page is visible: over HTTP/1.1 a browser
- * allows six connections per server, so six hidden tabs would leave none to save a draft or load a page.
+ * Listens to the stream at `path` until the returned function is called, but only while the page is visible: over
+ * HTTP/1.1 a browser allows six connections per server, so six hidden tabs would leave none to save a draft or load a
+ * page.
  */
 export function followStream(path: string, { onState, onConnection }: StreamListeners): () => void {
   let source: EventSource | undefined;

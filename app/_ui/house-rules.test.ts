@@ -1,4 +1,7 @@
-/** Rules that hold for the whole interface, checked in its source so that they also cover pages that no browser test opens. */
+/**
+ * Rules that hold for the whole interface, checked in its source so that they also cover pages that no browser test
+ * opens.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -22,7 +25,10 @@ function openingTags(path: string, text: string): string[] {
   return tags;
 }
 
-/** Code, keys and quotations by their element; ids, rule names and state by their class; Monaco's containers by their data attribute. */
+/**
+ * Code, keys and quotations by their element; ids, rule names and state by their class; Monaco's containers by their
+ * data attribute.
+ */
 const verbatim = [
   /^<(code|pre|kbd|samp|blockquote)\b/,
   /^<(?:[a-z]|Link\b)[^<]*className=[^=]*(=== [^=]*)?["'` ](font-mono|invariant|inspector|proof|answer-paint)["'` ]/,

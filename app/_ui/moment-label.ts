@@ -1,4 +1,7 @@
-/** "19:02" today, "Thu 19:02" within the last six days, "19 Nov" this year, "19 Nov 2025" before. Time zone: the given one, or the machine's. */
+/**
+ * "19:02" today, "Thu 19:02" within the last six days, "19 Nov" this year, "19 Nov 2025" before. Time zone: the given
+ * one, or the machine's.
+ */
 export function momentLabel(at: Date, now: Date, timeZone?: string): string {
   const format = (options: Intl.DateTimeFormatOptions, date = at) =>
     new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(date);

@@ -1,5 +1,8 @@
 'use client';
-/** When something was, on the reader's own clock, as short as it is clear. The server cannot know that clock: until the page is awake the place stays empty. */
+/**
+ * A short, unambiguous time in the reader's zone. The server cannot know that zone, so the space stays empty until
+ * hydration.
+ */
 import { momentLabel, utcLabel } from './moment-label.ts';
 import { useAwake } from './use-awake.ts';
 

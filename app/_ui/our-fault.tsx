@@ -1,12 +1,12 @@
 'use client';
-/** An error of ours: ochre, never vermilion, with what to quote and a way on. */
+/** Shows an error of ours, in ochre rather than vermilion, with a reference to quote and a next step. */
 import { Server } from 'lucide-react';
 import { Button, buttonClass } from './button.tsx';
 import { smallIcon } from './icon.ts';
 
 /**
- * `digest`: what Next writes beside the error in the server's log; absent for an error in the browser. Without `retry`, a link reloads the
- * page, which works even if no script runs.
+ * `digest`: what Next writes beside the error in the server's log; absent for an error in the browser. Without `retry`,
+ * a link reloads the page, which works even if no script runs.
  */
 export function OurFault({ digest, retry }: { digest?: string; retry?: () => void }) {
   return (

@@ -1,20 +1,20 @@
 /**
- * Refreshes a page whose server may not be reachable. Next leaves a page where its own refresh gets no answer, for the browser's page that
- * says so, and with it the editor goes out of sight: so the server is asked first, and again until it answers.
+ * Refreshes a page whose server may be unreachable. If Next's own refresh gets no answer, it navigates to the browser's
+ * error page and the editor disappears. So this polls the server until it answers, and refreshes only then.
  */
 
 export interface RefresherPorts {
   /** Whether the server answers now. Never rejects. */
   isReachable(): Promise<boolean>;
   refresh(): void;
-  /** Calls back after so many ms, unless the returned function is called before. */
+  /** Calls `work` after `ms`. The returned function cancels it. */
   after(ms: number, work: () => void): () => void;
 }
 
 export interface Refresher {
-  /** Refreshes once the server answers; however often that is asked for meanwhile, once. */
+  /** Refreshes when the server answers. Repeated calls meanwhile cause only one refresh. */
   want(): void;
-  /** The way may be free again. */
+  /** Call this when the connection may be back. */
   tryNow(): void;
   stop(): void;
 }

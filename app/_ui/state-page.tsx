@@ -1,4 +1,4 @@
-/** A page that has only one thing to say: the bar with the way home, and that. */
+/** A page with a single message, under a bar that links home. */
 import type { ReactNode } from 'react';
 import { Brand } from './shell/brand.tsx';
 

@@ -6,7 +6,10 @@ import type { Verdict } from '../../contract/verdict.ts';
 import { DiamondX } from './diamond-x.ts';
 import { icon, smallIcon } from './icon.ts';
 
-/** `broken` a rule or refused input, `held` a rule or safe work, `caution` undecided or our own fault, `met` a requirement, `none` nothing yet. */
+/**
+ * `broken`: a broken rule or invalid input. `held`: a rule held or work is safe. `caution`: undecided, or our own
+ * fault. `met`: a requirement is met. `none`: nothing yet.
+ */
 export type Tone = 'broken' | 'held' | 'caution' | 'met' | 'none';
 
 /** The colour of each tone's words. */
@@ -21,7 +24,7 @@ export const toneClass: Record<Tone, string> = {
 export interface StatusProps {
   tone: Tone;
   glyph: LucideIcon;
-  /** The word is always there; `wordHidden` leaves it to screen readers where it stands beside already. */
+  /** The word is always present. `wordHidden` shows it only to screen readers, for places that already print it. */
   children: ReactNode;
   wordHidden?: boolean;
   small?: boolean;
@@ -37,7 +40,7 @@ export function Status({ tone, glyph: Glyph, children, wordHidden, small, classN
   );
 }
 
-/** How a submission stands: a verdict's kind, or that there is none yet. */
+/** A submission's verdict kind, or its state before a verdict. */
 export type Outcome = Verdict['kind'] | 'queued' | 'running';
 
 /** Glyph, tone and word of each outcome, the same on every page. */

@@ -1,12 +1,12 @@
 'use client';
-/** A few words that say more when they are pointed at, focused or touched. Escape and a press elsewhere close it. */
+/** A tooltip that opens on hover, focus or touch. Escape or a click elsewhere closes it. */
 import { type ComponentProps, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 
 interface TipProps extends Omit<ComponentProps<'button'>, 'children'> {
-  /** What is said. */
+  /** The tooltip's content. */
   tip: ReactNode;
   children: ReactNode;
-  /** Which edge of the words it keeps to. */
+  /** The edge of the anchor that it aligns with. */
   side?: 'left' | 'right';
 }
 

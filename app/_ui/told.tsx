@@ -1,5 +1,8 @@
 'use client';
-/** What became of a form whose button may be gone with it: takes the focus, so that it is read out and Tab goes on from here. */
+/**
+ * A form's result, for forms whose button may disappear. It takes the focus, so that screen readers announce it and Tab
+ * continues from here.
+ */
 import { useEffect, useRef } from 'react';
 
 export function Told({ outcome }: { outcome: { message: string } }) {

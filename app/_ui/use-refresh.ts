@@ -1,5 +1,5 @@
 'use client';
-/** `router.refresh` for pages that may have lost their server, as those on which somebody works for an hour do. */
+/** `router.refresh` for pages that stay open for an hour, and may have lost their connection. */
 import { useRouter } from 'next/navigation';
 import { useCallback, useEffect, useRef, useTransition } from 'react';
 import { createRefresher, type Refresher } from './refresher.ts';
@@ -17,7 +17,7 @@ export interface Refreshing {
   refreshing: boolean;
   /** As soon as the server answers. */
   refresh(): void;
-  /** At once: after an answer of the server's. */
+  /** Refreshes at once. Use it right after the server has answered. */
   refreshNow(): void;
 }
 

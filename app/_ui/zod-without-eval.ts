@@ -1,6 +1,6 @@
 /**
- * Import this before any schema is built in a browser. Otherwise zod tries `new Function`, which the content security policy refuses and
- * reports as a violation.
+ * Import this before any schema is built in a browser. Otherwise zod tries `new Function`, which the content security
+ * policy refuses and reports as a violation.
  */
 import { config } from 'zod/v4/core';
 

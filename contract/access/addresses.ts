@@ -1,10 +1,13 @@
 /**
- * What each role gets at every page and route. The pages are named as their folders are, routes by their methods, too. A unit test finds
- * what the site has and misses no row; a browser test asks the site for each cell.
+ * What each role gets at every page and route. Pages are named by their folders, and routes by their methods too. A
+ * unit test checks that every address has a row, and a browser test checks each cell against the site.
  */
 import { all, managers, readers, type Role, type Row, rowOf } from './roles.ts';
 
-/** `sign-in`: the page to sign in, which leads back. `elsewhere`: another page of the site, which asks for itself. `refused`: 401 or 403. */
+/**
+ * `sign-in`: a redirect to sign in, which leads back. `elsewhere`: a redirect to another page, which checks access
+ * itself. `refused`: 401 or 403.
+ */
 export type Answer = 'opens' | 'sign-in' | 'elsewhere' | 'not-found' | 'refused';
 
 /** A page sends a visitor to sign in, an API refuses, and a download is not found. */
@@ -35,7 +38,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/health': anybody,
   'GET /api/ready': anybody,
 
-  // For this machine, or whoever has the token; an account makes no difference: metricsAccess (installation/metrics-access.ts).
+  // For this machine, or a caller with the token. An account makes no difference: metricsAccess
+  // (installation/metrics-access.ts).
   'GET /metrics': anybody,
 
   // For everybody with an account, about their own work alone.
@@ -56,10 +60,10 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/spotting': accountsPage,
   '/standing': accountsPage,
 
-  // For those who learn in the cohort, about themselves: selectOptionalPlace (cohort/learner.ts).
+  // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner.ts).
   '/shared/[cohort]': page({ owner: 'opens', classmate: 'opens' }),
 
-  // Attempts and submissions, to read where they are shared: maySeeAttempt (attempt/policy.ts) and maySee (submission/policy.ts).
+  // Attempts and submissions, readable if shared: maySeeAttempt (attempt/policy.ts) and maySee (submission/policy.ts).
   '/attempts/[id]': readersPage,
   '/attempts/[id]/compare': readersPage,
   '/attempts/[id]/drafts/[revision]': readersPage,
@@ -72,13 +76,13 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/submissions/[id]/events': api(readers),
   'GET /api/drafts/[attempt]': api(readers),
 
-  // Only the learner sees their runs and the drafts they write at leisure, and only they save.
+  // Only the learner sees their runs and leisure drafts, and only the learner saves.
   'GET /api/runs/[id]/events': api(['owner']),
   'PUT /api/drafts/[attempt]': api(['owner']),
   'GET /api/drafts/leisure/[kind]/[of]': api(['owner']),
   'PUT /api/drafts/leisure/[kind]/[of]': api(['owner']),
 
-  // Prose, which instructors see whether or not work is shared, and the operator where it is: maySeeWriting (review/policy.ts).
+  // Instructors always see prose, and the operator sees it if work is shared: maySeeWriting (review/policy.ts).
   '/writings/[id]': page({ owner: 'opens', ...all(managers, 'elsewhere') }),
   '/writings/[id]/again': page({ owner: 'opens' }),
   '/reviews/[id]': managersPage,

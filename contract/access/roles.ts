@@ -1,7 +1,7 @@
-/** Those whom the tables of who may do what tell apart, in the order of their columns. All but the first are signed in. */
+/** The roles that the access tables distinguish, in the order of a row's cells. All but the first are signed in. */
 export const roles = [
   'signed out',
-  /** Somebody who learns in a cohort and shares their work there: what every row is about is theirs. */
+  /** A learner who shares their work with a cohort. Every row is about this learner's things. */
   'owner',
   /** Another learner of the same cohort. */
   'classmate',
@@ -11,7 +11,7 @@ export const roles = [
   'stranger',
   /** Runs the installation, and instructs nobody. */
   'operator',
-  /** The owner's instructor, where the owner has not agreed to share their work (app/_server/cohort/sharing.ts). */
+  /** The owner's instructor, when the owner has not agreed to share their work (app/_server/cohort/sharing.ts). */
   'unagreed',
 ] as const;
 

@@ -1,6 +1,7 @@
 /**
- * What becomes of every server action, by who asks: each is asked to do something about the owner's work, cohort or account, or, where it
- * knows no other, about that of the one who asks. A unit test finds every action and misses no row; a database test calls them all.
+ * What every server action does for each role. Each is called on the owner's work, cohort or account, or on the
+ * caller's own if it takes no target. A unit test checks that every action has a row, and a database test calls them
+ * all.
  */
 import { all, managers, type Role, roles, type Row, rowOf } from './roles.ts';
 
@@ -21,7 +22,7 @@ export const serverActions = {
   'account/signUp': doneBy(roles),
   'account/setUp': doneBy([]),
 
-  // For somebody who lost their password: asking tells nobody whether there is such an account, and a guess is no link.
+  // For a lost password. A request never reveals whether the account exists, and a guessed link fails.
   'account/requestPasswordByForm': doneBy(roles),
   'account/setPasswordByLink': doneBy([]),
 
@@ -39,7 +40,7 @@ export const serverActions = {
   'spotting/submitSpotting': doneBy(signedIn),
   'publication/checkQuotation': doneBy(signedIn),
 
-  // The owner's alone, shared or not: mayWorkAt (attempt/policy.ts), or looked for among what is theirs.
+  // Only for the owner, shared or not: mayWorkAt (attempt/policy.ts), or a lookup among the caller's own rows.
   'attempt/endAttempt': doneBy(['owner']),
   'attempt/openHint': doneBy(['owner']),
   'attempt/compareCopy': doneBy(['owner']),
@@ -67,7 +68,7 @@ export const serverActions = {
   'cohort/appointInstructorByForm': formOf(managers),
   'cohort/archiveCohortByForm': formOf(managers),
 
-  // Rosters: selectManagedCohort (cohort/managed.ts) and mayAccept (roster/policy.ts). Who has a link needs no account.
+  // Rosters: selectManagedCohort (cohort/managed.ts) and mayAccept (roster/policy.ts). A link works without an account.
   'roster/readRoster': doneBy(managers),
   'roster/inviteRoster': doneBy(managers),
   'roster/correctInvitationByForm': formOf(managers),

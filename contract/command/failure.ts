@@ -1,22 +1,22 @@
-/** Something the operator can mend: told in one line, without a stack, and ended with exit code 1. */
+/** A problem that the operator can fix. The command prints one line without a stack, and exits with code 1. */
 export class OperatorError extends Error {
   override name = 'OperatorError';
 }
 
-/** Ends the process on what `main` throws: an OperatorError as its one line, anything else with its stack. */
+/** Runs `main`, and exits if it throws. Prints an OperatorError as one line, and any other error with its stack. */
 export async function runCommand(main: () => Promise<void>): Promise<void> {
   try {
     await main();
   } catch (error) {
-    if (error instanceof Error && error.name === 'AbortError') return exitWith(130); // Told to stop before anything ran.
+    if (error instanceof Error && error.name === 'AbortError') return exitWith(130); // The command was stopped before anything ran.
     console.error(error instanceof OperatorError ? `quorum-dojo: ${error.message}` : error);
     await exitWith(1);
   }
 }
 
 /**
- * Ends the process once everything it printed has left it. A pipe takes 64 KiB at a time, and `process.exit` drops what still waits: the
- * end of a long output, which says what failed.
+ * Exits once all output is flushed. A pipe takes 64 KiB at a time and `process.exit` drops the rest, which would lose
+ * the end of a long output, where the failure is.
  */
 export async function exitWith(code: number): Promise<never> {
   for (const stream of [process.stdout, process.stderr])

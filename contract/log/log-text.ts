@@ -1,4 +1,4 @@
-/** What may stand in the log, and how a line reads on a terminal. */
+/** Removes secrets from log lines, and formats lines for a terminal. */
 
 /** No pattern takes a quotation mark or a backslash, so a line of JSON stays valid. */
 const secrets = [
@@ -8,15 +8,15 @@ const secrets = [
   /(\bBearer )[^\s"\\]+/g,
 ];
 
-/** A net under the callers' care: hides passwords in URLs, and the tokens of links that open something. */
+/** A safety net for careless callers: hides passwords in URLs and the tokens in secret links. */
 export const withoutSecrets = (text: string): string =>
   secrets.reduce((before, secret) => before.replace(secret, '$1[hidden]'), text);
 
 const longest = 500;
 
 /**
- * A message as one short line. Prisma puts the query's arguments, which may be a learner's text, between its first line and its last, and
- * JSON.parse quotes its input.
+ * Reduces a message to one short line. Prisma puts the query's arguments, which may be a learner's text, between its
+ * first and last lines, and JSON.parse quotes its input.
  */
 export function oneLine(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
@@ -25,7 +25,10 @@ export function oneLine(text: string): string {
   return unquoted.length > longest ? `${unquoted.slice(0, longest)} …` : unquoted;
 }
 
-/** An error's message, its frames, and the reference that an error page shows. Its other properties may hold anything, and are left out. */
+/**
+ * An error's message, its frames, and the reference that an error page shows. Its other properties may hold anything,
+ * and are left out.
+ */
 export function describeError(error: Error): { message: string; stack: string[]; reference?: string } {
   const { digest, cause } = error as Error & { digest?: unknown };
   const frames = (error.stack ?? '').replace(error.message, '').split('\n');
@@ -37,7 +40,7 @@ export function describeError(error: Error): { message: string; stack: string[];
   };
 }
 
-/** The message of a request's line says these already. */
+/** A request line's message already has these. */
 const unshown = new Set(['hostname', 'pid', 'method', 'route', 'status', 'ms']);
 
 /** `14:03:07 WARN  worker: the database connection was lost`, in the machine's time zone, with any frames below it. */

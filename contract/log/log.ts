@@ -1,4 +1,7 @@
-/** The log of everything that keeps running: the site, the worker and their supervisor. JSON lines, or readable lines on a terminal. */
+/**
+ * The log of the long-running processes: the site, the worker and their supervisor. It writes JSON lines, or readable
+ * lines on a terminal.
+ */
 import { Console } from 'node:console';
 import { hostname } from 'node:os';
 import { pino, type Logger } from 'pino';
@@ -11,20 +14,27 @@ export interface LogOptions {
   level?: string;
   readable?: boolean;
   write?(line: string): void;
-  /** Asked for every line: fields to add to it, such as the id of the request being answered. */
+  /** Called for every line, to add fields such as the current request's id. */
   context?(): object;
 }
 
-/** Unlike the stream itself, a console survives a reader that has gone away. It is our own because the site redirects the global one. */
+/**
+ * Unlike the stream itself, a console survives a reader that has gone away. It is our own because the site redirects
+ * the global one.
+ */
 const output = new Console(process.stdout);
 
-/** `name` says which process writes: `site`, `worker` or `start`. Use it as `log.warn('text')` or `log.info({ field }, 'text')`. */
+/**
+ * `name` says which process writes: `site`, `worker` or `start`. Use it as `log.warn('text')` or `log.info({ field },
+ * 'text')`.
+ */
 export function createLog(name: string, options: LogOptions = {}): Log {
   const { level = process.env.LOG_LEVEL ?? '', readable = process.stdout.isTTY, context = () => ({}) } = options;
   const write = options.write ?? ((line: string) => output.log('%s', line));
   return pino(
     {
-      // The start refuses an unknown level. A worker started by hand should rather judge than insist.
+      // The start command rejects an unknown level. A worker started by hand falls back instead, so that it can still
+      // judge.
       level: ['debug', 'warn', 'error'].includes(level) ? level : 'info',
       base: { name, hostname: hostname(), pid: process.pid },
       timestamp: pino.stdTimeFunctions.isoTime,

@@ -1,5 +1,6 @@
 /**
- * Text as UTF-8 bytes. We store learners' text as bytes because PostgreSQL's text type refuses U+0000. A lone surrogate becomes U+FFFD.
+ * Text as UTF-8 bytes. We store learners' text as bytes because PostgreSQL's text type refuses U+0000. A lone surrogate
+ * becomes U+FFFD.
  */
 const encoder = new TextEncoder();
 /** Keeps a byte order mark: it is part of what the learner wrote, and of the hash that seeds the verdict. */

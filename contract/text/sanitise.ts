@@ -1,20 +1,25 @@
 /** Makes a submission's text safe to store and show. */
 
-/** Well-formed Unicode without U+0000, which PostgreSQL's jsonb takes, at most `unitsMax` UTF-16 units long. */
+/**
+ * Returns well-formed Unicode without U+0000, so that PostgreSQL's jsonb accepts it. Cuts the text after `unitsMax`
+ * UTF-16 units.
+ */
 export const wellFormed = (text: string, unitsMax: number): string =>
   (text.length > unitsMax ? `${text.slice(0, unitsMax)}…` : text).toWellFormed().replaceAll('\u0000', '\ufffd');
 
-/** Well-formed text in which control characters and overrides of the writing direction are visible instead of at work. */
+/** As `wellFormed`, and also makes control characters and bidirectional overrides visible and harmless. */
 export const printable = (text: string, unitsMax: number): string =>
   wellFormed(text, unitsMax)
     // eslint-disable-next-line no-control-regex -- control characters are what this is about
     .replace(/[\u0001-\u0008\u000b-\u001f]/g, (control) => String.fromCharCode(0x2400 + control.charCodeAt(0)))
     .replace(/[\u007f-\u009f\u200e\u200f\u061c\u202a-\u202e\u2066-\u2069]/g, '\ufffd');
 
-/** Arrays and objects in one another, beyond which a value is left out. Ours are ten deep; a submission's may take anybody's stack. */
+/**
+ * Values nested deeper than this are dropped. Ours are ten deep, but a submission's could overflow any reader's stack.
+ */
 const depthMax = 100;
 
-/** A JSON value with every string in it, keys too, made well-formed and bounded, and nested no deeper than others can follow. */
+/** Applies `wellFormed` to every string and key of a JSON value, and limits its depth. */
 export function wellFormedJson<T>(value: T, unitsMax = 4_000): T {
   return walk(value, 0) as T;
 

@@ -1,4 +1,7 @@
-/** Accounts for tests: made and removed in the database itself, signed in by a cookie of our own, without the pages under test. */
+/**
+ * Test accounts, created and removed directly in the database and signed in with a forged cookie, so that no page is
+ * involved.
+ */
 import { randomUUID } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { hash } from '@node-rs/argon2';
@@ -14,7 +17,7 @@ export interface TestAccount {
   operator: boolean;
 }
 
-/** Made with little work in the hash: it keeps nothing that is worth guarding. */
+/** Uses a cheap password hash, because the account guards nothing. */
 export async function makeAccount(database: PrismaClient, operator: boolean): Promise<TestAccount> {
   const id = randomUUID();
   const account = { id, name: 'Ada Learner', email: `ada.${id.slice(0, 8)}@example.test`, operator };
@@ -24,9 +27,9 @@ export async function makeAccount(database: PrismaClient, operator: boolean): Pr
   return { ...account, password };
 }
 
-/** Removes somebody with all that they did. What their page sent last may still be on its way in: then it is done again. */
+/** Removes an account and all its work. Retries if a page's last request is still arriving. */
 export async function removeAccount(database: PrismaClient, { id }: Pick<TestAccount, 'id'>): Promise<void> {
-  // Nothing more is taken from them.
+  // Stops the site from accepting more of their work.
   await database.account.updateMany({ where: { id }, data: { removedAt: new Date() } });
   for (let left = 5; ; left--)
     try {
@@ -59,7 +62,7 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
 
 const days = 24 * 3600;
 
-/** The session that signing in gives, or would have given some time ago (app/_server/account/auth-options.ts). */
+/** The cookie that signing in gives, now or at an earlier time (app/_server/account/auth-options.ts). */
 export async function sessionCookie(
   site: InstallationUnderTest,
   account: TestAccount,

@@ -1,4 +1,4 @@
-/** The page on which an outage is analysed, as a learner has it. */
+/** Drives the analysis page as a learner would. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export interface SampleAnalysis {
@@ -13,7 +13,7 @@ export const answersOf = (page: Page): Locator => page.locator('section.answer >
 export const quotationOf = (page: Page): Locator => page.getByLabel('Exact quotation from the report');
 export const savedOf = (page: Page): Locator => page.locator('[data-saved=saved]');
 
-/** Waits until a text can be marked: before that, keys and radios do nothing. */
+/** Waits until a text can be marked. Before that, keys and radios do nothing. */
 export const expectMarkable = (page: Page): Promise<void> =>
   expect(page.getByRole('radiogroup', { name: 'Mark for line 1' }).getByRole('radio', { name: 'Met' })).toBeEnabled();
 
@@ -33,7 +33,7 @@ export async function writeAnalysis(page: Page, { answers, concepts, quotation }
   await quotationOf(page).fill(quotation);
 }
 
-/** Hands in by the keyboard; resolves with the id of the text, on whose page the learner then is. */
+/** Submits by keyboard, and returns the text's id once its page is open. */
 export async function handInAnalysis(page: Page): Promise<string> {
   // Saved just now, or when the page was opened.
   await expect(savedOf(page).or(page.locator('[data-saved=clean]'))).toBeVisible();

@@ -1,4 +1,4 @@
-/** What the records have of a learner's attempts. */
+/** Reads a learner's attempts from the database. */
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 

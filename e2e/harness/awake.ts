@@ -1,6 +1,7 @@
 /**
- * Pages that answer to keys. A person who opens a page begins to type once it is there; a test types at once, and on a busy machine before
- * React has taken the page over or its editor has asked for the newest draft. So going to a page waits for both.
+ * Makes navigation wait until a page responds to keys. A person types once the page is there, but a test types at once.
+ * On a busy machine that is before React has hydrated, or before the editor has fetched the newest draft, so navigation
+ * waits for both.
  */
 import { type Browser, type BrowserContext, expect, type Page, type Request } from '@playwright/test';
 
@@ -46,7 +47,7 @@ export function keepPagesAwake(context: BrowserContext): void {
   context.on('page', waitUntilAwake);
 }
 
-/** For every page of every context that a test makes for itself. */
+/** Applies this to every page of every context that a test creates. */
 export function keepAllPagesAwake(browser: Browser): void {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {

@@ -7,15 +7,15 @@ import type { InstallationUnderTest } from './installation.ts';
 const root = join(import.meta.dirname, '../..');
 
 /**
- * Brings up an installation that nobody has used, on free ports and data of its own; resolves once its site answers.
- * Its log is test-results/NAME.log.
+ * Starts a new installation on free ports with its own data, and resolves once its site answers. It logs to
+ * test-results/NAME.log.
  */
 export async function bringUp(name: string): Promise<{ installation: InstallationUnderTest; down(): Promise<void> }> {
   mkdirSync(join(root, 'test-results'), { recursive: true });
   const logFile = join(root, `test-results/${name}.log`);
   const log = openSync(logFile, 'w');
   const program = fork(join(root, 'e2e/harness/installation.ts'), {
-    // Whatever settings the caller has are not this installation's.
+    // The caller's settings must not leak into this installation.
     env: { ...process.env, DATABASE_URL: '', AUTH_SECRET: '', SIGN_UP: '', TRUST_PROXY: '', HOST: '' },
     execArgv: [],
     stdio: ['ignore', log, log, 'ipc'],

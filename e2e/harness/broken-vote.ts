@@ -1,4 +1,4 @@
-/** Submissions that break a rule of the election kata, as they stand in the records, without a judge that would have to find it each time. */
+/** Stored submissions that break a Raft rule, so that no judge has to find the violation each time. */
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 import type { TestAccount } from './account.ts';
@@ -43,7 +43,7 @@ const verdict = {
   ],
 } as Verdict;
 
-/** A timed attempt that is open, with as many submissions, the last one a minute ago. */
+/** Creates an open timed attempt with that many submissions, the last one a minute ago. */
 export async function breakVotes(database: PrismaClient, { id: accountId }: TestAccount, times: number): Promise<void> {
   const ago = (minutes: number): Date => new Date(Date.now() - minutes * 60_000);
   const { id: attemptId } = await database.attempt.create({

@@ -12,7 +12,7 @@ export default class BrowserProgress implements Reporter {
 
   onTestEnd(test: TestCase, { status, retry }: TestResult): void {
     const passed = status === test.expectedStatus;
-    // What is tried again counts once, by its last try.
+    // A retried test counts once, by its last try.
     if (passed || retry === test.retries) this.#progress.count(passed);
   }
 

@@ -1,4 +1,4 @@
-/** A cohort of one instructor and one learner, and what waits in it for a review. */
+/** A cohort of one instructor and one learner, and texts that await review. */
 import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { internalErrorVerdict } from '../../contract/internal-error.ts';
 import type { Verdict } from '../../contract/verdict.ts';
@@ -8,7 +8,7 @@ import type { TestAccount } from './account.ts';
 export const cohortName = 'Distributed systems, autumn';
 export const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
 
-/** Resolves with the cohort's id. Without a learner it waits for the first to join. */
+/** Returns the cohort's id. Without a learner, the cohort is empty. */
 export async function makeCohort(
   database: PrismaClient,
   instructor: TestAccount,
@@ -21,7 +21,7 @@ export async function makeCohort(
   return id;
 }
 
-/** Resolves with the id of a text that was handed in so many minutes ago. */
+/** Returns the id of a text that was submitted the given number of minutes ago. */
 export async function written(
   database: PrismaClient,
   accountId: string,
@@ -45,7 +45,7 @@ export async function written(
   return id;
 }
 
-/** So many submissions of kata 1 that broke a rule, one a minute until an hour ago. */
+/** Stores failed submissions of the first kata, one a minute, ending an hour ago. */
 export async function failedAnHourAgo(
   database: PrismaClient,
   { id: accountId }: TestAccount,
@@ -54,14 +54,14 @@ export async function failedAnHourAgo(
 ): Promise<void> {
   const kata = 'logical-clocks';
   const at = (minutesAgo: number) => new Date(Date.now() - minutesAgo * 60_000);
-  const sitting = {
+  const ended = {
     number: 1,
     mode: 'practice' as const,
     startedAt: at(90),
     endedAt: at(59),
     end: 'handed_in' as const,
   };
-  const { id: attemptId } = await database.attempt.create({ data: { accountId, kata, contentHash: '', ...sitting } });
+  const { id: attemptId } = await database.attempt.create({ data: { accountId, kata, contentHash: '', ...ended } });
   const counterexample = {
     seed: 1,
     schedule: [],
@@ -90,7 +90,7 @@ export async function failedAnHourAgo(
   });
 }
 
-/** Takes away every cohort of that name. */
+/** Removes every cohort with that name. */
 export async function removeCohorts(database: PrismaClient): Promise<void> {
   await database.membership.deleteMany({ where: { cohort: { name: cohortName } } });
   await database.cohort.deleteMany({ where: { name: cohortName } });

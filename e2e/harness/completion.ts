@@ -1,4 +1,4 @@
-/** A learner's work as it stands in the records once it is done: what meets the completion standard, without doing it again in every test. */
+/** Stored work that meets the completion standard, so that tests need not earn it in the browser. */
 import { requiredKatas } from '../../content/standing/required-katas.ts';
 import { internalErrorVerdict } from '../../contract/internal-error.ts';
 import type { Verdict } from '../../contract/verdict.ts';
@@ -32,13 +32,13 @@ function recordsOf(database: PrismaClient, { id: accountId }: TestAccount) {
   const startedAt = new Date(Date.now() - 3 * 24 * 3_600_000);
   const later = (minutes: number) => new Date(startedAt.getTime() + minutes * 60_000);
 
-  const sit = async (kata: string, number: number, mode: 'timed' | 'from_memory', incident?: string) => {
+  const storeAttempt = async (kata: string, number: number, mode: 'timed' | 'from_memory', incident?: string) => {
     const clock = { startedAt, limitSeconds: 1800, deadlineAt: later(30), endedAt: later(16) };
     const about = { accountId, kata, number, mode, incident, end: 'handed_in' as const, contentHash: 'abcdef012345' };
     return (await database.attempt.create({ data: { ...about, ...clock } })).id;
   };
   const pass = async (kata: string, number: number, mode: 'timed' | 'from_memory') => {
-    const attemptId = await sit(kata, number, mode);
+    const attemptId = await storeAttempt(kata, number, mode);
     const hashes = { suite: '41bd07e9ab12', traceHash: '9a0c2f7711223344' };
     const passed = { kind: 'passed', bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] }, ...hashes };
     const verdict = { ...internalErrorVerdict({ id: '', kata }), ...passed } as Verdict;
@@ -56,10 +56,13 @@ function recordsOf(database: PrismaClient, { id: accountId }: TestAccount) {
     const review = { reviewerId: accountId, selfAssessed: true, outcome: 'accepted' as const, marks: {}, remarks: [] };
     await database.review.create({ data: { ...review, writingId, reasons: '', createdAt: later(60) } });
   };
-  return { sit, pass, handIn, selfAssess };
+  return { storeAttempt, pass, handIn, selfAssess };
 }
 
-/** The first three requirements, with or without the timed pass of logical clocks. Returns the id of the argument, which nobody has assessed. */
+/**
+ * The first three requirements, with or without the timed pass of logical clocks. Returns the id of the argument, which
+ * nobody has assessed.
+ */
 export async function passCodingKatas(
   database: PrismaClient,
   account: TestAccount,
@@ -73,16 +76,16 @@ export async function passCodingKatas(
   return handIn({ kind: 'argument', kata: 'idempotent-payments', attemptId, words: 60, text: { argument } });
 }
 
-/** All five requirements, but for the timed pass of logical clocks. */
+/** All five requirements, except the timed pass of logical clocks. */
 export async function meetAllButOnePass(database: PrismaClient, account: TestAccount): Promise<void> {
-  const { sit, handIn, selfAssess } = recordsOf(database, account);
+  const { storeAttempt, handIn, selfAssess } = recordsOf(database, account);
   const write = async (written: Written) => selfAssess(await handIn(written));
   await selfAssess(await passCodingKatas(database, account, { bothClocks: false }));
   for (const [index, incident] of ['roblox-2021-10-28', 'github-2018-10-21'].entries()) {
     const kata = 'outage-postmortem';
     const text = { incident, answers: Array<string>(6).fill('An answer.'), quotation: 'A line.', concepts: [] };
-    const sitting = await sit(kata, index + 1, 'timed', incident);
-    await write({ kind: 'analysis', kata, incident, attemptId: sitting, words: 640, text });
+    const attemptId = await storeAttempt(kata, index + 1, 'timed', incident);
+    await write({ kind: 'analysis', kata, incident, attemptId, words: 640, text });
   }
   for (const kata of requiredKatas)
     await write({ kind: 'explanation', kata, words: 5, text: { sentence: `What ${kata} comes down to.` } });

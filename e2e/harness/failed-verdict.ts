@@ -1,4 +1,6 @@
-/** A verdict as a stored submission has one: process 1 does not count its first event. What processes 0 and 2 do meanwhile led to nothing. */
+/**
+ * A stored verdict in which process 1 does not count its first event. The events of processes 0 and 2 are not causes.
+ */
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The installation under test, as a program of its own: a real site, worker and PostgreSQL on free ports and data of their own.
- * Forked; tells its parent what the tests need to know in one message, and stops when the channel to the parent closes.
+ * Runs the installation under test as its own process: a real site, worker and PostgreSQL, on free ports with their own
+ * data. It sends its parent one message with the details, and stops when the IPC channel closes.
  */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ export interface InstallationUnderTest {
   databaseUrl: string;
   authSecret: string;
   dataDir: string;
-  /** A file with the number of the worker's process, renewed at each of its starts. */
+  /** A file with the worker's pid, rewritten each time it starts. */
   workerPidFile: string;
   /** The one-time link to the first account, which a start prints. */
   setUpLink: string;

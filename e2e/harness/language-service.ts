@@ -1,7 +1,7 @@
-/** The editor without TypeScript beside it, for tests that say nothing of types. */
+/** Runs the editor without the TypeScript service, for tests that do not concern types. */
 import type { Browser, BrowserContext } from '@playwright/test';
 
-/** Pages stay as they are while TypeScript's worker is on its way: its script never says that it has arrived (app/_ui/editor/start-worker.ts). */
+/** Holds TypeScript's worker in its loading state: its script never reports ready (app/_ui/editor/start-worker.ts). */
 export const holdLanguageService = (context: BrowserContext): Promise<unknown> =>
   context.addInitScript(() => {
     const silent = () => Object.assign(new EventTarget(), { postMessage() {}, terminate() {} });
@@ -11,7 +11,7 @@ export const holdLanguageService = (context: BrowserContext): Promise<unknown> =
     });
   });
 
-/** For every context that a test makes for itself, until the returned function is called. */
+/** Applies this to every context that a test creates, until the returned function is called. */
 export function holdLanguageServiceEverywhere(browser: Browser): () => void {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {

@@ -14,9 +14,10 @@ const folder = join(import.meta.dirname, '../../test-results/screenshots');
 const wanted = process.env.SCREENSHOTS === '1';
 
 /**
- * Saves the page in both sizes and both colour schemes as test-results/screenshots/NAME-WIDTH-SCHEME.png, to be laid beside the
- * mock-ups. `check`, which is slow, runs on two of the four, so that it sees each size and each scheme once.
- * Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours. The page is left as it was.
+ * Saves the page in both sizes and both colour schemes as test-results/screenshots/NAME-WIDTH-SCHEME.png, to be laid
+ * beside the mock-ups. `check`, which is slow, runs on two of the four, so that it sees each size and each scheme once.
+ * Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours. The page is left as
+ * it was.
  */
 export async function takeScreenshots(page: Page, name: string, check?: (page: Page) => Promise<void>): Promise<void> {
   if (wanted) mkdirSync(folder, { recursive: true });
@@ -38,7 +39,10 @@ export async function takeScreenshots(page: Page, name: string, check?: (page: P
   await page.setViewportSize(before);
 }
 
-/** Windows' contrast themes replace every colour and drop backgrounds and shadows. Each size and each scheme gets one picture. */
+/**
+ * Windows' contrast themes replace every colour and drop backgrounds and shadows. Each size and each scheme gets one
+ * picture.
+ */
 async function takeForcedColours(page: Page, name: string): Promise<void> {
   for (const size of sizes) {
     const colorScheme = size === sizes[0] ? 'dark' : 'light';
@@ -50,19 +54,19 @@ async function takeForcedColours(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ forcedColors: null });
 }
 
-/** WCAG 2.2 A and AA as far as a program can tell, with the offending elements in the message. */
+/** Checks WCAG 2.2 A and AA as far as a program can, and names the offending elements. */
 export async function expectAccessible(page: Page): Promise<void> {
   // A pane that is hidden for lack of room needs a switch that brings it back.
   if ((await page.locator('.pane-behind').filter({ visible: false }).count()) > 0)
     await expect(page.locator('.pane-switch:visible')).toHaveCount(1);
-  // After a change of colour scheme a button's background fades, and has too little contrast on the way.
+  // After a change of colour scheme, a button's background fades and briefly has too little contrast.
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
   });
   const { violations } = await new AxeBuilder({ page })
     .options({
       runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'],
-      // What is in order needs no selectors, which are the larger part of the work.
+      // Skips selectors for passing elements, which are most of the work.
       resultTypes: ['violations'],
     })
     .analyze();

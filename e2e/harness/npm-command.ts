@@ -1,12 +1,12 @@
-/** An npm script of ours, run as a service manager runs it: one process is started, and that one alone is told to stop. */
+/** Runs one of our npm scripts as a service manager would: it starts one process and signals only that one. */
 import { execFileSync, spawn, type SpawnOptions, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 
 export interface NpmCommand {
-  /** Resolves to all that the command has printed, once this is among it; rejects if it ends before. */
+  /** Resolves with all output so far, once it contains this text. Rejects if the command ends first. */
   printed(text: string): Promise<string>;
-  /** Everything that the command has started and that lives, as `number: command line`. */
+  /** Every living process that the command started, as `pid: command line`. */
   processes(): string[];
   /** Signals npm, and nothing else. */
   signal(signal: NodeJS.Signals): void;
@@ -20,7 +20,7 @@ export const runNpm = (script: string, env: Record<string, string>): NpmCommand 
 export function runProgram(program: 'npm' | 'npx', args: string[], options: SpawnOptions): NpmCommand {
   const npm = spawn(program, args, {
     ...options,
-    // A process group of its own, as a service has: by groups we also find what has lost its parent.
+    // Gives it a process group, as a service has. Groups also let us find orphans.
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -44,7 +44,7 @@ export function runProgram(program: 'npm' | 'npx', args: string[], options: Spaw
     },
     processes: () => livingProcesses(groups).map(({ pid, command }) => `${pid}: ${command}`),
     signal(signal) {
-      livingProcesses(groups); // Its groups are known by now, should it leave orphans.
+      livingProcesses(groups); // Records its groups now, in case it leaves orphans.
       npm.kill(signal);
     },
     clear() {
@@ -54,12 +54,15 @@ export function runProgram(program: 'npm' | 'npx', args: string[], options: Spaw
   };
 }
 
-/** The processes of these groups and their descendants, whose groups are added: they tell whose a process is that outlives its parent. */
+/**
+ * Lists the processes in these groups and their descendants. Adds the descendants' groups to the set, to identify
+ * processes that outlive their parent.
+ */
 function livingProcesses(groups: Set<number>): { pid: number; command: string }[] {
   const listed = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,pgid=,stat=,args='], { encoding: 'utf8' });
   const all = listed.split('\n').flatMap((line) => {
     const [, pid, parent, group, state, command] = /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(.*)$/.exec(line) ?? [];
-    // A zombie has ended; whoever inherited it has yet to take note.
+    // A zombie has ended, and only waits to be reaped.
     if (command === undefined || state!.startsWith('Z')) return [];
     return [{ pid: Number(pid), parent: Number(parent), group: Number(group), command }];
   });

@@ -1,4 +1,7 @@
-/** An empty folder in which an ordinary user installs the package: we ourselves, or `nobody` where the tests run as root. */
+/**
+ * An empty folder in which an ordinary user installs the package. That user is us, or `nobody` if the tests run as
+ * root.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -14,7 +17,10 @@ export interface OperatorFolder extends Disposable {
   home: string;
   run(line: string): Promise<{ code: number | null; stdout: string; stderr: string }>;
   start(...args: string[]): NpmCommand;
-  /** Lets the checkout’s libraries pass for an earlier release’s, which saves the site a download of minutes. Every fresh clone makes it. */
+  /**
+   * Passes off the checkout’s libraries as an earlier release’s. That saves minutes of download, which every fresh
+   * clone already exercises.
+   */
   lendLibraries(checkout: string): void;
 }
 

@@ -1,7 +1,7 @@
 /**
- * A reverse proxy for two sites that tells them no more than nginx does with a bare `proxy_pass`: HTTP/1.0, `Connection: close`, the site's
- * inner address as Host, no X-Forwarded-Host. It takes pages from the first site and everything else from the second, so that each form
- * reaches a machine that did not render it.
+ * A reverse proxy for two sites that tells them no more than nginx does with a bare `proxy_pass`: HTTP/1.0,
+ * `Connection: close`, the site's inner address as Host, no X-Forwarded-Host. It takes pages from the first site and
+ * everything else from the second, so that each form reaches a machine that did not render it.
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';

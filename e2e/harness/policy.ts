@@ -1,4 +1,7 @@
-/** Watches for violations of the site's content security policy, which a user never sees and which would otherwise pass unnoticed. */
+/**
+ * Watches for violations of the site's content security policy, which a user never sees and which would otherwise pass
+ * unnoticed.
+ */
 import type { Browser, BrowserContext, ConsoleMessage } from '@playwright/test';
 
 const prefix = 'Policy violation: ';
@@ -22,7 +25,7 @@ export async function watchPolicy(context: BrowserContext): Promise<void> {
   }, prefix);
 }
 
-/** For every context that a test makes for itself. */
+/** Applies this to every context that a test creates. */
 export function watchPolicyEverywhere(browser: Browser): void {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {

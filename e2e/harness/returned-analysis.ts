@@ -1,11 +1,11 @@
-/** Where a text at leisure begins: an analysis that somebody has returned. */
+/** A returned analysis, from which tests start a leisure draft. */
 import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 
 const citing = goodGithubAnalysis.answers.map((text, index) => `${text} [[${goodGithubAnalysis.concepts[index]!}]]`);
 
-/** An analysis of this learner that was handed in and returned, as the records have it; its id. */
+/** Stores a submitted and returned analysis for this learner, and returns its id. */
 export async function returnedAnalysis(database: PrismaClient, { id: accountId }: TestAccount): Promise<string> {
   const { incident } = goodGithubAnalysis;
   const kata = 'outage-postmortem';

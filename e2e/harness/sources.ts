@@ -1,4 +1,6 @@
-/** Sources, for kata 1 where nothing else is said: those that ship with it, and honest ones with one thing put into them. */
+/**
+ * Sources for tests, by default for the first kata: its solutions and mutants, and solutions with one statement added.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mutantsOf } from '../../content/testing/mutants.ts';
@@ -13,10 +15,10 @@ export const correctPayments = read('solutions/waits-with-sleep.ts', 'idempotent
 export const starter = read('starter.ts');
 
 const mutants = await mutantsOf('logical-clocks');
-/** A mutant, and the rule that it breaks first of all. */
+/** A mutant, and the first rule that it breaks. */
 export const mutant = (name: string) => mutants.find(({ file }) => file === name)!;
 
-/** `correct` with a statement as the first of every local event, and the line where that stands. */
+/** `correct` with a statement at the start of every local event, and that statement's line. */
 export function inLocalEvent(statement: string): { source: string; line: number } {
   const head = /localEvent\(\)[^{]*\{\n/;
   const source = correct.replace(head, (found) => `${found}    ${statement}\n`);
@@ -24,5 +26,5 @@ export function inLocalEvent(statement: string): { source: string; line: number 
   return { source, line: source.slice(0, source.indexOf(statement)).split('\n').length };
 }
 
-/** `correct` with a statement at its end, where it runs as the module is loaded. */
+/** `correct` with a statement at its end, which runs when the module loads. */
 export const atLoad = (statement: string): string => `${correct}\n${statement}\n`;

@@ -1,4 +1,7 @@
-/** A reader's terminal: runs the manual's commands in a stand-in checkout, so that their files and data stay out of the real one. */
+/**
+ * A reader's terminal: runs the manual's commands in a stand-in checkout, so that their files and data stay out of the
+ * real one.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
@@ -11,7 +14,10 @@ import { choosePort } from '../../prisma/free-port.ts';
 export interface Terminal extends Disposable {
   checkout: string;
   dataDir: string;
-  /** Resolves to the command's output; rejects on an unexpected exit code. If it starts the site, stops that once it is up. */
+  /**
+   * Resolves to the command's output; rejects on an unexpected exit code. If it starts the site, stops that once it is
+   * up.
+   */
   run(command: Command): Promise<string>;
 }
 

@@ -1,4 +1,4 @@
-/** The `test` of every browser test: an installation for each of Playwright's workers, and what a test needs of it. */
+/** The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test as base } from '@playwright/test';
 import { createPrisma } from '../../prisma/client.ts';
@@ -15,25 +15,25 @@ interface Fixtures {
   /** Whether `account` runs the installation: `test.use({ operator: true })`. */
   operator: boolean;
   /**
-   * Whether TypeScript runs beside the editor: `test.use({ languageService: true })`, for tests that say something of types or completion.
-   * Loading it takes half of the processor time of opening an editor.
+   * Whether the TypeScript service runs beside the editor. Tests about types or completion need `test.use({
+   * languageService: true })`. Loading it is half the CPU time of opening an editor.
    */
   languageService: boolean;
-  /** Somebody with an account, removed afterwards with all that they did. */
+  /** An account, removed afterwards with all its work. */
   account: TestAccount;
   /** A page in which `account` is signed in. */
   signedIn: Page;
-  /** Kata 1 in that page, with the editor there. */
+  /** The first kata in that page, with the editor loaded. */
   workbench: Workbench;
-  /** Somebody else with an account, made as `account` is. */
+  /** A second account, like `account`. */
   other: TestAccount;
-  /** An installation of this test's own that nobody has used. */
+  /** An unused installation for this test alone. */
   newInstallation: InstallationUnderTest;
-  /** Ends the worker as a power cut would (SIGKILL). The start brings it back by itself. */
+  /** Kills the worker as a power cut would (SIGKILL). The supervisor restarts it. */
   killWorker(): void;
   /** Fails any test in which a page violates the content security policy. */
   keepsPolicy: void;
-  /** Applies `languageService` to the contexts that a test makes for itself. */
+  /** Applies `languageService` to the contexts that a test creates. */
   ownContexts: void;
 }
 
@@ -52,7 +52,7 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     { scope: 'worker' },
   ],
   installation: [
-    // Playwright reads a fixture's needs from this very pattern.
+    // Playwright reads a fixture's dependencies from this destructuring pattern.
     async ({}, provide, { workerIndex }) => {
       const { installation, down } = await bringUp(`installation-${workerIndex}`);
       await provide(installation);

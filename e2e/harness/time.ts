@@ -1,7 +1,7 @@
-/** Time passes for an attempt without a test waiting for it: all that is recorded of it moves into the past. */
+/** Lets time pass for an attempt without waiting, by moving its records into the past. */
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 
-/** As if everything so far had been so many minutes earlier; the job that waits for the deadline is due if the deadline has passed. */
+/** Moves everything back by this many minutes. If the deadline has then passed, its job becomes due. */
 export async function passMinutes(database: PrismaClient, attempt: string, minutes: number): Promise<void> {
   const by = `${minutes} minutes`;
   await database.$transaction([
@@ -14,7 +14,7 @@ export async function passMinutes(database: PrismaClient, attempt: string, minut
   ]);
 }
 
-/** Tells open pages that something about the attempt has changed, as whoever changes it does. */
+/** Tells open pages that the attempt has changed, as the site would. */
 export async function tellOf(database: PrismaClient, attempt: string): Promise<void> {
   await database.$executeRaw`select pg_notify('judging', ${JSON.stringify({ kind: 'attempt', id: attempt })})`;
 }

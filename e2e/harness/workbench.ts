@@ -1,4 +1,4 @@
-/** A kata's workbench as a learner has it: through the keyboard and what is written on the page. */
+/** Drives a kata's workbench as a learner would: by keyboard and visible text. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { transform } from 'esbuild';
 import { type Language } from '../../contract/languages.ts';
@@ -7,7 +7,7 @@ import type { Verdict } from '../../contract/verdict.ts';
 
 type Mode = 'practice' | 'timed' | 'from-memory';
 
-/** For an outcome: five seconds of processor time may be a minute on a machine that does other things, too. */
+/** How long to wait for a result. Five seconds of CPU time may take a minute on a busy machine. */
 const patienceMs = 60_000;
 
 export class Workbench {
@@ -24,13 +24,13 @@ export class Workbench {
     this.verdict = page.getByRole('region', { name: 'Verdict', exact: true });
   }
 
-  /** Goes to a kata's page, or to one of its submissions, begins an attempt where none is open, and waits for the editor. */
+  /** Opens a kata's page or one of its submissions, starts an attempt if none is open, and waits for the editor. */
   async open(path = '/katas/logical-clocks', mode: Mode = 'practice'): Promise<void> {
     await this.page.goto(path);
     await this.begin(mode);
   }
 
-  /** Where an attempt is chosen while none is open. */
+  /** The panel that starts an attempt. */
   get start(): Locator {
     return this.page.getByRole('region', { name: 'Start', exact: true });
   }
@@ -51,7 +51,7 @@ export class Workbench {
         .click();
   }
 
-  /** What the bar says of the work. */
+  /** Waits for this save state in the bar. */
   async expectSaved(state: string): Promise<void> {
     await expect(this.page.locator(`[data-saved=${state}]`)).toBeVisible();
   }
@@ -69,12 +69,12 @@ export class Workbench {
     await this.page.locator('[data-editor=ready]').waitFor();
   }
 
-  /** Until the language service has answered about what is in the editor now. */
+  /** Waits until the language service has checked the editor's current text. */
   async untilTyped(answer: RegExp | string): Promise<void> {
     await expect(this.editor.locator('[data-types=ready]')).toHaveText(answer);
   }
 
-  /** Puts a source in the place of what is in the editor, by the clipboard. */
+  /** Replaces the editor's text through the clipboard. */
   async paste(source: string): Promise<void> {
     await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await this.page.evaluate((text) => navigator.clipboard.writeText(text), source);
@@ -86,8 +86,8 @@ export class Workbench {
   }
 
   /**
-   * Types a source without its types in the place of what is in the editor, as one must where paste is off: a line at a time, as a keyboard
-   * that completes phrases does. Key by key, the browser would compute for a minute and a half.
+   * Replaces the editor's text by typing, for attempts in which paste is off. It strips the types and enters a line at
+   * a time, as a predictive keyboard does. Key by key would take a minute and a half.
    */
   async type(source: string): Promise<void> {
     const { keyboard } = this.page;
@@ -97,7 +97,7 @@ export class Workbench {
     for (const [index, line] of lines.entries()) {
       if (index > 0) await keyboard.press('Enter');
       await keyboard.insertText(line.trim());
-      // The editor has closed the bracket, which a later line of the source does, too.
+      // The editor has closed the bracket, but a later line of the source will close it too.
       if (/[{([]$/.test(line)) await keyboard.press('Delete');
       // Otherwise Enter would accept a suggestion.
       await keyboard.press('Escape');
@@ -137,7 +137,7 @@ export class Workbench {
     return this.editor.locator('.view-lines');
   }
 
-  /** Hands in what is in the editor, by the keyboard. */
+  /** Submits the editor's text by keyboard. */
   async submit(): Promise<void> {
     await this.page.keyboard.press('Control+Enter');
   }
@@ -154,7 +154,7 @@ export class Workbench {
     return report;
   }
 
-  /** Replaces the source by another, hands it in, and waits for the verdict, which must be of this kind. */
+  /** Replaces the source, submits it, and waits for a verdict of this kind. */
   async judge(source: string, kind: Verdict['kind']): Promise<Locator> {
     await this.paste(source);
     await this.submit();

@@ -1,4 +1,6 @@
-/** One backup a day, by the process that runs the site. It asks whether today's exists, so it catches up after downtime. */
+/**
+ * One backup a day, by the process that runs the site. It asks whether today's exists, so it catches up after downtime.
+ */
 import { existsSync } from 'node:fs';
 import { mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -20,7 +22,7 @@ export interface DailyOptions {
 
 export interface Clock {
   now(): Date;
-  /** Resolves early when the signal is aborted. */
+  /** Resolves early if the signal aborts. */
   wait(minutes: number, signal: AbortSignal): Promise<void>;
 }
 
@@ -95,7 +97,7 @@ async function tryBackup(
   }
 }
 
-/** Mends the status if a stop came between today's backup and its note. */
+/** Repairs the status if the process stopped between today's backup and its status note. */
 async function noteExisting(backupDir: string, file: string): Promise<'not-due'> {
   const { last, failure } = await readStatus(backupDir);
   if (last?.file !== file || failure !== null) {

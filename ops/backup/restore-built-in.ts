@@ -1,4 +1,7 @@
-/** Restores into a data directory. The database grows beside its place and moves there when whole, so even kill -9 leaves no half. */
+/**
+ * Restores into a data directory. The database is built in a sibling folder and moved into place when complete, so even
+ * kill -9 leaves no partial one.
+ */
 import { existsSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { restoreBackup } from '../../prisma/backup/restore.ts';
@@ -16,7 +19,9 @@ interface Restoring {
   signal: AbortSignal;
 }
 
-/** The data directory may hold other things, such as the backups, but no database. Returns what `restoreBackup` does. */
+/**
+ * The data directory may hold other things, such as the backups, but no database. Returns what `restoreBackup` does.
+ */
 export async function restoreBuiltIn(restoring: Restoring): Promise<string[]> {
   const { dataDir } = restoring;
   requireNoDatabase(dataDir);

@@ -13,7 +13,7 @@ export function readActionIds(): Map<string, string> {
   return new Map(Object.entries(node).map(([id, { exportedName }]) => [exportedName, id]));
 }
 
-/** React sends numbered rows. What an action returned is the row that is one of our tagged unions. */
+/** React sends numbered rows. The action's result is the row that holds one of our tagged unions. */
 export function returnedBy(answer: string): unknown {
   const row = /[0-9a-f]:(\{"kind":.*)$/m.exec(answer)?.[1];
   if (row === undefined) throw new Error('the action returned nothing');

@@ -1,4 +1,7 @@
-/** What one learner's browser sends. It uses node:http, which is lighter than fetch, because it shares the processors with the site. */
+/**
+ * What one learner's browser sends. It uses node:http, which is lighter than fetch, because it shares the processors
+ * with the site.
+ */
 import { Agent, type IncomingMessage, request } from 'node:http';
 import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
@@ -18,7 +21,7 @@ export interface Browser {
   close(): void;
 }
 
-/** Of silence on a connection. Event streams send a heartbeat four times as often. */
+/** How long a connection may be silent. Event streams send four heartbeats in that time. */
 const patienceMs = 60_000;
 
 export function openBrowser(url: string, cookie: string, actionIds: ReadonlyMap<string, string>): Browser {

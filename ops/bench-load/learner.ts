@@ -18,18 +18,18 @@ export interface Lesson {
   ledger: Ledger;
   /** Everybody arrives within this time. */
   arrivalMs: number;
-  /** From then on nobody begins anything new. */
+  /** Once it aborts, nobody starts anything new. */
   over: AbortSignal;
 }
 
-/** Seconds from one time to the next, at least and at most. */
+/** The shortest and longest intervals, in seconds. */
 const habits = { save: [2, 5], page: [20, 40], run: [30, 60], submit: [60, 90] } as const;
 const shareOfSolutions = 1 / 3;
 
-/** Beside the workbench. */
+/** Pages that learners visit besides the workbench. */
 export const otherPages = ['/', '/attempts', '/standing', '/concepts'];
 
-/** Resolves once the lesson is over and the learner has every answer. Whatever fails is noted in the ledger. */
+/** Resolves once the lesson is over and the learner has every answer. Failures go into the ledger. */
 export async function work({ name, browser, random, solution, mistakes }: Learner, lesson: Lesson): Promise<void> {
   const { ledger, over } = lesson;
   await pause(random.below(lesson.arrivalMs));
@@ -43,7 +43,7 @@ export async function work({ name, browser, random, solution, mistakes }: Learne
   const choose = (random: Random): Source => (random.chance(shareOfSolutions) ? solution : random.pick(mistakes));
   let program = choose(random);
   let edits = 0;
-  /** No two texts are the same, so that each can be told in the database. */
+  /** Every text is unique, so that it can be identified in the database. */
   const edited = (): Source => ({ ...program, source: `${program.source}\n// ${name}, edit ${(edits += 1)}\n` });
 
   const steps: Record<keyof typeof habits, (random: Random, sinceMs: number) => Promise<void>> = {
@@ -56,11 +56,11 @@ export async function work({ name, browser, random, solution, mistakes }: Learne
     },
   };
 
-  /** As in the browser, a step waits for the one before it of its own kind, and for no other. */
+  /** As in the browser, a step waits only for the previous one of its kind. */
   async function keepUp(habit: keyof typeof habits, random: Random): Promise<void> {
     const [least, most] = habits[habit];
     const interval = (): number => random.between(least * 1000, most * 1000);
-    // They are in the middle of their work: the first time comes after a part of the interval.
+    // Learners are already at work, so the first step comes after a fraction of the interval.
     let [from, ms] = [performance.now(), interval() * random.fraction()];
     while (await pause(Math.max(0, from + ms - performance.now()), true, { signal: over }).catch(() => false)) {
       from = performance.now();

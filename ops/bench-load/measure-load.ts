@@ -46,7 +46,7 @@ export async function measureLoad(options: Options, log: (line: string) => void)
   return withMeasuredSite(log, measure, ['web', 'worker']);
 }
 
-/** Signed in, each with a solution and its mutants. The katas take turns. */
+/** Signs learners in, and gives each a solution and its mutants. The katas alternate. */
 async function gather({ url, database, sessionOf }: MeasuredSite, { learners, seed }: Options): Promise<Learner[]> {
   const actionIds = readActionIds();
   const katas = [...Map.groupBy(await Promise.all(approaches.map(sourcesOf)), ([first]) => first!.kata).values()];

@@ -1,4 +1,4 @@
-/** What the command line may say. */
+/** The command's options. */
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { OperatorError } from '../../contract/command/failure.ts';

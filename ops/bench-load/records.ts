@@ -4,7 +4,7 @@ import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { digestOf } from './ledger.ts';
 import type { Stored } from './tally.ts';
 
-/** Makes a cohort of so many learners; resolves to their ids. */
+/** Creates a cohort of this many learners, and returns their ids. */
 export async function enrol(database: PrismaClient, learners: number): Promise<string[]> {
   const ids = Array.from({ length: learners }, () => randomUUID());
   const accounts = ids.map((id, n) => ({ id, email: `${n}@example.test`, name: `Learner ${n}`, passwordHash: '' }));
@@ -15,7 +15,9 @@ export async function enrol(database: PrismaClient, learners: number): Promise<s
   return ids;
 }
 
-/** A row keeps one result and cannot tell of a second judging, so triggers note each time that a worker sets its state. */
+/**
+ * A row keeps one result and would hide a second judgement, so triggers record each time that a worker sets its state.
+ */
 export async function countJudgings(database: PrismaClient): Promise<void> {
   await database.$executeRaw`create table bench_step (id uuid not null, state text not null)`;
   await database.$executeRaw`
@@ -38,7 +40,7 @@ export async function readStored(database: PrismaClient): Promise<Stored> {
       select id, count(*) filter (where state = 'running') as taken, count(*) filter (where state = 'done') as finished
       from bench_step group by id
     ) as steps using (id)`;
-  // Without this, a change to how workers take jobs could leave the triggers blind, and the benchmark content.
+  // Without this check, a change to how workers take jobs could blind the triggers and let the benchmark pass.
   if (jobs.some(({ outcome, finished }) => outcome !== null && finished === 0))
     throw new Error('A job has a result that the benchmark did not see being written.');
   return {

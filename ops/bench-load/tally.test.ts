@@ -16,7 +16,7 @@ const acknowledged: Acknowledged = {
   jobs: [{ ...job('x'), mustPass: true }],
 };
 
-/** Those that are not 0. */
+/** The non-zero counts. */
 function faultsWith(changed: Partial<Stored>): Record<string, number> {
   const faults = findFaults(acknowledged, { drafts: acknowledged.drafts, jobs: [job('x')], ...changed });
   return Object.fromEntries(Object.entries(faults).filter(([, count]) => count > 0));

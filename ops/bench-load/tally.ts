@@ -1,6 +1,6 @@
 /** Compares what the site acknowledged with what the database holds, and sums up waits. */
 
-/** `digest`, here and below, is of the text. */
+/** Here and below, `digest` is the text's hash. */
 export interface DraftEntry {
   attempt: string;
   revision: number;
@@ -21,11 +21,13 @@ export interface Acknowledged {
 
 export interface Stored {
   drafts: DraftEntry[];
-  /** `outcome` is null until it is judged. `taken` and `finished` count how often a worker began it and wrote a result. */
+  /**
+   * `outcome` is null until it is judged. `taken` and `finished` count how often a worker began it and wrote a result.
+   */
   jobs: (JobEntry & { outcome: string | null; taken: number; finished: number })[];
 }
 
-/** All are 0 where the records are in order. */
+/** All are 0 if the records are correct. */
 export interface Faults {
   draftsLost: number;
   jobsLost: number;
@@ -51,7 +53,10 @@ export function findFaults(acknowledged: Acknowledged, stored: Stored): Faults {
   };
 }
 
-/** The site merges a revision into the next while somebody types on, so a later one may stand for it. Nothing stands for the newest. */
+/**
+ * The site merges a revision into the next during typing, so a later one may replace it. The newest must be there
+ * itself.
+ */
 function isKept({ revision, digest }: DraftEntry, stored: readonly DraftEntry[]): boolean {
   const same = stored.find((draft) => draft.revision === revision);
   return same ? same.digest === digest : stored.some((draft) => draft.revision > revision);
@@ -67,7 +72,7 @@ export interface Spread {
   p99: number;
 }
 
-/** By nearest rank, so that each figure is a wait that somebody had. Null where nobody waited. */
+/** Uses nearest rank, so that each figure is a real wait. Null if there are no waits. */
 export function spreadOf(waits: readonly number[]): Spread | null {
   if (waits.length === 0) return null;
   const sorted = waits.toSorted((a, b) => a - b);

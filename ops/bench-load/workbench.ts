@@ -1,4 +1,4 @@
-/** One learner's workbench: the requests behind each thing that they do there, timed and noted. */
+/** One learner's workbench: sends, times and records the requests behind each action. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { draftAnswerSchema } from '../../contract/draft.ts';

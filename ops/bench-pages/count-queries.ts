@@ -1,6 +1,6 @@
 /**
- * Loaded into the site's process before anything else (`--import`): counts what it asks the database, and for how long it waits. After each
- * response it writes both, as sums since the start, to the file that QUERY_COUNTS names.
+ * Preloaded into the site's process with `--import`. Counts database queries and the time spent waiting for them. After
+ * each response, it writes both running totals to the file named by QUERY_COUNTS.
  */
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ function begin(): void {
   queries += 1;
   if (pending++ === 0) since = performance.now();
 }
-/** Time for which several are waited for counts once. */
+/** Overlapping waits count once. */
 function settle(): void {
   if (--pending === 0) waitedMs += performance.now() - since;
 }
@@ -22,7 +22,7 @@ function settle(): void {
 const original = pg.Client.prototype.query as (...given: unknown[]) => unknown;
 pg.Client.prototype.query = function (this: pg.Client, ...given: unknown[]): unknown {
   const text = typeof given[0] === 'string' ? given[0] : (given[0] as { text?: string }).text;
-  // What begins and ends a transaction asks nothing.
+  // BEGIN and COMMIT are not counted as queries.
   if (text === undefined || /^(begin|commit|rollback)\b/i.test(text)) return original.apply(this, given);
   begin();
   const callback = given.at(-1);

@@ -1,14 +1,14 @@
-/** One page, asked for again and again, one request at a time. */
+/** Requests one page repeatedly, one request at a time. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { medianOf } from '../../content/trouble/broken-rules.ts';
 
 export interface Measured {
-  /** From the request to the last byte, the median. */
+  /** The median time from request to last byte. */
   ms: number;
-  /** Of one request, on average: for how long the site waited for the database. */
+  /** The mean time per request that the site waited for the database. */
   databaseMs: number;
-  /** Of one request. */
+  /** Per request. */
   queries: number;
   bytes: number;
 }
@@ -22,18 +22,18 @@ export interface Visitor {
 const warmUps = 5;
 const requests = 20;
 
-/** Null where there is no such page. */
+/** Null if there is no such page. */
 export async function measurePage(url: string, { cookie, countsFile }: Visitor): Promise<Measured | null> {
   const ask = async (): Promise<{ ms: number; bytes: number; status: number }> => {
     const startedAt = performance.now();
-    // Some pages lead on to what is first to be done there: whoever opens them waits for both.
+    // Some pages redirect to their first item, and the user waits for both.
     const response = await fetch(url, { headers: { cookie } });
     if (response.url.includes('/sign-in')) throw new Error(`${url} redirected the instructor to sign-in.`);
     const { byteLength } = await response.arrayBuffer();
     return { ms: performance.now() - startedAt, bytes: byteLength, status: response.status };
   };
   const readCounts = async (): Promise<{ queries: number; waitedMs: number }> => {
-    await pause(100); // The last response is written down after it has arrived.
+    await pause(100); // The site records the last response only after sending it.
     return JSON.parse(readFileSync(countsFile, 'utf8')) as { queries: number; waitedMs: number };
   };
   const { status, bytes } = await ask();

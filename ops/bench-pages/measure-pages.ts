@@ -12,7 +12,7 @@ import { pagesOf } from './pages.ts';
 
 export interface PageFigures {
   page: string;
-  /** Null where the page is not there. */
+  /** Null if the page does not exist. */
   small: Measured | null;
   large: Measured | null;
 }
@@ -40,7 +40,7 @@ export async function measurePages(log: (line: string) => void): Promise<PageFig
   });
 }
 
-/** A site that counts its queries; gone when `action` has returned. */
+/** Runs `action` against a temporary site that counts its queries. */
 async function withSite<T>(log: (line: string) => void, action: (site: Site) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bench-'));
   const countsFile = join(folder, 'counts.json');

@@ -1,7 +1,7 @@
-/** What an instructor looks at, as addresses in the demo. */
+/** The pages that an instructor visits, as addresses in the demo. */
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 
-/** By the page's pattern: the path of one such page. The learner and the rule are those with most to show. */
+/** One example path per page pattern. It picks the learner and the rule with the most to show. */
 export async function pagesOf(database: PrismaClient): Promise<Map<string, string>> {
   const cohort = await database.cohort.findFirstOrThrow({ orderBy: { id: 'asc' } });
   const learner = { account: { memberships: { some: { cohortId: cohort.id, sharesSince: { not: null } } } } };

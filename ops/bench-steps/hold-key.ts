@@ -1,7 +1,7 @@
-/** One page with an execution: holds → in it, and asks Chromium what its main thread did for that. */
+/** Holds → on a page with an execution, and reads the main thread's work from Chromium. */
 import type { CDPSession, Page } from '@playwright/test';
 
-/** Of the main thread, in milliseconds of processor time for one step. */
+/** The main thread's CPU milliseconds per step. */
 export interface StepWork {
   total: number;
   script: number;
@@ -17,14 +17,14 @@ export interface Held {
   missed: number;
 }
 
-/** Chromium counts in the thread's own time: what others do on the machine meanwhile is left out. */
+/** Chromium counts the thread's own time, so other load on the machine is left out. */
 export async function countWork(page: Page): Promise<CDPSession> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   return session;
 }
 
-/** One step a frame. `goesBack`: to the first event, before the steps are counted. */
+/** Takes one step per frame. `goesBack`: return to the first event before counting. */
 export async function holdKey(
   page: Page,
   session: CDPSession,
@@ -43,7 +43,7 @@ export async function holdKey(
   };
 }
 
-/** Until the address has been written and the step has been said. */
+/** Long enough for the URL to update and the step to be announced. */
 const restMs = 600;
 
 async function workSoFar(session: CDPSession): Promise<StepWork> {
@@ -54,7 +54,7 @@ async function workSoFar(session: CDPSession): Promise<StepWork> {
   return { total, script, layout, paint: total - script - layout };
 }
 
-/** Runs in the page. A frame is late if the one before it is more than one and a half frames of 60 a second ago. */
+/** Runs in the page. A frame is late if it comes more than 1.5 frames, at 60 per second, after the previous one. */
 async function holdRight(steps: number): Promise<number> {
   const nextFrame = () => new Promise<number>((resolve) => requestAnimationFrame(resolve));
   let missed = 0;

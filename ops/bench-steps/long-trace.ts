@@ -1,4 +1,4 @@
-/** A long execution that is hard on its viewer: five processes, every event another state, and nothing that folds. */
+/** A long execution that is hard on the viewer: five processes, a new state at every event, and nothing that folds. */
 import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 import { randomOf } from '../../grader/sim/random.ts';

@@ -8,17 +8,17 @@ import { longVerdict } from './long-trace.ts';
 
 export interface StepFigures {
   events: number;
-  /** From the address to the first event in the picture. */
+  /** From navigation until the picture shows the first event. */
   openMs: number;
-  /** For one step, on average: drawing what comes into sight is part of it. */
+  /** The mean per step, including drawing what scrolls into view. */
   workMs: StepWork;
   steps: number;
-  /** Of them all, those whose frame came late. */
+  /** How many steps had a late frame. */
   missed: number;
 }
 
 const lengths = [20, 5_000, 50_000] as const;
-/** The lengths take turns, so that a busy minute of the machine falls on each of them. */
+/** The lengths alternate, so that a busy minute on the machine affects them all. */
 const rounds = 8;
 /** As many as the shortest execution has. */
 const stepsOfRound = 18;
@@ -35,7 +35,7 @@ export async function measureSteps(log: (line: string) => void): Promise<StepFig
       for (const events of lengths) opened.push({ ...(await open(await prepare(events))), events, held: [] });
       for (let round = 0; round < rounds; round += 1)
         for (const { events, page, session, held } of opened) {
-          // The others go on from where they are, into what has not been drawn yet.
+          // The longer executions continue into parts that have not been drawn yet.
           const goesBack = round === 0 || events < (round + 1) * stepsOfRound;
           held.push(await holdKey(page, session, { steps: stepsOfRound, goesBack }));
         }
@@ -52,7 +52,10 @@ export async function measureSteps(log: (line: string) => void): Promise<StepFig
   });
 }
 
-/** Signs somebody new in; resolves to what makes a page for a submission that fails after so many events. */
+/**
+ * Signs in a new account. Returns a function that prepares a page for a submission that fails after a given number of
+ * events.
+ */
 async function signIn({ url, database, sessionOf }: MeasuredSite, context: BrowserContext) {
   const kata = 'logical-clocks';
   const account = { id: randomUUID(), email: 'somebody@example.test', name: 'Somebody', passwordHash: '' };

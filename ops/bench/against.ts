@@ -1,4 +1,7 @@
-/** What a verdict costs beside another commit. The judges take turns on each submission, so that a busy machine slows all of them alike. */
+/**
+ * What a verdict costs beside another commit. The judges take turns on each submission, so that a busy machine slows
+ * all of them alike.
+ */
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 import { createJudge, type Judge } from '../../grader/judge.ts';

@@ -1,6 +1,6 @@
 /**
- * The same handlers with nothing around them: what the judge's own work costs beside them. Five nodes of kata 2 in one process, messages
- * in a plain list, timers in another; no network, no faults, no records, no rules, no walls.
+ * Runs the same handlers with nothing around them, to show the judge's overhead. Five Raft nodes share one process,
+ * with messages in one list and timers in another. There are no faults, records, rules or walls.
  */
 import { transformSync } from 'esbuild';
 import { randomOf } from '../../grader/sim/random.ts';
@@ -11,7 +11,7 @@ interface Instance {
   receive(from: number, message: unknown): void;
 }
 
-/** Events per second of processor time, all threads together: a handler that ran to its end is one event, as in the judge. */
+/** Events per CPU second, over all threads. As in the judge, each completed handler is one event. */
 export function bareEventsPerSecond(program: Program, events: number): number {
   const { code } = transformSync(program.source, { loader: 'ts', format: 'cjs', target: 'es2024' });
   const evaluate = new Function('module', 'exports', code) as (module: object, exports: object) => void;
@@ -50,7 +50,7 @@ export function bareEventsPerSecond(program: Program, events: number): number {
       instances[to]!.receive(from, message);
     }
     queue.length = 0;
-    // The earliest live timer; those that are spent leave the front of the list.
+    // Finds the earliest live timer, dropping spent ones from the front of the list.
     while (first < timers.length && !timers[first]!.live) first++;
     let next = first;
     for (let index = first; index < timers.length; index++) {

@@ -1,13 +1,13 @@
-/** Figures of a measurement, as the table prints them and machines read them. */
+/** Benchmark figures, for the table and for JSON. */
 
 export interface Figure {
   /** What was measured, in a few words. */
   what: string;
-  /** Of which kata; empty where it is no kata's. */
+  /** The kata's slug, or empty if the figure concerns no kata. */
   kata: string;
   value: number;
   unit: string;
-  /** What there is to reach; absent where nothing is set. */
+  /** Absent if the figure has no target. */
   target?: { value: number; than: 'at most' | 'at least' };
 }
 
@@ -20,7 +20,7 @@ export const atLeast = (value: number): Figure['target'] => ({ value, than: 'at 
 export const figuresOf = (kata: string, rows: readonly Row[]): Figure[] =>
   rows.map(([what, value, unit, target]) => ({ kata, what, value, unit, ...(target && { target }) }));
 
-/** The middle value; of an even number, the lower of the two. NaN for none. */
+/** The middle value, or the lower of the middle two. NaN for an empty list. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? NaN;

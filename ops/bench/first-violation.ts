@@ -1,10 +1,12 @@
-/** How soon a session finds that a rule is broken: schedules and processor-bound time in this process, without walls around it. */
+/**
+ * How soon a session finds a violation, in schedules and CPU-bound time. It runs in this process, without a sandbox.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
 import type { SessionResult, Suite } from '../../contract/judge-session.ts';
 
 export interface FirstViolation {
-  /** Undefined where the session ended without one: a survivor, or a crash. */
+  /** Undefined if the session found none, because the mutant survived or crashed. */
   schedules: number | undefined;
   milliseconds: number;
   result: SessionResult;
@@ -29,7 +31,7 @@ export async function firstViolation(
   return { schedules: found?.schedules, milliseconds: found?.milliseconds ?? performance.now() - startedAt, result };
 }
 
-/** Takes steps to their end; the submission's microtasks run in between. */
+/** Runs the steps to their end, letting the submission's microtasks run in between. */
 export async function taken<T>(steps: Generator<void, T>): Promise<T> {
   for (;;) {
     const step = steps.next();

@@ -1,4 +1,7 @@
-/** What the sandbox is compared with: a `node` process for one submission, with the suite in it and no walls. Prints its CPU time in ms. */
+/**
+ * What the sandbox is compared with: a `node` process for one submission, with the suite in it and no walls. Prints its
+ * CPU time in ms.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Suite } from '../../contract/judge-session.ts';

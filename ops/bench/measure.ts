@@ -1,4 +1,7 @@
-/** The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and noisy. */
+/**
+ * The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and
+ * noisy.
+ */
 import type { Judge } from '../../grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { firstViolation } from './first-violation.ts';
@@ -10,8 +13,8 @@ import { lengthOf, readShortestKnown, timesTheShortest } from './shortest-known.
 const fiveSeeds = [1, 2, 3, 4, 5];
 
 /**
- * Mutants: killed for the invariant they name with each of five seeds, how soon, and what their counterexamples are like. `each` adds a row
- * for each of these.
+ * Measures whether each mutant is killed by its named rule with five seeds, how soon, and how long its counterexamples
+ * are. `each` adds a row per counterexample.
  */
 export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boolean): Promise<Figure[]> {
   const known = readShortestKnown();

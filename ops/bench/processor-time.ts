@@ -1,9 +1,9 @@
-/** Processor time of the sandbox processes: what a verdict costs, whatever else the machine is doing. */
+/** The sandbox processes' CPU time, which is what a verdict costs regardless of other load. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { readUsage } from '../../grader/sandbox/process-usage.ts';
 
-/** A warm sandbox process: a child of this one that runs node, or of a keeper that is one. */
+/** A warm sandbox process: a node child of this process, or of a keeper that this process started. */
 export interface SandboxChild {
   pid: number;
   residentMib: number;
@@ -22,8 +22,8 @@ export async function sandboxChildren(): Promise<SandboxChild[]> {
 }
 
 /**
- * Works, and says how many milliseconds of processor time the sandbox processes took meanwhile, all of their threads together: also those
- * that compile and collect beside the submission. Undefined where one of them was replaced, as nobody knows what it had used by then.
+ * Runs `work`, and reports the CPU milliseconds that the sandbox processes used meanwhile, including compiler and GC
+ * threads. Undefined if one of them was replaced, because its usage is then unknown.
  */
 export async function withProcessorTime<T>(
   work: () => Promise<T>,

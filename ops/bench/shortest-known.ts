@@ -1,9 +1,9 @@
 /**
- * How short a mutant's counterexamples can be: the shortest that a thorough search has ever found, kept as data beside this file. What
- * a verdict shows is measured against it.
+ * The shortest counterexample per mutant that a thorough search has ever found, kept as data beside this file. Verdicts
+ * are measured against it.
  *
- * `npm run bench -- --shortest` searches again and keeps whatever is shorter. After a change that makes counterexamples longer for a good
- * reason, a rule that sees less or a trace that tells more, delete the file first.
+ * `npm run bench -- --shortest` searches again and keeps any shorter ones. If a change makes counterexamples longer for
+ * a good reason, such as a trace with more detail, delete the file first.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import type { MeasuredKata, Program } from './katas.ts';
 export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;
 
 const file = join(import.meta.dirname, 'shortest-known.json');
-/** What is not in the file was found beside the sandbox, in the text of what was handed in: one event says it. */
+/** A violation missing from the file came from a static check, whose trace has one event. */
 const elsewhere = 1;
 
 export function readShortestKnown(): ShortestKnown {
@@ -31,11 +31,13 @@ export function readShortestKnown(): ShortestKnown {
 /** Events that a person steps through until the rule is broken. */
 export const lengthOf = ({ counterexample }: Violation): number => counterexample.trace.events.length;
 
-/** How many times as long as the shortest known a counterexample is. */
+/** A counterexample's length relative to the shortest known. */
 export const timesTheShortest = (known: ShortestKnown, kata: string, mutant: string, violation: Violation): number =>
   lengthOf(violation) / (known[kata]?.[mutant]?.[violation.invariant] ?? elsewhere);
 
-/** Judges each mutant with several seeds and many times the usual effort, and writes down what is shorter than anything known. */
+/**
+ * Judges each mutant with several seeds and many times the usual effort, and records any new shortest counterexamples.
+ */
 export async function searchShortest(katas: readonly MeasuredKata[], say: (line: string) => void): Promise<void> {
   const known = readShortestKnown();
   for (const kata of katas) {

@@ -1,4 +1,7 @@
-/** How long verdicts of correct solutions take, and how many events a second are simulated: in the sandbox, and in a bare loop beside it. */
+/**
+ * How long verdicts of correct solutions take, and how many events a second are simulated: in the sandbox, and in a
+ * bare loop beside it.
+ */
 import type { Verdict } from '../../contract/verdict.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { bareEventsPerSecond } from './bare-loop.ts';
@@ -7,7 +10,7 @@ import { grade } from './grade.ts';
 import type { MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
 
-/** How fast a verdict came: events per second of a clock on the wall, and of processor time, where that is known. */
+/** A verdict's speed, in events per wall-clock second and, if known, per CPU second. */
 interface Speed {
   verdict: Verdict;
   byClock: number;
@@ -24,7 +27,7 @@ async function timed(...graded: Parameters<typeof grade>): Promise<Speed> {
   };
 }
 
-/** What is asked of kata 2 alone: it has the world's events, the others have calls. */
+/** Only Raft has this target: its events are the world's, while the other katas count calls. */
 const eventsPerSecond = atLeast(1_000_000);
 
 function speedRows(kata: MeasuredKata, over: string, speeds: readonly Speed[]): Row[] {
@@ -41,7 +44,10 @@ function speedRows(kata: MeasuredKata, over: string, speeds: readonly Speed[]): 
 
 const inSchedules = (schedules: number): string => `${schedules.toLocaleString('en-GB')} schedules`;
 
-/** Full verdicts of correct solutions at the kata's own number of schedules, and events simulated per second in the sandbox. */
+/**
+ * Full verdicts of correct solutions at the kata's own number of schedules, and events simulated per second in the
+ * sandbox.
+ */
 export async function measureSolutions(judge: Judge, kata: MeasuredKata): Promise<Figure[]> {
   const speeds: Speed[] = [];
   for (const program of kata.solutions)
@@ -57,7 +63,7 @@ export async function measureSolutions(judge: Judge, kata: MeasuredKata): Promis
   ]);
 }
 
-/** Correct solutions over many schedules, with each of five seeds; and how fast that goes once the engine has compiled what is hot. */
+/** Judges correct solutions over many schedules with five seeds, and measures the speed once the JIT has warmed up. */
 export async function measureEndurance(judge: Judge, kata: MeasuredKata, schedules: number): Promise<Figure[]> {
   const speeds: Speed[] = [];
   for (const program of kata.solutions)
@@ -70,7 +76,7 @@ export async function measureEndurance(judge: Judge, kata: MeasuredKata, schedul
   ]);
 }
 
-/** The judge's own cost beside the submission's handlers, in processor time: both once the engine has compiled what is hot. */
+/** Compares the judge's CPU time with that of the bare handlers, both after the JIT has warmed up. */
 export async function measureBareLoop(judge: Judge, kata: MeasuredKata): Promise<Figure[]> {
   const bare: number[] = [];
   const ratios: number[] = [];

@@ -1,4 +1,4 @@
-/** A sitting over an incident. */
+/** An attempt at analysing an incident. */
 import { findKata } from '../../content/catalogue.ts';
 import { minuteMs } from './calendar.ts';
 import type { Step } from './learner.ts';

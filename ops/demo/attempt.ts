@@ -1,4 +1,7 @@
-/** A sitting at code as its rows: the attempt, the drafts that grow into what is handed in, the hints, and the minutes granted. */
+/**
+ * The rows of a coding attempt: the attempt, the drafts that grow into its submissions, the hints and the granted
+ * minutes.
+ */
 import { findKata } from '../../content/catalogue.ts';
 import type { AttemptMode } from '../../content/standing/standing-record.ts';
 import { storedMode } from '../../records/attempt/mode.ts';
@@ -14,25 +17,25 @@ export interface Try {
   afterMs: number;
 }
 
-export interface CodeSitting {
+export interface AttemptPlan {
   kata: string;
   mode: AttemptMode;
   startedAt: Date;
   tries: readonly Try[];
-  /** Null while it is open. `expired` ends it at its deadline, which hands in the last draft. */
+  /** Null while it is open. `expired` ends it at its deadline, which submits the last draft. */
   end: { as: 'handed_in' | 'abandoned'; afterMs: number } | { as: 'expired'; program: Program } | null;
-  /** What is being typed and was not handed in. */
+  /** A draft that was not submitted. */
   typing?: Try;
   granted?: { minutes: number; afterMs: number };
   /** The last try arrived in one paste. */
   pasted?: boolean;
-  /** Handed in beside the code. */
+  /** Submitted with the code. */
   prose?: string;
 }
 
 /** Adds the rows, and returns the attempt. */
-export function sitAtCode(learner: Learner, sitting: CodeSitting): { id: string; endedAt: Date | null } {
-  const { kata, mode, startedAt, end, granted } = sitting;
+export function addCodeAttempt(learner: Learner, plan: AttemptPlan): { id: string; endedAt: Date | null } {
+  const { kata, mode, startedAt, end, granted } = plan;
   const { rows, random } = learner;
   const after = (ms: number): Date => new Date(startedAt.getTime() + Math.round(ms));
   const id = idAt(random, startedAt);
@@ -61,16 +64,16 @@ export function sitAtCode(learner: Learner, sitting: CodeSitting): { id: string;
       grantedAt: after(granted.afterMs),
     });
 
-  addDrafts(learner, id, sitting, deadlineAt);
-  const last = sitting.tries.at(-1);
-  for (const one of sitting.tries)
+  addDrafts(learner, id, plan, deadlineAt);
+  const last = plan.tries.at(-1);
+  for (const one of plan.tries)
     rows.submissions.push({
       id: idAt(random, after(one.afterMs)),
       accountId: learner.id,
       attemptId: id,
       program: one.program,
       by: 'learner',
-      pastedPercent: sitting.pasted && one === last ? 97 : random.below(15),
+      pastedPercent: plan.pasted && one === last ? 97 : random.below(15),
       createdAt: after(one.afterMs),
     });
   if (end?.as === 'expired')
@@ -83,13 +86,13 @@ export function sitAtCode(learner: Learner, sitting: CodeSitting): { id: string;
       pastedPercent: random.below(15),
       createdAt: deadlineAt!,
     });
-  addHints(learner, id, sitting);
+  addHints(learner, id, plan);
   return { id, endedAt };
 }
 
-/** The first program grows over three revisions; each later one is saved as it is handed in. */
-function addDrafts({ rows, random }: Learner, attemptId: string, sitting: CodeSitting, deadlineAt: Date | null): void {
-  const { startedAt, tries, end, typing } = sitting;
+/** The first program grows over three revisions. Each later one is saved when it is submitted. */
+function addDrafts({ rows, random }: Learner, attemptId: string, plan: AttemptPlan, deadlineAt: Date | null): void {
+  const { startedAt, tries, end, typing } = plan;
   const tab = idAt(random, startedAt);
   const saved: { program: Program; share: number; afterMs: number }[] = [];
   const first = tries[0] ?? typing;
@@ -107,20 +110,20 @@ function addDrafts({ rows, random }: Learner, attemptId: string, sitting: CodeSi
       tab,
       program,
       bytes: bytesOf(program.source, share),
-      prose: index === saved.length - 1 ? (sitting.prose ?? null) : null,
+      prose: index === saved.length - 1 ? (plan.prose ?? null) : null,
       unsavedMs: Math.round(afterMs - (saved[index - 1]?.afterMs ?? 0)),
       savedAt: new Date(startedAt.getTime() + Math.round(afterMs)),
     });
 }
 
-/** Whole lines. */
+/** Rounds to whole lines. */
 function bytesOf(source: string, share: number): number {
   const end = share === 1 ? source.length : source.lastIndexOf('\n', source.length * share) + 1;
   return Buffer.byteLength(source.slice(0, end));
 }
 
-/** Somebody who fails looks for help, one hint after the other; from memory there is none. */
-function addHints({ rows, random }: Learner, attemptId: string, { mode, tries, startedAt }: CodeSitting): void {
+/** A failing learner opens hints one after another, except in a from-memory attempt. */
+function addHints({ rows, random }: Learner, attemptId: string, { mode, tries, startedAt }: AttemptPlan): void {
   if (mode === 'from-memory') return;
   for (const [index, { afterMs }] of tries.slice(0, -1).entries()) {
     if (index >= 4 || random.chance(0.5)) return;

@@ -3,29 +3,30 @@ import type { Random } from '../../grader/sim/random.ts';
 
 export const minuteMs = 60_000;
 export const dayMs = 24 * 60 * minuteMs;
-/** No sitting takes longer than this. */
-const sittingMs = 2.5 * 60 * minuteMs;
+/** No attempt takes longer than this. */
+const attemptMsMax = 2.5 * 60 * minuteMs;
 
 export interface Timetable {
   /** 0 is Sunday. */
   weekdays: readonly [number, number];
-  /** By this machine's clock, as evenings are. */
+  /** In this machine's time zone, like the evenings. */
   hour: number;
 }
 
-/** The beginning of the day that is so many days before that of `moment`. */
+/** The start of the day that lies `days` before `moment`. */
 export const dayBefore = (moment: Date, days: number): Date =>
   new Date(moment.getFullYear(), moment.getMonth(), moment.getDate() - days);
 
 /**
- * Moments at which somebody sits down, ascending, with time for a sitting before `until`. The latest evening or class is always among them.
+ * The times at which a learner starts work, ascending, each with room for an attempt before `until`. The latest evening
+ * or class is always included.
  */
-export function sittingTimes(
+export function startTimes(
   random: Random,
   { weekdays, hour }: Timetable,
   { from, until }: { from: Date; until: Date },
 ): Date[] {
-  const latestMs = until.getTime() - sittingMs;
+  const latestMs = until.getTime() - attemptMsMax;
   const times: Date[] = [];
   let latest: Date | undefined;
   for (let day = from; day.getTime() <= latestMs; day = dayBefore(day, -1)) {

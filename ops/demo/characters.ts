@@ -1,4 +1,6 @@
-/** Who is in a cohort of the demo: most get on, some are slow, and a few are stuck, each for another reason. */
+/**
+ * The learners in a demo cohort. Most make progress, some are slow, and a few are stuck, each for a different reason.
+ */
 import { goodResolverAnalysis } from '../../content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { analyse } from './analysis.ts';
@@ -21,11 +23,11 @@ import { handInText } from './writing.ts';
 export interface Character {
   /** How many steps of `path` they take. */
   steps: number;
-  /** When they last sat down, in whole days or more; by default lately. */
+  /** How many days ago they last worked. The default is recently. */
   daysAgo?: number;
   /** What they did last, instead of the next step. */
   last?: Step;
-  /** What they are at now. */
+  /** What they are working on now. */
   atWork?: Step;
   joinedDaysAgo?: number;
   /** They joined before work was shared, and were not asked yet. */
@@ -62,7 +64,7 @@ const [beforeElection, electionPractised, beforePayments, paymentsPractised] = [
 
 const gettingOn = (...steps: readonly number[]): Character[] => steps.map((count) => ({ steps: count }));
 
-/** Twenty for each cohort, then the same again. */
+/** Twenty per cohort. Larger cohorts repeat them. */
 export const characters: readonly (readonly Character[])[] = [
   [
     ...gettingOn(17, 17, 17, 17, 16, 15, 14, 14, 13, 12, 9, 8),

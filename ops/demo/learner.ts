@@ -1,4 +1,4 @@
-/** A learner of the demo while their term is being told. */
+/** A demo learner while their term is being generated. */
 import type { SpottingAnswer } from '../../content/spotting/next-vignettes.ts';
 import type { Random } from '../../grader/sim/random.ts';
 import type { Approach } from './programs.ts';
@@ -8,7 +8,7 @@ export interface Learner {
   id: string;
   instructorId: string;
   random: Random;
-  /** Where everything goes that they do. */
+  /** Collects everything that they do. */
   rows: Rows;
   /** How this learner writes a kata. */
   approachTo(kata: string): Approach;
@@ -20,12 +20,12 @@ export interface Learner {
   tries: number;
   /** One of their solutions arrives in one paste. */
   pastes: boolean;
-  /** Nothing of theirs is later, but for what they are at now. */
+  /** All their work ends by then, except their open attempt. */
   until: Date;
-  /** This morning at midnight: the instructor has read what had waited long enough by then. */
+  /** Last midnight. The instructor has reviewed the texts that had waited long enough by then. */
   today: Date;
   now: Date;
 }
 
-/** What a learner does at one go. */
+/** What a learner does in one go. */
 export type Step = (learner: Learner, startedAt: Date) => void;

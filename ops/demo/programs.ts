@@ -1,4 +1,4 @@
-/** What learners of the demo hand in: the katas' own solutions and mutants of them, each judged once by the real judge. */
+/** What demo learners submit: the katas' own solutions and mutants, each judged once by the real judge. */
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
@@ -23,13 +23,13 @@ export interface Approach {
   solution: Program;
   /** The commonest first. */
   mistakes: readonly Program[];
-  /** Handed in too early: it does not parse. */
+  /** Submitted too early, so it does not parse. */
   unfinished: Program;
 }
 
 export type Source = Omit<Program, 'verdict'>;
 
-/** Judges as many programs at a time as there are processors. `onJudged` hears how far it is. */
+/** Judges one program per processor at a time. `onJudged` reports progress. */
 export async function judgeApproaches(onJudged: (judged: number, of: number) => void): Promise<Approach[]> {
   const sources = await Promise.all(approaches.map(sourcesOf));
   const waiting = sources.flat();

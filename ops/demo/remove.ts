@@ -1,14 +1,17 @@
-/** Takes away every row that belongs to a demo account or a demo cohort, and no other. */
+/** Removes every row that belongs to a demo account or demo cohort, and no other. */
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 
-/** Returns how many accounts there were. What real people did in a demo cohort of their own stays; that they were in it goes. */
+/**
+ * Returns how many accounts it removed. Real people who joined a demo cohort keep their own work, and lose only the
+ * membership.
+ */
 export async function removeDemo(database: PrismaClient): Promise<number> {
   return database.$transaction(
     async (transaction) => {
       const demo = { demo: true };
       const owned = { where: { account: demo } };
       const ofAttempts = { attempt: { account: demo } };
-      // Of an instructor who began to review a demo text.
+      // Drafts of instructors who began to review a demo text.
       await transaction.$executeRaw`
         delete from "LeisureDraft" d using "Writing" w join "Account" a on a.id = w."accountId"
         where a.demo and (d.text = 'review/' || w.id

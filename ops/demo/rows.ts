@@ -1,4 +1,7 @@
-/** A term as rows of the database. Sources and verdicts are named by their program, so that each travels once however many share it. */
+/**
+ * A term as database rows. Rows refer to sources and verdicts by program, so that each is sent once however many share
+ * it.
+ */
 import type { Random } from '../../grader/sim/random.ts';
 import type { Prisma } from '../../prisma/generated/client.ts';
 import type { Program } from './programs.ts';
@@ -24,7 +27,7 @@ export interface DraftRow {
   attemptId: string;
   revision: number;
   tab: string;
-  /** Null where the kata is prose. */
+  /** Null for a prose kata. */
   program: Program | null;
   /** How much of the program is written, in bytes. */
   bytes: number;
@@ -64,7 +67,7 @@ export const noRows = (): Rows => ({
   spottings: [],
 });
 
-/** A UUID of version 7, as Prisma makes them: in the order of their moments. */
+/** A version 7 UUID, as Prisma makes them, which sorts by time. */
 export function idAt(random: Random, at: Date): string {
   const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');
   const time = hex(at.getTime(), 12);

@@ -1,4 +1,4 @@
-/** Tells a term and writes it, with the secrets that are drawn anew each time. */
+/** Generates a term with fresh secrets, and writes it. */
 import { randomBytes } from 'node:crypto';
 import { hashPassword } from '../../records/account/password.ts';
 import { contentHash } from '../../records/attempt/content-hash.ts';

@@ -5,7 +5,7 @@ import type { Random } from '../../grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { sitAtCode, type Try } from './attempt.ts';
+import { addCodeAttempt, type Try } from './attempt.ts';
 import { paymentArguments } from './texts.ts';
 import { handInText } from './writing.ts';
 
@@ -13,7 +13,7 @@ const payments = 'idempotent-payments';
 
 export const limitMsOf = (kata: string): number => findKata(kata)!.limitMinutes * minuteMs;
 
-/** The first comes when about half of the time is used, the others follow faster. */
+/** The first try comes after about half the time, and the others follow faster. */
 export const inOrder = (programs: readonly Program[], usedMs: number): Try[] =>
   programs.map((program, index) => ({
     program,
@@ -34,16 +34,16 @@ export const solve =
     pass(learner, { kata, mode, failed }, again ? runOut(learner, { kata, mode, failed }, startedAt) : startedAt);
   };
 
-interface Sitting {
+interface Solving {
   kata: string;
   mode: AttemptMode;
   failed: number;
 }
 
-/** Returns when they begin again. */
-function runOut(learner: Learner, { kata, mode, failed }: Sitting, startedAt: Date): Date {
+/** Returns the time at which they start again. */
+function runOut(learner: Learner, { kata, mode, failed }: Solving, startedAt: Date): Date {
   const approach = learner.approachTo(kata);
-  const { endedAt } = sitAtCode(learner, {
+  const { endedAt } = addCodeAttempt(learner, {
     kata,
     mode,
     startedAt,
@@ -53,7 +53,7 @@ function runOut(learner: Learner, { kata, mode, failed }: Sitting, startedAt: Da
   return new Date(endedAt!.getTime() + 8 * minuteMs);
 }
 
-function pass(learner: Learner, { kata, mode, failed }: Sitting, startedAt: Date): void {
+function pass(learner: Learner, { kata, mode, failed }: Solving, startedAt: Date): void {
   const { random } = learner;
   const approach = learner.approachTo(kata);
   const limitMs = limitMsOf(kata);
@@ -63,7 +63,7 @@ function pass(learner: Learner, { kata, mode, failed }: Sitting, startedAt: Date
       : undefined;
   const usedMs = granted ? limitMs + random.between(1, 9) * minuteMs : limitMs * (0.35 + 0.6 * random.fraction());
   const argues = kata === payments && mode === 'timed';
-  const { id, endedAt } = sitAtCode(learner, {
+  const { id, endedAt } = addCodeAttempt(learner, {
     kata,
     mode,
     startedAt,

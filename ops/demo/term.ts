@@ -1,8 +1,11 @@
-/** A whole term of two cohorts as rows. The same size on the same day gives the same term, but for those who are at work now. */
+/**
+ * A whole term of two cohorts, as rows. The same size on the same day gives the same term, except for the open
+ * attempts.
+ */
 import { type Language } from '../../contract/languages.ts';
 import { ownWall } from '../../records/cohort/wall-time.ts';
 import { randomOf, type Random } from '../../grader/sim/random.ts';
-import { dayBefore, dayMs, sittingTimes, spread, type Timetable } from './calendar.ts';
+import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
 import type { Learner } from './learner.ts';
 import { instructorEmail, nameOf } from './names.ts';
@@ -11,13 +14,13 @@ import { idAt, noRows, type Rows } from './rows.ts';
 
 export interface TermOptions {
   learners: number;
-  /** How many submissions there are to be, roughly; by default as many as come by themselves. */
+  /** The approximate number of submissions. By default, the characters decide. */
   submissions?: number;
   now: Date;
   approaches: readonly Approach[];
   /** By kata. */
   contentHashes: Readonly<Record<string, string>>;
-  /** `learner`: of a password that nobody has. */
+  /** `learner`: the hash of a password that nobody knows. */
   passwordHashes: { instructor: string; learner: string };
   /** One for each cohort. */
   joinCodes: readonly [string, string];
@@ -25,7 +28,7 @@ export interface TermOptions {
 
 const termDays = 9 * 7;
 
-/** How many days ago each kata was due; below 0 it is due in so many. */
+/** How many days ago each kata was due. Negative means in the future. */
 const dueDaysAgo: Readonly<Record<string, number>> = {
   'logical-clocks': 35,
   'raft-election': 7,
@@ -45,7 +48,7 @@ export function termOf(options: TermOptions): Rows {
   return tell(options, Math.max(0, options.submissions - passes) / (natural.submissions.length - passes));
 }
 
-/** `tries`: so many times as many as come by themselves. */
+/** `tries`: a factor on the usual number of tries. */
 function tell(options: TermOptions, tries: number): Rows {
   const { learners, now, passwordHashes, joinCodes } = options;
   const random = randomOf(learners);
@@ -90,7 +93,7 @@ type Common = Pick<Learner, 'id' | 'instructorId' | 'rows' | 'tries' | 'today' |
 
 function learnerOf(common: Common, character: Character, { approaches, contentHashes }: TermOptions): Learner {
   const numbers = new Map<string, number>();
-  // The mistakes of somebody who is stuck are chosen from the longer list.
+  // A stuck learner's mistakes come from the longer list.
   const plain = character.last === undefined && character.atWork === undefined;
   const language: Language = plain && common.random.chance(0.2) ? 'javascript' : 'typescript';
   return {
@@ -109,13 +112,13 @@ function learnerOf(common: Common, character: Character, { approaches, contentHa
   };
 }
 
-/** Takes the steps of a character one after the other, at the times at which such a person sits down. */
+/** Takes a character's steps in order, at the times when that person would work. */
 function live(learner: Learner, character: Character, timetable: Timetable, from: Date): void {
   const { random, today, now } = learner;
   const daysAgo = character.daysAgo ?? (character.atWork ? 1 : 3 * random.fraction());
   const steps = [...path.slice(0, character.steps), ...(character.last ? [character.last] : [])];
   learner.until = new Date(today.getTime() - daysAgo * dayMs);
-  const times = spread(sittingTimes(random, timetable, { from, until: learner.until }), steps.length);
+  const times = spread(startTimes(random, timetable, { from, until: learner.until }), steps.length);
   for (const [index, at] of times.entries()) steps[index]!(learner, at);
   character.atWork?.(learner, now);
 }

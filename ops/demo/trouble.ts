@@ -1,8 +1,8 @@
-/** How learners get stuck, one way for each reason of content/trouble/stuck.ts, and how others are at work just now. */
+/** How demo learners get stuck, one way per reason in content/trouble/stuck.ts, and what others are working on now. */
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { sitAtCode, type CodeSitting } from './attempt.ts';
+import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { inOrder, limitMsOf, someMistakes } from './solving.ts';
 
 const raft = 'raft-election';
@@ -11,7 +11,7 @@ const payments = 'idempotent-payments';
 const rulesOf = ({ verdict }: Program): string[] =>
   verdict.kind === 'failed' ? verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant) : [];
 
-/** Mistakes of which each breaks the rule that most of them break. */
+/** The mistakes that break the most commonly broken rule. */
 function alike({ mistakes }: Approach): Program[] {
   const breaking = (rule: string): Program[] => mistakes.filter((program) => rulesOf(program).includes(rule));
   return mistakes
@@ -20,7 +20,7 @@ function alike({ mistakes }: Approach): Program[] {
     .reduce((most, some) => (some.length > most.length ? some : most));
 }
 
-/** Mistakes of which no two break the same rule. */
+/** Mistakes that each break a different rule. */
 const unlike = ({ mistakes }: Approach): Program[] =>
   mistakes.reduce<Program[]>((chosen, program) => {
     const taken = chosen.flatMap(rulesOf);
@@ -30,12 +30,12 @@ const unlike = ({ mistakes }: Approach): Program[] =>
 const repeated = (programs: readonly Program[], count: number): Program[] =>
   Array.from({ length: count }, (_, index) => programs[index % programs.length]!);
 
-/** Hands these in, in practice, and stops. */
+/** Submits these in practice, and stops. */
 const fail =
   (kata: string, programsOf: (approach: Approach, learner: Learner) => readonly Program[]): Step =>
   (learner, startedAt) => {
     const usedMs = 1.1 * limitMsOf(kata);
-    sitAtCode(learner, {
+    addCodeAttempt(learner, {
       kata,
       mode: 'practice',
       startedAt,
@@ -49,16 +49,16 @@ export const breaksManyRules = fail(raft, (approach) => repeated(unlike(approach
 export const handsInUnfinished = fail(raft, ({ unfinished }) => repeated([unfinished], 5));
 export const failsTwice = fail(payments, (approach, { random }) => someMistakes(random, approach, 2));
 
-/** An attempt that is open now and began so long ago. */
+/** An open attempt that began the given time ago. */
 const working =
   (
     minutesAgo: number,
-    sitting: (approach: Approach) => Omit<CodeSitting, 'mode' | 'startedAt' | 'end'>,
+    plan: (approach: Approach) => Omit<AttemptPlan, 'mode' | 'startedAt' | 'end'>,
     kata: string,
   ): Step =>
   (learner) => {
     const startedAt = new Date(learner.now.getTime() - minutesAgo * minuteMs);
-    sitAtCode(learner, { mode: 'timed', startedAt, end: null, ...sitting(learner.approachTo(kata)) });
+    addCodeAttempt(learner, { mode: 'timed', startedAt, end: null, ...plan(learner.approachTo(kata)) });
   };
 
 const tried = (program: Program, minutes: number) => ({ program, afterMs: minutes * minuteMs });

@@ -1,4 +1,4 @@
-/** Writes a term in one transaction. Sources and verdicts travel once and are copied by the database. */
+/** Writes a term in one transaction. Sources and verdicts are sent once, and the database copies them. */
 import { encodeText } from '../../contract/text/codec.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import { findKata } from '../../content/catalogue.ts';

@@ -1,4 +1,4 @@
-/** Texts that are handed in, and what becomes of them: accepted, returned and handed in again, or waiting for the instructor. */
+/** Submitted texts and their fates: accepted, returned and resubmitted, or awaiting review. */
 import { parseText, type WritingKind, encodeWriting } from '../../records/writing/texts.ts';
 import { rubricOf } from '../../records/writing/rubric-of.ts';
 import type { Prose } from '../../contract/draft.ts';
@@ -14,7 +14,7 @@ interface About {
   attemptId: string | null;
 }
 
-/** A first version that is weak is returned, and a good one follows; only where there is time for both. */
+/** If there is time, a weak first version is returned and a good one follows. */
 export function handInText(learner: Learner, about: About, texts: Texts, at: Date): void {
   const { random, until } = learner;
   const good = random.pick(texts.good);
@@ -38,7 +38,7 @@ function write({ id: accountId, random, rows }: Learner, about: About, prose: Pr
   return id;
 }
 
-/** `returned`: why; null where it is accepted. */
+/** `returned`: the reason, or null if the text is accepted. */
 function review(
   { instructorId, random, rows }: Learner,
   writing: About & { id: string },

@@ -1,15 +1,15 @@
-/** From the walls as they were found to what the operator can do about them. */
+/** Turns the state of the walls into advice for the operator. */
 import type { Wall } from '../../grader/judge.ts';
 
 export interface Machine {
   platform: NodeJS.Platform;
   root: boolean;
-  /** What it said to the strongest confinement, if it refused that. */
+  /** The machine's error, if it refused the strongest confinement. */
   refusal: string | undefined;
 }
 
 export interface Diagnosis {
-  /** Each that does not hold has a remedy. */
+  /** Each wall that does not hold has a remedy. */
   walls: (Wall & { remedy?: string })[];
   refusal?: string;
 }

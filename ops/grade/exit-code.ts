@@ -1,10 +1,10 @@
-/** How the grade command ends, for scripts. */
+/** The grade command's exit codes. */
 import type { Verdict } from '../../contract/verdict.ts';
 
-/** Usage and internal errors as sysexits.h has them, as far as it has them. */
+/** The internal error's code comes from sysexits.h. */
 export const exitCodes = { passed: 0, notPassed: 1, usage: 2, internalError: 70 };
 
-/** The exit code that tells a verdict. */
+/** The exit code for a verdict. */
 export function exitCodeOf(kind: Verdict['kind']): number {
   if (kind === 'passed') return exitCodes.passed;
   return kind === 'internal-error' ? exitCodes.internalError : exitCodes.notPassed;

@@ -19,7 +19,8 @@ export function decodeSource(bytes: Buffer): string {
   if (text.startsWith('PK\u0003\u0004')) return text;
   if (zeros > 0.55) return iconv.decode(bytes, 'utf-32');
   if (marked || zeros > 0.3) return iconv.decode(bytes, 'utf-16');
-  // One valid multi-byte character makes it UTF-8 with stray bytes. A byte-order mark stays, because the default seed includes it.
+  // One valid multi-byte character makes it UTF-8 with stray bytes. A byte-order mark stays, because the default seed
+  // includes it.
   return isUtf8(bytes) || /[^\p{ASCII}\uFFFD]/u.test(text) ? text : iconv.decode(bytes, 'windows-1252');
 }
 

@@ -1,4 +1,4 @@
-/** What became of the rules, in a terminal. Rules that held are only counted: `--json` lists them. */
+/** The rules' outcomes, for a terminal. Rules that held are only counted, and `--json` lists them. */
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../contract/verdict.ts';
 
 type Outcome = RuleResult['outcome'];
@@ -21,7 +21,9 @@ export function bonusLines({ rules, bonus, bonusViolations }: Extract<Verdict, {
   ];
 }
 
-/** The counts, then the rules that did not hold and that no counterexample has named. Empty if a pass has said it all. */
+/**
+ * The counts, then the rules that did not hold and that no counterexample has named. Empty if a pass has said it all.
+ */
 export function ruleLines(verdict: Verdict): string[] {
   const rules = rulesOf(verdict);
   const unreached = countOf(verdict, 'not-reached');

@@ -14,7 +14,7 @@ interface TextOptions {
 type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow';
 type Paint = (style: Style, text: string) => string;
 
-/** Rows of a table above which only those around the violation are shown. */
+/** Longer tables show only the rows around the violation. */
 const rowsMax = 30;
 
 /** The whole verdict, without a newline at its end. */
@@ -97,7 +97,7 @@ function violationLines(violation: Violation, paint: Paint): string[] {
   ];
 }
 
-/** The counterexample's events, those that the message cites marked by their number in it. */
+/** The counterexample's events. Those that the message cites carry their number in it. */
 function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): string[] {
   const from = Math.max(0, Math.min(violatedAt - rowsMax + 5, trace.events.length - rowsMax));
   const rows = trace.events.slice(from, from + rowsMax).map((event, index) => row(event, from + index, causes));

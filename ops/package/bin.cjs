@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
- * `npx quorum-dojo`. Like everything in this folder it runs on whatever Node the machine has, from 18 on, and imports no library.
- * It readies a working copy of the package (copies.cjs) and hands over to the bootstrap there, as an npm script does in a checkout.
+ * `npx quorum-dojo`. Like everything in this folder, it runs on the machine's own Node, from 18 on, and imports no
+ * library. It prepares a working copy of the package (copies.cjs) and hands over to the bootstrap there, as an npm
+ * script does in a checkout.
  */
 'use strict';
 const { homedir } = require('node:os');

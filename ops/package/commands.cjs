@@ -58,7 +58,8 @@ const mistake = (message) => ({ kind: 'mistake', message });
 
 /**
  * Finds the mistakes that it can before anything is installed, which takes minutes.
- * @param {string[]} argv @param {{ env: Record<string, string | undefined>, cwd: string, home: string }} place @returns {Command}
+ * @param {string[]} argv @param {{ env: Record<string, string | undefined>, cwd: string, home: string }} place @returns
+ * {Command}
  */
 function readCommand(argv, { env, cwd, home }) {
   const data = takeFlag(argv, '--data');

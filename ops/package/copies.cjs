@@ -1,7 +1,8 @@
 /**
- * Working copies of the package. It cannot run where npm puts it: Node strips no types below node_modules, the build writes beside the
- * sources, and the next `npm install` would replace files under a running site. So each release is copied to a folder named after its
- * contents, and gets there what the lockfile names. A copy holds no data, and can always be made again.
+ * Working copies of the package. It cannot run where npm puts it: Node strips no types below node_modules, the build
+ * writes beside the sources, and the next `npm install` would replace files under a running site. So each release is
+ * copied to a folder named after its contents, where the lockfile's packages are installed. A copy holds no data, and
+ * can always be made again.
  */
 'use strict';
 const { createHash } = require('node:crypto');
@@ -14,7 +15,8 @@ const copiesKept = 2;
 
 /**
  * Resolves to a complete copy that serves these needs. The site's copy serves the judge, too.
- * @param {string} root of the package @param {string} programs @param {import('./commands.cjs').Needs} needs @returns {Promise<string>}
+ * @param {string} root of the package @param {string} programs @param {import('./commands.cjs').Needs} needs @returns
+ * {Promise<string>}
  */
 async function readyCopy(root, programs, needs) {
   const hash = createHash('sha256').update(`${process.platform} ${process.arch}`);
@@ -25,7 +27,7 @@ async function readyCopy(root, programs, needs) {
   if (fs.existsSync(copy)) return noteUse(copy);
 
   fs.mkdirSync(programs, { recursive: true });
-  // It gets its name only when it is whole, so a command that is interrupted, or runs at the same time, leaves no half of one.
+  // It is renamed only when complete, so an interrupted or concurrent command leaves no partial copy.
   const growing = join(programs, `growing-${process.pid}`);
   try {
     remove(growing);
@@ -48,7 +50,7 @@ function noteUse(copy) {
     fs.writeFileSync(note, '');
     process.on('exit', () => fs.rmSync(note, { force: true }));
   } catch {
-    // A full or read-only disk: the command may be what finds that out.
+    // The disk is full or read-only. Carry on, because the command may be the one that diagnoses that.
   }
   return copy;
 }
@@ -65,7 +67,7 @@ function removeOldCopies(programs, kind) {
   for (const copy of copiesOf(programs, kind).slice(copiesKept)) {
     const users = fs.existsSync(join(copy, '.users')) ? fs.readdirSync(join(copy, '.users')) : [];
     if (users.map(Number).some(isAlive)) continue;
-    // Half removed under its own name, it would pass for whole.
+    // Rename it first, or a half-removed copy would look complete.
     const leaving = join(programs, `growing-${process.pid}`);
     fs.renameSync(copy, leaving);
     remove(leaving);

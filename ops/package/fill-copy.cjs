@@ -8,7 +8,10 @@ const { judgeLock } = require('./judge-lock.cjs');
 /** What `npm run package` adds. A tar file, because npm packs no links, and a build has some. */
 const builtSite = 'built-site.tgz';
 
-/** The files that npm packs, but for the built site. A linked checkout has many more. @param {string} root @returns {string[]} */
+/**
+ * The files that npm packs, except the built site. A linked checkout has many more. @param {string} root @returns
+ * {string[]}
+ */
 function sourcesOf(root) {
   const below = (path) => {
     const stat = fs.statSync(join(root, path), { throwIfNoEntry: false });
@@ -41,7 +44,7 @@ async function fillCopy({ root, copy, needs, earlier }) {
   await install(copy);
 }
 
-/** Gives a folder a second place without a second gigabyte. @param {string} from @param {string} to */
+/** Copies a folder with hard links, which saves a gigabyte. @param {string} from @param {string} to */
 function share(from, to) {
   fs.mkdirSync(to);
   for (const entry of fs.readdirSync(from, { withFileTypes: true })) {
@@ -58,7 +61,10 @@ function share(from, to) {
   }
 }
 
-/** The bootstrap says for itself what it does and what fails. Standard output is the command's alone. @param {string} copy */
+/**
+ * The bootstrap reports its own progress and failures. Standard output is reserved for the command. @param {string}
+ * copy
+ */
 function install(copy) {
   const child = spawn(process.execPath, [join(copy, 'ops/bootstrap.cjs')], { stdio: ['ignore', 2, 2] });
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];

@@ -1,11 +1,11 @@
-/** Gives a submission the pass that today's suite found, at the time when it was handed in. */
+/** Gives a submission the pass that today's suite found, dated at submission. */
 import { keepChange } from '../../records/change/keep-change.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import { tell } from '../../records/queue.ts';
 
 /**
- * Standing, times, repetition and dashboards are computed from verdicts and from when the work was handed in, so that replacing the verdict
- * is enough for all of them. `Regrade` keeps the earlier one. Returns false if there is no such pass, or no longer.
+ * Standing, times, repetition and dashboards are all computed from verdicts and submission times, so replacing the
+ * verdict is enough. `Regrade` keeps the earlier one. Returns false if there is no such pass.
  */
 export const addPass = (database: PrismaClient, id: string): Promise<boolean> =>
   database.$transaction(async (transaction) => {
@@ -30,8 +30,9 @@ export const addPass = (database: PrismaClient, id: string): Promise<boolean> =>
   });
 
 /**
- * An attempt against the clock that was given up counts for nothing. This learner gave it up because they were told that it had not passed:
- * it has been handed in. If another submission of it had passed, they knew what they gave up.
+ * An abandoned timed attempt counts for nothing. This learner abandoned it because we said that it had not passed, so
+ * it now counts as submitted. If another of its submissions had passed, the learner knew what they gave up, and it
+ * stays abandoned.
  */
 async function keepAttempt(transaction: Prisma.TransactionClient, submissionId: string, attemptId: string) {
   const { count } = await transaction.attempt.updateMany({

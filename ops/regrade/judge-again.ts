@@ -1,4 +1,4 @@
-/** Judges stored failures with today's suite, one at a time, and only while nobody's work waits for the judge. */
+/** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { languageSchema } from '../../contract/languages.ts';
 import { judgingQueue } from '../../contract/queue.ts';
@@ -11,19 +11,19 @@ import type { StoredFailure } from './stored-failures.ts';
 export interface Regrading {
   database: PrismaClient;
   judge: Pick<Judge, 'grade'>;
-  /** Ends it after the submission in hand. What is judged stays judged. */
+  /** Stops after the current submission. Finished results are kept. */
   signal: AbortSignal;
 }
 
-/** A kata's suite as every verdict of today names it; null if the judge itself fails. An empty source gets as far as that. */
+/** The hash of a kata's current suite, or null if the judge fails. Judging an empty source is enough to get it. */
 export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string): Promise<string | null> {
   const verdict = await judge.grade({ kata, language: 'typescript', source: '' });
   return verdict.kind === 'internal-error' ? null : verdict.suite;
 }
 
 /**
- * Notes for each of `failures` what today's suite says; the submission keeps its verdict. After a failure of the judge itself nothing is noted,
- * and the next run tries again. `onJudged` hears the new verdict's kind.
+ * Records today's result for each of `failures`, without changing the submission's verdict. If the judge itself fails,
+ * nothing is recorded and the next run tries again. `onJudged` gets the new verdict's kind.
  */
 export async function judgeAgain(
   failures: readonly Pick<StoredFailure, 'id' | 'kata'>[],
@@ -52,14 +52,17 @@ export async function judgeAgain(
   }
 }
 
-/** How often the queue is looked at while somebody's work is in it. */
+/** How often to check the queue while it holds learners' jobs. */
 const lookMs = 500;
 
 async function untilNobodyWaits(database: PrismaClient, signal: AbortSignal): Promise<void> {
   while (!signal.aborted && (await someoneWaits(database))) await pause(lookMs);
 }
 
-/** Whether a run or submission is waiting or being judged. Where no worker lives, jobs may lie in the queue for as long as the site is stopped. */
+/**
+ * Whether a run or submission is waiting or being judged. Without a live worker, jobs may stay queued for as long as
+ * the site is stopped.
+ */
 export async function someoneWaits(database: PrismaClient): Promise<boolean> {
   const [row] = await database.$queryRaw<{ waits: boolean }[]>`
     select exists (select from pgboss.job where name = ${judgingQueue} and state <= 'active')

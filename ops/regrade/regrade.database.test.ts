@@ -58,7 +58,7 @@ const oldVerdict = {
   ...{ kind: 'crashed', error: 'a rule that was wrong' },
 } satisfies Verdict;
 
-/** Handed in five minutes after the start, and judged by an older suite. */
+/** Submitted five minutes after the start, and judged by an older suite. */
 async function failed(actor: Actor, source: string, verdict: object = oldVerdict): Promise<string> {
   const { id } = await submitted(actor, after(startedAt, 5 * minuteMs), { source });
   await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
@@ -174,7 +174,7 @@ it('a regrade that is stopped goes on with what is left, where a pass counts fir
 });
 
 it('a regrade waits while a worker has somebody’s work to judge', async () => {
-  // What the tests above have handed in is still in the queue, and nobody is there to judge it.
+  // The earlier tests' submissions are still queued, and no worker is there to judge them.
   expect(await someoneWaits(database())).toBe(false);
   const { id } = await database().worker.create({ data: { id: crypto.randomUUID() } });
   expect(await someoneWaits(database())).toBe(true);

@@ -1,4 +1,4 @@
-/** The whole of a regrade, from the suites of today to those who gain a pass by them. */
+/** A whole regrade, from today's suites to the list of learners who gain a pass. */
 import type { Judge } from '../../grader/judge.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
@@ -9,16 +9,16 @@ export interface Asked {
   database: PrismaClient;
   judge: Pick<Judge, 'grade'>;
   katas: readonly string[];
-  /** Only what was handed in at this moment or later. */
+  /** Only submissions from this moment on. */
   since: Date | null;
   signal: AbortSignal;
   log(line: string): void;
 }
 
-/** How often it says how far it is. */
+/** How often to report progress. */
 const tellMs = 10_000;
 
-/** Judges what is left, and says who passes today and does not have the pass yet. Changes no submission. */
+/** Judges the remaining failures, and lists those that now pass but do not have the pass yet. Changes no submission. */
 export async function findGains({ database, judge, katas, since, signal, log }: Asked): Promise<Report> {
   const suites = new Map<string, string>();
   for (const kata of katas) {

@@ -8,9 +8,9 @@ export interface Report {
   judged: number;
   /** Still to be judged, if it was stopped. */
   left: number;
-  /** Ids of those on which the judge itself failed: nothing is known of them. */
+  /** Ids of the submissions on which the judge itself failed. */
   unjudged: readonly string[];
-  /** They pass today, learner by learner. */
+  /** The submissions that now pass, by learner. */
   gains: readonly StoredFailure[];
 }
 
@@ -45,7 +45,7 @@ export function reportText({ judged, left, unjudged, gains }: Report): string {
 export const passesOf = (count: number): string =>
   `${count.toLocaleString('en-GB')} ${count === 1 ? 'pass' : 'passes'}`;
 
-/** Names and errors are other people's: on one line, without escape sequences. */
+/** Names and errors are untrusted, so print them on one line without escape sequences. */
 const shown = (text: string): string => {
   const line = stripVTControlCharacters(text)
     .replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ')

@@ -3,7 +3,10 @@ import { graceMs } from '../../contract/attempt.ts';
 import { Prisma } from '../../prisma/generated/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 
-/** What a pass would change: it is against the clock and in time, as the standard asks; it is kept, like any in practice or overtime; or its attempt has a pass and gets an earlier one. */
+/**
+ * What a pass would change. It may count towards the standard (timed and in time), merely be kept (practice or
+ * overtime), or move an attempt's pass earlier.
+ */
 export type Worth = 'counts' | 'is-kept' | 'is-earlier';
 
 export interface StoredFailure {
@@ -11,11 +14,11 @@ export interface StoredFailure {
   name: string;
   email: string;
   kata: string;
-  /** When it was handed in. */
+  /** When it was submitted. */
   at: Date;
   /** The stored verdict's kind. */
   outcome: string;
-  /** What that verdict names: the broken rules, worst first, or what went wrong. */
+  /** That verdict's broken rules, worst first, or its error. */
   said: string;
   worth: Worth;
 }
@@ -24,11 +27,11 @@ export interface StoredFailure {
 export interface Scope {
   /** Today's suite of each kata, by slug. */
   suites: ReadonlyMap<string, string>;
-  /** Handed in at this moment or later. */
+  /** Only submissions from this moment on. */
   since: Date | null;
 }
 
-/** Those that no run of today's suite has judged. Where a pass counts comes first, and the learner who has waited longest for it. */
+/** The failures that today's suite has not judged. Those whose pass would count come first, oldest first. */
 export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
   read(
     database,

@@ -1,4 +1,7 @@
-/** Next, next-auth and our own pages report through `console`. This makes each report one line of the log, with its time and request id. */
+/**
+ * Next, next-auth and our own pages report through `console`. This makes each report one line of the log, with its time
+ * and request id.
+ */
 import { stripVTControlCharacters } from 'node:util';
 import { describeError, oneLine } from '../../contract/log/log-text.ts';
 import type { Log } from '../../contract/log/log.ts';

@@ -1,4 +1,7 @@
-/** Whether a request began on this machine. A reverse proxy connects from here too, on behalf of anybody, so the socket alone cannot tell. */
+/**
+ * Whether a request began on this machine. A reverse proxy connects from here too, on behalf of anybody, so the socket
+ * alone cannot tell.
+ */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Settings } from '../settings.ts';
 
@@ -12,7 +15,10 @@ type Place = Pick<Settings, 'host' | 'port' | 'publicUrl' | 'trustProxy'>;
 
 const isLoopback = (host = ''): boolean => /^(localhost|(::ffff:)?127(\.\d+){3}|\[?::1\]?)$/.test(host);
 
-/** Browsers reach the site by an address at which it does not listen, and nobody has promised that the proxy marks what it passes on. */
+/**
+ * Browsers reach the site at an address that it does not listen on, and nothing guarantees that the proxy marks its
+ * requests.
+ */
 function mayHaveSilentProxy({ host, port, publicUrl, trustProxy }: Place): boolean {
   const url = new URL(publicUrl);
   const isDirect =

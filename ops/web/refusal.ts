@@ -13,7 +13,9 @@ export const formBytesMax = 6.5 * 2 ** 20;
 
 const methods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'];
 
-/** Null if the site should answer. Call it after `normaliseForwarding`, which settles the host that Origin must name. */
+/**
+ * Null if the site should answer. Call it after `normaliseForwarding`, which settles the host that Origin must name.
+ */
 export function refusalOf({
   method = 'GET',
   url = '/',

@@ -1,6 +1,6 @@
 /**
- * Names a request for the log and the metrics. Only what the table of addresses knows is repeated, so that neither a token nor anything else
- * that a client makes up gets there, and the metrics have a fixed number of labels.
+ * Names a request for the log and the metrics. It uses only names from the table of addresses, so no token or other
+ * client input gets there, and the metrics have a fixed number of labels.
  */
 import { addresses } from '../../contract/access/addresses.ts';
 
@@ -9,7 +9,10 @@ export interface Route {
   name: string;
   /** The name with the ids filled in. Tokens and codes stay in their brackets. */
   path: string;
-  /** `routine`: browsers and monitors ask by themselves, all the time. `stream`: stays open, so its duration says nothing. */
+  /**
+   * `routine`: browsers and monitors ask by themselves, all the time. `stream`: stays open, so its duration says
+   * nothing.
+   */
   kind: 'ordinary' | 'routine' | 'probe' | 'stream';
 }
 

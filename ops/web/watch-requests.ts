@@ -16,9 +16,12 @@ export function requestContext(): { requestId?: string } {
 
 const slowMs = 3000;
 
-/** A class at work saves a hundred drafts a second. Those and their like appear only if they fail, or with LOG_LEVEL=debug. */
+/**
+ * A class at work saves a hundred drafts a second. Those and their like appear only if they fail, or with
+ * LOG_LEVEL=debug.
+ */
 export function levelOf(kind: Route['kind'], status: number, ms: number): keyof Log {
-  // A probe's 503 is an answer, and whatever caused it has its own line.
+  // A probe's 503 is a normal answer, and its cause has its own log line.
   if (status >= 500 && !(kind === 'probe' && status === 503)) return 'error';
   if (kind !== 'ordinary') return 'debug';
   return ms >= slowMs ? 'warn' : 'info';

@@ -1,10 +1,11 @@
-/** What a backup asks of PostgreSQL's catalogue. */
+/** The catalogue queries that a backup needs. */
 import type pg from 'pg';
 import { type Manifest, qualified, type Table } from './format.ts';
 
 /**
- * Every table of ours, then pg-boss' queues and jobs, in an order in which its foreign keys hold. Its other tables are statistics and
- * housekeeping, which it makes anew. Generated columns are left out, because the database derives them again.
+ * All our tables, then pg-boss's queues and jobs, in an order that satisfies its foreign keys. Its other tables hold
+ * statistics and housekeeping, which it recreates. Generated columns are left out, because the database derives them
+ * again.
  */
 export async function listTables(client: pg.Client): Promise<Table[]> {
   const { rows } = await client.query<Table>(`

@@ -23,10 +23,10 @@ export const manifestSchema = z.object({
   postgres: z.string(),
   migrations: z.array(z.string()),
   queue: z.int().nullable(),
-  /** Of a built-in installation. An operator who sets AUTH_SECRET keeps it with their settings. */
+  /** Only for a built-in installation. An operator who sets AUTH_SECRET keeps it with their settings. */
   authSecret: z.string().nullable(),
   tables: z.array(tableSchema),
-  /** Those in `public` that have given out a number, with the last one. */
+  /** The sequences in `public` that have been used, with their last value. */
   sequences: z.array(z.object({ name: z.string(), value: z.string() })),
 });
 export type Manifest = z.infer<typeof manifestSchema>;
@@ -45,7 +45,10 @@ export const quoted = (identifier: string): string => `"${identifier.replaceAll(
 export const qualified = ({ schema, name }: Pick<Table, 'schema' | 'name'>): string => `${schema}.${quoted(name)}`;
 export const columnList = ({ columns }: Table): string => columns.map(quoted).join(', ');
 
-/** Makes COPY print and read values alike on every server, and lifts the time limits that an operator may have set for the site. */
+/**
+ * Makes COPY print and read values alike on every server, and lifts the time limits that an operator may have set for
+ * the site.
+ */
 export const copySettings = `
   set local client_encoding = 'UTF8'; set local datestyle = 'ISO, YMD'; set local intervalstyle = 'postgres';
   set local timezone = 'UTC'; set local extra_float_digits = 3; set local bytea_output = 'hex';

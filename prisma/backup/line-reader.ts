@@ -2,11 +2,11 @@ import { endOfTable } from './format.ts';
 
 const newline = 0x0a;
 
-/** Reads a backup's text in pieces, so that memory holds no more than a chunk and a row. Throws where the text ends early. */
+/** Reads a backup's text in pieces, so that memory holds at most a chunk and a row. Throws if the text ends early. */
 export class LineReader {
   readonly #chunks: AsyncIterator<Buffer>;
   #unread: Buffer = Buffer.alloc(0);
-  /** How many rows `tableRows` has given out in all. */
+  /** How many rows `tableRows` has yielded so far. */
   rows = 0;
 
   constructor(text: AsyncIterable<Buffer>) {
@@ -41,7 +41,7 @@ export class LineReader {
     if (this.#unread.length > 0 || !(await this.#chunks.next()).done) throw new Error('text follows the last table');
   }
 
-  /** Reads on until a whole line is at hand. */
+  /** Reads until a whole line is buffered. */
   async #fill(): Promise<void> {
     const pieces = [this.#unread];
     while (!pieces.at(-1)!.includes(newline)) {

@@ -18,7 +18,10 @@ export interface BackupSummary {
   bytes: number;
 }
 
-/** Checks every byte against the seal, then reads every row. Needs no database. Throws an OperatorError that says what is wrong. */
+/**
+ * Checks every byte against the seal, then reads every row. Needs no database. Throws an OperatorError that says what
+ * is wrong.
+ */
 export async function verifyBackup(file: string, signal?: AbortSignal): Promise<BackupSummary> {
   try {
     const bytes = await requireSealed(file, signal);
@@ -38,12 +41,12 @@ export async function verifyBackup(file: string, signal?: AbortSignal): Promise<
   }
 }
 
-/** The manifest, and a reader that stands at the first table's rows. It does not check the seal. */
+/** Returns the manifest, and a reader positioned at the first table's rows. It does not check the seal. */
 export async function openBackup(
   file: string,
   signal?: AbortSignal,
 ): Promise<Disposable & { manifest: Manifest; reader: LineReader }> {
-  // An error of either stream reaches whoever reads the text.
+  // An error in either stream reaches the text's reader.
   const text = pipeline(createReadStream(file, { signal }), createGunzip({ chunkSize: 256 * 1024 }), () => {});
   try {
     const reader = new LineReader(text);

@@ -1,4 +1,7 @@
-/** Makes the schema of a backup's time, inside the restore's transaction. All SQL is ours: a backup holds only names and rows. */
+/**
+ * Makes the schema of a backup's time, inside the restore's transaction. All SQL is ours: a backup holds only names and
+ * rows.
+ */
 import type pg from 'pg';
 import { getConstructionPlans } from 'pg-boss';
 import { readMigrationSql } from '../migration-files.ts';
@@ -27,7 +30,8 @@ export interface RebuiltSchema {
 export async function rebuildSchema(client: pg.Client, manifest: Manifest): Promise<RebuiltSchema> {
   await client.query(migrationsTable);
   for (const name of manifest.migrations) await client.query(await readMigrationSql(name));
-  // pg-boss makes only today's schema. Older jobs fit into it: new columns get their defaults, and old ones are dropped below.
+  // pg-boss makes only today's schema. Older jobs fit into it: new columns get their defaults, and old ones are dropped
+  // below.
   await client.query(queueSchema());
   const made = await listTables(client);
   await client.query(

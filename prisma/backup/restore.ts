@@ -1,4 +1,7 @@
-/** Fills an empty database from a backup, in one transaction. It does not migrate: the next start does, so that one can also go back. */
+/**
+ * Fills an empty database from a backup, in one transaction. It does not migrate: the next start does, so that one can
+ * also go back.
+ */
 import { pipeline } from 'node:stream/promises';
 import type pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
@@ -19,7 +22,9 @@ export async function refuseNewerBackup(file: string, manifest: Manifest): Promi
     );
 }
 
-/** The caller has verified the file. Returns the tables and columns that no migration makes, which come back as text. */
+/**
+ * The caller has verified the file. Returns the tables and columns that no migration makes, which come back as text.
+ */
 export async function restoreBackup(databaseUrl: string, file: string, signal?: AbortSignal): Promise<string[]> {
   const restore = async (client: pg.Client): Promise<string[]> => {
     using backup = await openBackup(file, signal);

@@ -7,8 +7,8 @@ import { listSequences, listTables } from './catalogue.ts';
 import { columnList, copySettings, endOfTable, format, formatPrefix, type Manifest, qualified } from './format.ts';
 
 /**
- * All tables come from one read-only snapshot, so the backup shows one moment and blocks no writer. The caller ends the connection,
- * which ends the transaction. `locked`: the caller holds the migration lock on another connection.
+ * All tables come from one read-only snapshot, so the backup shows one moment and blocks no writer. The caller ends the
+ * connection, which ends the transaction. `locked`: the caller holds the migration lock on another connection.
  */
 export async function* snapshotText(
   client: pg.Client,

@@ -26,7 +26,9 @@ export interface BackupOptions {
 /** Ends the name of a backup while it is written. */
 export const partialSuffix = '.partial';
 
-/** Never replaces a file. Unless it was aborted, it fails with an OperatorError; either way it leaves nothing behind. */
+/**
+ * Never replaces a file. Unless it was aborted, it fails with an OperatorError; either way it leaves nothing behind.
+ */
 export async function writeBackup(options: BackupOptions): Promise<BackupSummary> {
   const { databaseUrl, file, authSecret, now, locked = false, signal } = options;
   requireFreeName(file);
@@ -37,7 +39,7 @@ export async function writeBackup(options: BackupOptions): Promise<BackupSummary
       (client) => writeSealed(partial, snapshotText(client, { authSecret, now, locked }), signal),
       signal,
     );
-    // Older backups are deleted on the strength of this one.
+    // Verify it first, because older backups are deleted once this one exists.
     const summary = await verifyBackup(partial, signal);
     await giveName(partial, file);
     await syncFolder(dirname(file));
@@ -69,7 +71,10 @@ export async function writeSealed(file: string, text: AsyncIterable<Buffer>, sig
   await handle.sync();
 }
 
-/** A link fails if the name was taken meanwhile, where a rename would replace the file. Some shares and sticks have no links, though. */
+/**
+ * A link fails if the name was taken meanwhile, where a rename would replace the file. Some shares and sticks have no
+ * links, though.
+ */
 async function giveName(partial: string, file: string): Promise<void> {
   try {
     await link(partial, file);

@@ -6,15 +6,15 @@ import type { Programs } from './programs.ts';
 /** The role the platform connects as, and the name of its database. Not a superuser. */
 export const role = 'quorum_dojo';
 
-/** Sorts as bytes and knows letters beyond ASCII, on every machine alike, whatever locales it has installed. */
+/** Sorts by bytes and knows non-ASCII letters, the same on every machine regardless of its installed locales. */
 const ownLocale = ['--encoding=UTF8', '--locale=C', '--locale-provider=builtin', '--builtin-locale=C.UTF-8'];
 
-/** The superuser cannot come in by network at all; whoever owns the files can always use `postgres --single`. */
+/** The superuser cannot connect over the network. The files' owner can always use `postgres --single`. */
 const hostBasedAccess = `host all ${role} 127.0.0.1/32 scram-sha-256\n`;
 
 /**
- * Makes a cluster with one role and one database. It is made beside its place and moved there when complete, so that a start
- * killed half-way leaves nothing that looks like a cluster. Throws with PostgreSQL's own words.
+ * Creates a cluster with one role and one database. It is built in a sibling folder and moved when complete, so a
+ * killed start leaves nothing that looks like a cluster. Errors carry PostgreSQL's own message.
  */
 export async function initialiseCluster(
   programs: Programs,

@@ -3,19 +3,22 @@ import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { identifyProcess } from '../process-identity.ts';
 
-/** Who has the number in postmaster.pid now. The file outlives a power cut, and the system reuses process numbers. */
+/** Who has the pid in postmaster.pid now. The file outlives a power cut, and the system reuses pids. */
 type Holder =
   | { kind: 'server'; pid: number }
   | { kind: 'stranger' }
   /** No file, no such process, or one that we cannot inspect. */
   | { kind: 'unknown' };
 
-/** The server notes its start time itself, a little after the system does. macOS may first scan a new program for several seconds. */
+/**
+ * The server notes its start time itself, a little after the system does. macOS may first scan a new program for
+ * several seconds.
+ */
 const startLagSeconds = 60;
 
 /**
- * Ends the server that a killed start may have left on this data directory, so that the new one can have it. The caller holds
- * the data directory's lock: whatever runs here belongs to nobody any more. Waits 15 s at most, then says which process is in the way.
+ * Stops a server that a killed start may have left on this data directory. The caller holds the directory's lock, so
+ * any server here is an orphan. Waits at most 15 s, then reports which process is in the way.
  */
 export async function stopOrphan(directory: string, platform: string = process.platform): Promise<void> {
   const holder = findHolder(directory, platform);

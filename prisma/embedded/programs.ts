@@ -23,18 +23,21 @@ interface User {
 export interface Programs {
   postgres: string;
   initdb: string;
-  /** Whom the server runs as; `undefined`: whoever we are. */
+  /** The user that the server runs as. Undefined means our own. */
   user: User | undefined;
-  /** Nothing of ours: no secret reaches the server's environment, and its messages stay in English. */
+  /** Inherits nothing from us, so no secret reaches the server and its messages stay in English. */
   environment: NodeJS.ProcessEnv;
-  /** How a server started inside its data directory names it: a path that needs no way in from above, where the system has one. */
+  /**
+   * The data directory's path for a server started inside it. If the system allows, the path needs no access to the
+   * parent folders.
+   */
   seenFromInside(directory: string): string;
 }
 
-/** Where programs go that the checkout hides from the server's user. Written by root alone. */
+/** Holds copies of programs that the server's user cannot reach in the checkout. Only root writes here. */
 const sharedFolder = '/var/lib/quorum-dojo';
 
-/** Finds the server's programs for this machine and whom to run them as on this data directory, which need not exist yet. */
+/** Finds the server's programs for this machine, and the user to run them as. The data directory need not exist yet. */
 export function findPrograms(directory: string): Programs {
   const package_ = findPackage();
   const other = programsOfOtherMajor(directory, package_.version);
@@ -92,7 +95,10 @@ function findPackage(): { native: string; version: string } {
   return { native: join(root, 'native'), version };
 }
 
-/** PostgreSQL does not run as root. The owner of an existing cluster keeps it; else an account for the purpose, made where missing. */
+/**
+ * PostgreSQL does not run as root. An existing cluster keeps its owner. A new one gets a dedicated account, created if
+ * missing.
+ */
 function serverUser(directory: string): User {
   if (existsSync(directory)) {
     const { uid, gid } = statSync(directory);
@@ -116,7 +122,10 @@ function create(name: string): User | undefined {
   return lookUp(name);
 }
 
-/** Copies the programs once per version. A copy gets its name only once it is whole and runs, because later starts trust it. */
+/**
+ * Copies the programs once per version. A copy gets its name only once it is whole and runs, because later starts trust
+ * it.
+ */
 function copyForEveryone(
   { native, version }: { native: string; version: string },
   requireWorking: (native: string) => void,

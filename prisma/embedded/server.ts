@@ -1,10 +1,10 @@
 /**
- * The built-in PostgreSQL: real PostgreSQL from the npm registry, run as a child of whoever starts it.
+ * The built-in PostgreSQL: real PostgreSQL from the npm registry, run as a child process.
  *
- * PostgreSQL refuses to run as root, so under root it runs as the user `postgres`, and that user may be unable to enter the
- * directories that lead to the checkout. The data stays in its place all the same: the server starts inside its data
- * directory and is told to find it at /proc/self/cwd, which needs no way in from above. Its programs are copied to where
- * everyone can run them (prisma/embedded/programs.ts).
+ * PostgreSQL refuses to run as root, so under root it runs as the user `postgres`, and that user may be unable to enter
+ * the directories that lead to the checkout. The data stays in its place all the same: the server starts inside its
+ * data directory and is told to find it at /proc/self/cwd, which needs no way in from above. Its programs are copied to
+ * where everyone can run them (prisma/embedded/programs.ts).
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -23,21 +23,21 @@ export interface EmbeddedPostgres {
   port: number;
   /** Whether this start made the cluster. */
   created: boolean;
-  /** Resolves with one line once the server has ended, whoever ended it. */
+  /** Resolves with one line once the server has stopped, for any reason. */
   ended: Promise<string>;
   /** Disconnects everyone, writes a checkpoint and stops; about 100 ms. */
   stop(): Promise<void>;
-  /** Once it has ended: the same cluster on the same port. Never makes a new cluster, even if the old one has vanished. */
+  /** Restarts the same cluster on the same port. It never creates a cluster, even if the old one has vanished. */
   startAgain(): Promise<EmbeddedPostgres>;
 }
 
 export interface EmbeddedOptions {
-  /** Absolute, in a directory that exists. Made where missing. */
+  /** An absolute path whose parent exists. Created if missing. */
   directory: string;
   password: string;
-  /** The port of last time: taken again if it is free, so that an operator's bookmarks and tools go on working. */
+  /** The previous port. It is reused if free, so that an operator's bookmarks and tools keep working. */
   port?: number | undefined;
-  /** Gets what the running server says of itself, such as which of its processes died. */
+  /** Gets the running server's own messages, such as which of its processes died. */
   log?: ((line: string) => void) | undefined;
 }
 
@@ -54,7 +54,10 @@ const serverSettings = {
   timezone: 'UTC',
 };
 
-/** Starts the server on its data directory, after ending one that a killed start left behind. Throws where it does not come up. */
+/**
+ * Starts the server on its data directory, after stopping any that a killed start left behind. Throws if it does not
+ * come up.
+ */
 export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedPostgres> {
   const programs = findPrograms(options.directory);
   await stopOrphan(options.directory);
@@ -75,7 +78,8 @@ async function run(
   });
   await untilReady(server, ended);
   const lines = createInterface(server.stderr!).on('line', (line) => {
-    // Errors of statements, and their details, can quote a learner's data. Whoever sent the statement logs its failure.
+    // Statement errors and their details can quote a learner's data. The sender of the statement logs its failure
+    // instead.
     const told = /^[^[]+\[\d+\] ((?:LOG|WARNING|FATAL|PANIC): .*)/.exec(line)?.[1];
     if (told !== undefined) options.log?.(`PostgreSQL: ${told}`);
   });
@@ -93,7 +97,9 @@ async function run(
   };
 }
 
-/** A server in a temporary directory, for tests and comparisons: gone, with all its data, when `action` has returned. */
+/**
+ * A server in a temporary directory, for tests and comparisons: gone, with all its data, when `action` has returned.
+ */
 export async function withScratchPostgres<T>(action: (databaseUrl: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-scratch-'));
   try {
@@ -112,9 +118,9 @@ export async function withScratchPostgres<T>(action: (databaseUrl: string) => Pr
 }
 
 /**
- * The shell that becomes the server first leaves a watcher behind, which waits for its standard input to close and then asks
- * the server for a fast shutdown. The other end of that pipe is ours, so however we end, kill -9 included, the server ends too.
- * A session of its own keeps the terminal's Ctrl-C from reaching the server before the site and the worker are done with it.
+ * Before it becomes the server, the shell forks a watcher, which asks for a fast shutdown when its standard input
+ * closes. We hold the other end of that pipe, so the server stops however we end, even by kill -9. Its own session
+ * keeps the terminal's Ctrl-C from reaching it before the site and the worker are done.
  */
 const startScript = `exec 3<&0; ( { cat <&3 >/dev/null 2>&1; kill -INT $$ 2>/dev/null; } & ); exec "$@" </dev/null 3<&-`;
 
@@ -130,7 +136,10 @@ function spawnServer(programs: Programs, directory: string, port: number): Child
   });
 }
 
-/** PostgreSQL says that it is ready in its data directory's postmaster.pid, and in its log, which is what we read: no polling. */
+/**
+ * PostgreSQL says that it is ready in its data directory's postmaster.pid, and in its log, which is what we read: no
+ * polling.
+ */
 function untilReady(server: ChildProcess, ended: Promise<string>): Promise<void> {
   return new Promise((resolve, reject) => {
     let log = '';

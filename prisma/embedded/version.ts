@@ -1,4 +1,7 @@
-/** PostgreSQL cannot open the files of another major version. The way across is a backup, which holds rows and not files. */
+/**
+ * PostgreSQL cannot open the files of another major version. The way across is a backup, which holds rows and not
+ * files.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -15,8 +18,8 @@ function clusterMajor(directory: string): string | undefined {
 }
 
 /**
- * `undefined` if the built-in programs can open the cluster. Otherwise the folder of programs that OLD_POSTGRES names, or an
- * OperatorError that says what to do. It only reads.
+ * `undefined` if the built-in programs can open the cluster. Otherwise the folder of programs that OLD_POSTGRES names,
+ * or an OperatorError that says what to do. It only reads.
  */
 export function programsOfOtherMajor(directory: string, builtInVersion: string): string | undefined {
   const [found, own] = [clusterMajor(directory), builtInVersion.split('.')[0]];

@@ -1,7 +1,7 @@
-/** An attempt as a test needs one: a practice attempt of logical-clocks that began an hour ago, unless it says otherwise. */
+/** Creates an attempt for a test. The default is a practice attempt of logical-clocks that began an hour ago. */
 import type { Attempt, Prisma, PrismaClient } from '../generated/client.ts';
 
-/** Numbered after those that the account has of this kata. At most one of them can be open: give the others an end. */
+/** Numbered after the account's other attempts at this kata. Only one can be open, so give the others an end. */
 export async function someAttempt(
   database: Pick<PrismaClient, 'attempt'>,
   accountId: string,

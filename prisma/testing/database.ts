@@ -6,12 +6,15 @@ import './global-setup.ts';
 import { query } from './tables.ts';
 
 export interface TestDatabase {
-  /** `begun` has the address, migrated and empty; `ending` lets go of every connection. */
+  /** `begun` gets the URL of a migrated, empty database. `ending` must close every connection. */
   begun(databaseUrl: string): void | Promise<void>;
   ending(): Promise<void>;
 }
 
-/** Makes the database before the file's first test and drops it after the last. Call it once, at the top of a `*.database.test.ts`. */
+/**
+ * Makes the database before the file's first test and drops it after the last. Call it once, at the top of a
+ * `*.database.test.ts`.
+ */
 export function withTestDatabase({ begun, ending }: TestDatabase): void {
   const template = new URL(inject('templateDatabaseUrl'));
   const name = `test_${randomBytes(6).toString('hex')}`;

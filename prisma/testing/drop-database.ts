@@ -1,8 +1,8 @@
 import { query } from './tables.ts';
 
 /**
- * Drops a test's database, whoever is still connected. `with (force)` fails now and then, because our role may not end an autovacuum
- * worker that happens to be there; a plain drop ends those by itself.
+ * Drops a test's database, even with clients connected. `with (force)` sometimes fails, because our role may not
+ * terminate an autovacuum worker. A plain drop stops those by itself.
  */
 export async function dropDatabase(maintenanceUrl: string, name: string): Promise<void> {
   await query(maintenanceUrl, `alter database ${name} allow_connections false`);
@@ -12,7 +12,7 @@ export async function dropDatabase(maintenanceUrl: string, name: string): Promis
     try {
       return void (await query(maintenanceUrl, `drop database ${name}`));
     } catch (error) {
-      // In use after five seconds of waiting: by a connection that was just being made.
+      // Still in use after five seconds, by a connection that was just being opened.
       if ((error as { code?: string }).code !== '55006' || tries === 5) throw error;
     }
   }

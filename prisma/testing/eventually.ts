@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
 
-/** Asks again and again until `check` holds: for what other processes do meanwhile. Only what never comes takes the whole minute. */
+/** Polls until `check` passes, for work that other processes do. Only a failure takes the whole minute. */
 export const eventually = <Found>(check: () => Found | Promise<Found>): Promise<Found> =>
   vi.waitFor(check, { timeout: 60_000 });

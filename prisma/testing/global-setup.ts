@@ -1,4 +1,4 @@
-/** One real PostgreSQL for a whole test run, started only where a test of it is run, and gone afterwards. */
+/** One real PostgreSQL for a whole test run. It starts only if a database test runs, and is removed afterwards. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import type { TestProject } from 'vitest/node';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Of a migrated, empty database, which tests copy and never touch. */
+    /** A migrated, empty database, which tests copy and never change. */
     templateDatabaseUrl: string;
   }
 }

@@ -1,4 +1,7 @@
-/** A real PostgreSQL of another major version for tests: the machine's, or else Debian's, unpacked without installing it. */
+/**
+ * A real PostgreSQL of another major version for tests: the machine's, or else Debian's, unpacked without installing
+ * it.
+ */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, globSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +23,9 @@ export function otherPostgres(ownMajor: string, scratch: string): OtherPostgres 
   return find('/', ownMajor) ?? (existsSync('/usr/bin/apt-get') ? unpackDebians(ownMajor, scratch) : undefined);
 }
 
-/** apt works in `scratch` alone, so this needs no root. Installing the package would also start a server on the machine. */
+/**
+ * apt works in `scratch` alone, so this needs no root. Installing the package would also start a server on the machine.
+ */
 export function unpackDebians(ownMajor: string, scratch: string): OtherPostgres | undefined {
   const [lists, cache, root, bin] = [
     join(scratch, 'lists'),

@@ -1,4 +1,7 @@
-/** A network between a test and its database that can fall silent, as a firewall does: it drops bytes and closes nothing. */
+/**
+ * A network between a test and its database that can fall silent, as a firewall does: it drops bytes and closes
+ * nothing.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 

@@ -1,7 +1,6 @@
 /**
- * The program behind global-setup.ts: one real PostgreSQL in a temporary directory, migrated. Prints its address as one line, and
- * ends, leaving nothing, when its standard input does. A process of its own, because vitest loads modules in a way that does
- * not know `import.meta.resolve`.
+ * The program behind global-setup.ts: a migrated PostgreSQL in a temporary directory. It prints its URL, and cleans up
+ * when its standard input closes. It is a separate process because vitest's module loader lacks `import.meta.resolve`.
  */
 import { once } from 'node:events';
 import { withScratchPostgres } from '../embedded/server.ts';

@@ -2,13 +2,16 @@
 import { withoutInvisibleMarks } from '../../content/prose/invisible-marks.ts';
 
 /**
- * Every address that the HTML standard allows, such as `admin@localhost`: the site sends no mail. A domain's label may also be long or end in
- * a hyphen, because stored accounts can have such addresses. Expects a plain address.
+ * Every address that the HTML standard allows, such as `admin@localhost`: the site sends no mail. A domain's label may
+ * also be long or end in a hyphen, because stored accounts can have such addresses. Expects a plain address.
  */
 export const isEmailAddress = (address: string): boolean =>
   /^[\w.!#$%&'*+/=?^`{|}~-]+@[a-z\d][a-z\d-]*(?:\.[a-z\d][a-z\d-]*)*$/.test(address);
 
-/** An address as it is stored and compared: in lower case, with an ASCII domain, and without what was copied along with it. */
+/**
+ * An address as it is stored and compared: in lower case, with an ASCII domain, and without what was copied along with
+ * it.
+ */
 export function plainEmail(typed: string): string {
   const text = withoutInvisibleMarks(typed).normalize('NFKC').trim().toLowerCase();
   if (isEmailAddress(text)) return text;

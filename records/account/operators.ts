@@ -1,6 +1,6 @@
 /**
- * Who runs the installation. Somebody always does: nobody takes it from themself (policy.ts), and only an operator takes it from another.
- * Nothing of Next may be imported here.
+ * Appoints and dismisses operators. There is always one, because only another operator can dismiss an operator
+ * (app/_server/account/policy.ts).
  */
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
@@ -28,6 +28,7 @@ export async function makeOperator(
   });
 }
 
+/** Takes the operator role from an account. `by` must still be an operator when the change commits. */
 export async function dismissOperator(database: PrismaClient, accountId: string, by: string): Promise<OperatorDone> {
   return database.$transaction(async (transaction) => {
     if (!(await isStillOperator(transaction, by))) return refused('You’re no longer an operator.');
@@ -41,7 +42,7 @@ export async function dismissOperator(database: PrismaClient, accountId: string,
   });
 }
 
-/** Two operators who dismiss or remove each other do so one after the other, and only the first one succeeds. */
+/** Serialises two operators who dismiss or remove each other, so that only the first succeeds. */
 export async function isStillOperator(transaction: Prisma.TransactionClient, by: string | null): Promise<boolean> {
   await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext('operators'))`;
   return by === null || (await transaction.account.count({ where: { id: by, operator: true, removedAt: null } })) === 1;

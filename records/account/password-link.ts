@@ -1,6 +1,6 @@
 /**
- * One-time links for a new password. An operator makes one, on the page of people or at the terminal, and hands it over: nothing is mailed.
- * The database holds only the token's SHA-256. Nothing of Next may be imported here.
+ * One-time links for a new password. An operator creates one on the people page or at the terminal, and hands it over,
+ * because the site sends no mail. The database holds only the token's SHA-256.
  */
 import { randomBytes } from 'node:crypto';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
@@ -15,13 +15,13 @@ const validMs = 24 * 3_600_000;
 
 export type MadeLink = { kind: 'made'; token: string; expiresAt: Date } | { kind: 'refused'; message: string };
 
-/** Makes a link for somebody, which ends the earlier ones. `by`: null at the terminal. */
+/** Creates a link for an account, and invalidates its earlier ones. `by` is null at the terminal. */
 export async function makePasswordLink(
   database: PrismaClient,
   accountId: string,
   by: string | null,
 ): Promise<MadeLink> {
-  // Hexadecimal: a chat that makes a link of the address may leave out a hyphen at its end.
+  // Hexadecimal, because a chat app that detects the link may drop a trailing hyphen.
   const token = randomBytes(16).toString('hex');
   return database.$transaction(async (transaction) => {
     await lockAccount(transaction, accountId);
@@ -38,11 +38,12 @@ export async function makePasswordLink(
   });
 }
 
-/** What a token opens, or why it opens nothing. */
+/** The account that a token belongs to, or why it is not valid. */
 export type PasswordLinkState =
   | { kind: 'open'; accountId: string; name: string; email: string; expiresAt: Date }
   | { kind: 'used' | 'replaced' | 'expired' | 'unknown' };
 
+/** Looks a token up without using it. */
 export async function selectPasswordLink(
   database: Pick<PrismaClient, 'passwordLink'>,
   token: string,
@@ -59,13 +60,13 @@ export async function selectPasswordLink(
   return { kind: newer > 0 ? 'replaced' : 'expired' };
 }
 
-/** Sets the password of the account that the link was made for. Of any number of uses at the same moment, one does. */
+/** Sets the password of the link's account. Of several simultaneous uses, only one succeeds. */
 export async function usePasswordLink(
   database: PrismaClient,
   token: string,
   password: string,
 ): Promise<{ kind: 'set'; accountId: string; email: string } | Exclude<PasswordLinkState, { kind: 'open' }>> {
-  // Before the password is hashed, which costs something.
+  // Checked before hashing the password, which is expensive.
   const link = await selectPasswordLink(database, token);
   if (link.kind !== 'open') return link;
   const passwordHash = await hashPassword(password);
@@ -79,6 +80,6 @@ export async function usePasswordLink(
   });
 }
 
-/** Everything about an account's links waits for this, so that two at the same moment are one after the other. */
+/** Serialises all changes to an account's links. */
 const lockAccount = (transaction: Prisma.TransactionClient, accountId: string) =>
   transaction.$queryRaw`select id from "Account" where id = ${accountId}::uuid for no key update`;

@@ -1,7 +1,10 @@
-/** Argon2id, as OWASP's password storage cheat sheet has it: 19 MiB, two passes, one lane; about 20 ms. */
+/**
+ * Argon2id with the parameters of OWASP's password storage cheat sheet: 19 MiB, two passes, one lane. It takes about 20
+ * ms.
+ */
 import { hash, verify } from '@node-rs/argon2';
 
-/** Argon2id is what the library does unless told otherwise; its enum of algorithms is not there at run time. */
+/** Argon2id is the library's default. Its enum of algorithms does not exist at run time. */
 const options = { memoryCost: 19_456, timeCost: 2, parallelism: 1 };
 
 /** In PHC format, which carries its own parameters and salt. */
@@ -10,8 +13,8 @@ export const hashPassword = (password: string): Promise<string> => hash(password
 let dummyHash: Promise<string> | undefined;
 
 /**
- * Whether the password is the one that was hashed. `null`, for an unknown account, costs the same time and is never right,
- * so that the time of an answer does not tell which e-mails have accounts.
+ * Checks a password against its hash. For an unknown account, pass null: it takes the same time and always fails, so
+ * timing does not reveal which emails have accounts.
  */
 export async function verifyPassword(passwordHash: string | null, password: string): Promise<boolean> {
   dummyHash ??= hashPassword('no account has this password');

@@ -1,10 +1,10 @@
-/** Undoes a removal: the account is signed in to as before, by its old password. Nothing of Next may be imported here. */
+/** Undoes a removal, so that the account's old password works again. */
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 
 /**
- * Returns whether there was such an account to restore. No session of before opens it, and its record of completion stays withdrawn:
- * whoever has the link was told so. `by`: null at the terminal.
+ * Returns whether there was such an account to restore. Its old sessions stay ended. Its record of completion stays
+ * withdrawn, because readers of the link were told so. `by` is null at the terminal.
  */
 export async function restoreAccount(database: PrismaClient, accountId: string, by: string | null): Promise<boolean> {
   return database.$transaction(async (transaction) => {

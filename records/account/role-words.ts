@@ -1,4 +1,4 @@
-/** What somebody is to this installation, in a word or two. */
+/** An account's roles in this installation, in a word or two. */
 
 export interface Roles {
   operator: boolean;
@@ -6,7 +6,10 @@ export interface Roles {
   memberships: readonly { role: 'learner' | 'instructor' }[];
 }
 
-/** "Operator", "Operator, instructor", "Instructor, learner" … Whoever runs and teaches nothing learns, in a cohort or alone. */
+/**
+ * "Operator", "Operator, instructor", "Instructor, learner" and so on. An account with no other role is a learner, in a
+ * cohort or not.
+ */
 export function roleWords({ operator, memberships }: Roles): string {
   const instructs = memberships.some(({ role }) => role === 'instructor');
   const learns = memberships.some(({ role }) => role === 'learner') || (!operator && !instructs);

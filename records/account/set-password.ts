@@ -1,15 +1,15 @@
-/** A new password, however it came to be: it ends all sessions, the request for one, and the links that would set another. */
+/** Sets a new password. That ends all sessions, any request for a password, and all password links. */
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import { hashPassword } from './password.ts';
 
-/** Returns the session version from now on. */
+/** Returns the new session version. */
 export async function setPassword(database: PrismaClient, accountId: string, password: string): Promise<number> {
   const passwordHash = await hashPassword(password);
   return database.$transaction((transaction) => replacePassword(transaction, accountId, passwordHash));
 }
 
-/** The same with a password that was hashed before: a transaction should not wait for the processor. */
+/** The same with a password that is already hashed, so that a transaction need not wait for hashing. */
 export async function replacePassword(
   transaction: Prisma.TransactionClient,
   accountId: string,
@@ -23,7 +23,7 @@ export async function replacePassword(
   return sessionVersion;
 }
 
-/** Links that were not used open nothing from now on. */
+/** Invalidates the account's unused links. */
 export async function endPasswordLinks(transaction: Prisma.TransactionClient, accountId: string): Promise<void> {
   const at = now();
   await transaction.passwordLink.updateMany({

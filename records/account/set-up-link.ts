@@ -1,4 +1,7 @@
-/** The one-time link through which the first account is made. The database holds only the token's SHA-256 (ops/set-up-link.ts writes it). */
+/**
+ * The one-time link through which the first account is made. The database holds only the token's SHA-256
+ * (ops/set-up-link.ts writes it).
+ */
 import { createHash } from 'node:crypto';
 
 /** The token is 256 random bits, so that no salt and no slow hash is needed. */

@@ -1,10 +1,13 @@
-/** What operators and instructors change, as it is kept: one kind for each thing that one of them can do to somebody else's place or work. */
+/**
+ * The change log's entries: one kind for each thing that an operator or instructor can do to someone else's account or
+ * work.
+ */
 import { z } from 'zod';
 
 const date = z.string().nullable();
 const nothing = z.object({});
 
-/** What is kept of each kind. Rows of before are read with it, too: fields are only ever added, as optional ones. */
+/** The stored details of each kind. These schemas also read old rows, so only ever add optional fields. */
 export const changeDetails = {
   // The installation.
   'account-removed': nothing,
@@ -40,7 +43,7 @@ export const changeDetails = {
   'dates-removed': z.object({ kata: z.string() }),
   'extra-time-set': z.object({ percent: z.int(), minutes: z.int() }),
   'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
-  /** By `npm run regrade`. `outcome`: of the verdict that was wrong. */
+  /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),
   'text-reviewed': z.object({ kata: z.string(), writing: z.string(), outcome: z.enum(['accepted', 'returned']) }),
 } as const satisfies Record<string, z.ZodType>;

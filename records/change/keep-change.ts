@@ -1,18 +1,18 @@
-/** How a change is kept. Nothing of Next may be imported here: commands at the terminal keep theirs, too. */
+/** Writes the change log, for the site and for terminal commands. */
 import type { Prisma } from '../../prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import type { ChangeOf } from './changes.ts';
 
 export type NewChange = ChangeOf & {
-  /** Whose doing it is; null for a command at the terminal. */
+  /** Who made the change. Null for a terminal command. */
   by: string | null;
-  /** The cohort whose instructors read of it, too. */
+  /** The cohort whose instructors also see the entry. */
   cohort?: string;
   /** Whose account, place or work it changed. */
   about?: string;
 };
 
-/** Keeps a change, in the transaction that makes it where there is one, so that neither stands without the other. */
+/** Logs a change. Pass the transaction that makes it, if there is one, so that neither commits without the other. */
 export async function keepChange(
   transaction: Pick<Prisma.TransactionClient, 'account' | 'change'>,
   { kind, detail, by, cohort, about }: NewChange,

@@ -1,14 +1,17 @@
 /** Finds a code in what a learner typed or pasted. */
 import { withoutInvisibleMarks } from '../../content/prose/invisible-marks.ts';
 
-/** 40 random bits: enough for a code that is changed once it has gone too far. */
+/** 40 random bits, which is enough for a code that instructors replace once it has spread too far. */
 export const usualLength = 8;
-/** 60 bits, for a link of one's own, which is tried without an account. */
+/** 60 bits for a personal link, because it can be tried without an account. */
 export const personalLength = 12;
 /** Room for a link that a mail filter wrapped in its own. */
 export const typedCodeLimit = 2000;
 
-/** The letters and digits of the code in a link, in a sentence or on its own, in upper case. Does not check that they form a code. */
+/**
+ * The letters and digits of the code in a link, in a sentence or on its own, in upper case. Does not check that they
+ * form a code.
+ */
 export function codeIn(typed: string): string {
   const text = withoutInvisibleMarks(unescaped(unescaped(typed)))
     .normalize('NFKC')

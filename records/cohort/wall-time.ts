@@ -1,12 +1,12 @@
 /**
- * Dates as the clock on the wall shows them, such as `2027-02-12T23:59`, and the words for them. Pure, and shared with the browser: nothing
- * of the server may be imported here. The names stand here because Node's and browsers' ideas of "Sept" differ.
+ * Wall-clock dates such as `2027-02-12T23:59`, and their wording. The browser imports this file, so it must stay pure.
+ * The month names are listed here because Node and browsers disagree about "Sept".
  */
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const dayMs = 86_400_000;
 
-/** Beyond this distance a date without its year might be another one. */
+/** A date further away than this is ambiguous without its year. */
 const yearlessDaysMax = 180;
 
 const midnightOf = (wall: string): number => Date.parse(`${wall.slice(0, 10)}T00:00Z`);
@@ -17,7 +17,7 @@ export const weekdayOf = (wall: string): string => weekdays[new Date(midnightOf(
 /** "23:59" */
 export const timeOf = (wall: string): string => wall.slice(11, 16);
 
-/** "Fri 12 Feb", and "Fri 12 Feb 2027" where that is far from `today`. */
+/** "Fri 12 Feb", or "Fri 12 Feb 2027" if that is far from `today`. */
 export function dayWords(wall: string, today: string): string {
   const day = new Date(midnightOf(wall));
   const far = Math.abs(day.getTime() - midnightOf(today)) > yearlessDaysMax * dayMs;

@@ -11,7 +11,9 @@ const marks = [
 
 type Unicode = (typeof marks)[number][0];
 
-/** The encoding by its byte order mark, or UTF-16 by its zeros. Ask this before trying UTF-8, in which zeros are valid. */
+/**
+ * The encoding by its byte order mark, or UTF-16 by its zeros. Ask this before trying UTF-8, in which zeros are valid.
+ */
 export function evidentUnicode(buffer: Buffer): Unicode | null {
   const head = buffer.toString('hex', 0, 4);
   return marks.find(([, mark]) => head.startsWith(mark))?.[0] ?? utf16WithoutMark(buffer);

@@ -1,4 +1,4 @@
-/** Stores, removes and restores an incident's text. Nothing of Next may be imported here: the command does the same. */
+/** Stores, removes and restores an incident's text, for the site and for the command. */
 import type { Incident } from '../../content/katas/outage-postmortem/incident.ts';
 import { encodeText } from '../../contract/text/codec.ts';
 import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
@@ -47,6 +47,7 @@ export function keepText(database: PrismaClient, given: Import): Promise<Done | 
 
 export const nothingStored = refused('No report is stored for this incident.');
 
+/** Removes an incident's text in a way that `undoText` can reverse. */
 export const removeText = (database: PrismaClient, incident: string, by: By): Promise<Done | Refused> =>
   inTurn(database, incident, async (transaction) => {
     if ((await transaction.publisherText.count({ where: { incident } })) === 0) return nothingStored;
@@ -55,7 +56,10 @@ export const removeText = (database: PrismaClient, incident: string, by: By): Pr
     return { kind: 'done', message: 'Removed. Quotations from this report are no longer checked.' };
   });
 
-/** Undoes the latest import or removal. A page passes the step it has `seen`, so that a stale tab cannot undo a different one. */
+/**
+ * Undoes the latest import or removal. A page passes the step it has `seen`, so that a stale tab cannot undo a
+ * different one.
+ */
 export const undoText = (database: PrismaClient, incident: string, by: By, seen?: number): Promise<Done | Refused> =>
   inTurn(database, incident, async (transaction) => {
     const step = await transaction.publisherTextUndo.findFirst({ where: { incident }, orderBy: { id: 'desc' } });

@@ -1,4 +1,4 @@
-/** Reads back what is stored for an incident. Nothing of Next may be imported here: the command shows texts, too. */
+/** Reads an incident's stored text, for the site and for the command. */
 import { countWords } from '../../content/prose/prose.ts';
 import { decodeText } from '../../contract/text/codec.ts';
 import type { Prisma } from '../../prisma/generated/client.ts';
@@ -6,6 +6,7 @@ import { printable, type Report } from './reading/report.ts';
 
 export type StoredText = Pick<Report, 'title' | 'text' | 'words'>;
 
+/** Null if no text is stored for the incident. */
 export async function selectOptionalText(
   database: Pick<Prisma.TransactionClient, 'publisherText'>,
   incident: string,

@@ -1,4 +1,4 @@
-/** The frame of the pages where one enters: a form on paper, and beside it an election that goes well. */
+/** The frame of the sign-in and sign-up pages: the form, and beside it a drawing of a successful election. */
 import type { ReactNode } from 'react';
 import { Mark } from '../../_ui/shell/brand.tsx';
 import { ElectionArt } from '../../_ui/space-time/election-art.tsx';

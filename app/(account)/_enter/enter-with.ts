@@ -1,7 +1,7 @@
-/** Signs in with what was typed and leaves for `to`, by a full load: everything of the page before belonged to nobody. */
+/** Signs in and goes to `to` with a full page load, because the previous page was rendered for a visitor. */
 import { signIn } from '../../_ui/auth-client.ts';
 
-/** `null` once on the way; else why not, as a sentence. */
+/** Returns null once the browser is navigating, or else a sentence that says why not. */
 export async function enterWith(email: string, password: string, to: string): Promise<string | null> {
   const answer = await signIn(email, password);
   if (answer.kind === 'refused') return answer.message;

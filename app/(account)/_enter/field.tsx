@@ -1,5 +1,5 @@
 'use client';
-/** A labelled text field with its hint or what is wrong with it. */
+/** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
 import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
@@ -8,7 +8,7 @@ import { icon } from '../../_ui/icon.ts';
 interface FieldProps extends ComponentProps<'input'> {
   label: string;
   hint?: string;
-  /** What is wrong with what was typed. */
+  /** The error to show for the typed value. */
   refusal?: string;
 }
 
@@ -39,7 +39,10 @@ export function Field({ label, hint, refusal, className = '', children, ...input
   );
 }
 
-/** An email address. The browser refuses one with an invisible mark or in angle brackets, so the field tidies it and submits again. */
+/**
+ * An email address. The browser refuses one with an invisible mark or in angle brackets, so the field tidies it and
+ * submits again.
+ */
 export function EmailField(props: FieldProps) {
   const tidy = (event: FormEvent<HTMLInputElement>) => {
     const input = event.currentTarget;

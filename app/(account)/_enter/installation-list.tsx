@@ -1,4 +1,4 @@
-/** How the installation is doing, on the page where it is set up: database, judge, and the walls around what learners hand in. */
+/** The set-up page's status list: the database, the judge and the sandbox's walls. */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { counted } from '../../../contract/text/counted.ts';

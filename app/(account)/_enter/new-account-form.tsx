@@ -1,5 +1,5 @@
 'use client';
-/** A new account: the first one, with the token of the printed link, or any other. Signs in as soon as it stands. */
+/** Creates an account and signs in. The first account needs the token from the printed link. */
 import { useActionState, useEffect, useRef, useState } from 'react';
 import type { FormField, FormState } from '../../../contract/form-state.ts';
 import { idle } from '../../../contract/form-state.ts';
@@ -11,11 +11,11 @@ import { Refusal } from './refusal.tsx';
 
 interface NewAccountFormProps {
   action: (state: FormState, data: FormData) => Promise<FormState>;
-  /** On the button. */
+  /** The button's label. */
   act: string;
   to: string;
   token?: string;
-  /** What the fields hold at first, for somebody who was invited. */
+  /** Initial values, for an invited person. */
   known?: { name: string; email: string };
 }
 

@@ -1,5 +1,5 @@
 'use client';
-/** A new password by a one-time link. Signs in with it as soon as it is set, and leads to where its owner was headed. */
+/** Sets a new password from a one-time link, signs in with it, and goes to the page that the user first wanted. */
 import { useActionState, useEffect, useRef, useState } from 'react';
 import { type FormState, idle } from '../../../contract/form-state.ts';
 import { setPasswordByLink } from '../../_server/account/password-actions.ts';

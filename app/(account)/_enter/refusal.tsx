@@ -1,4 +1,4 @@
-/** Why a form was refused, where no single field is at fault; read out as it appears. */
+/** An error that belongs to no single field. Screen readers announce it when it appears. */
 import { X } from 'lucide-react';
 import { smallIcon } from '../../_ui/icon.ts';
 

@@ -1,5 +1,5 @@
 'use client';
-/** E-mail and password. What was typed stays after a refusal, and the focus goes to the password. */
+/** Email and password. After an error, the values stay and the password gets the focus. */
 import { type FormEvent, useRef, useState } from 'react';
 import { Button } from '../../_ui/button.tsx';
 import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';

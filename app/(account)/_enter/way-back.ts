@@ -1,9 +1,12 @@
-/** Where somebody was headed when they had lost their password. Kept in this browser until they have a new one, which may be tomorrow. */
+/**
+ * Remembers the page that a user wanted before asking for a new password. The browser keeps it, because the link may
+ * come tomorrow.
+ */
 import { ownPath } from '../../_server/account/own-path.ts';
 
 const key = 'quorum-dojo:way-back';
 
-/** A browser that keeps nothing leads home. */
+/** If the browser has no storage, the user lands on the home page. */
 export function keepWayBack(to: string): void {
   try {
     if (to === '/') localStorage.removeItem(key);

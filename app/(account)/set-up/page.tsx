@@ -8,7 +8,7 @@ import { InstallationList } from '../_enter/installation-list.tsx';
 import { NewAccountForm } from '../_enter/new-account-form.tsx';
 import { untilInWords } from '../_enter/until-in-words.ts';
 
-// The address holds what opens the door: no other site may learn it.
+// The URL holds a secret token, so no other site may learn it.
 export const metadata: Metadata = { title: 'Set up', referrer: 'no-referrer', robots: { index: false } };
 
 type Props = { searchParams: Promise<Record<string, string | string[] | undefined>> };

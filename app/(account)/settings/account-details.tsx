@@ -1,5 +1,5 @@
 'use client';
-/** Who one is here. A name and an address are changed in their place. */
+/** The user's name and email, each editable in place. */
 import { changeEmailByForm, changeNameByForm } from '../../_server/account/details-actions.ts';
 import { EmailField, Field, PasswordField } from '../_enter/field.tsx';
 import { Detail, Line } from './detail.tsx';

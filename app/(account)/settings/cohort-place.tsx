@@ -1,4 +1,6 @@
-/** A cohort as one of its people finds it in the settings: who instructs it, what they see and since when, and what can be done about it. */
+/**
+ * One of the user's cohorts in the settings: its instructors, what they see and since when, and the available actions.
+ */
 import Link from 'next/link';
 import { leaveCohortByForm } from '../../_server/cohort/actions.ts';
 import type { Place } from '../../_server/cohort/agreement.ts';
@@ -16,7 +18,7 @@ import { visibleText } from '../../_ui/verdict/visible-text.ts';
 
 interface CohortPlaceProps {
   place: Place;
-  /** Takes the form that agrees to share. */
+  /** Submits the form that agrees to share. */
   send: (data: FormData) => void;
   pending: boolean;
   onLeft: (message: string) => void;

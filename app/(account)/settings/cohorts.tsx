@@ -1,5 +1,5 @@
 'use client';
-/** Who sees one's work: cohort by cohort, with the ways to agree to more and to leave. */
+/** Lists who sees the user's work, by cohort, with buttons to share more or leave. */
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useActionState, useState } from 'react';

@@ -1,5 +1,5 @@
 'use client';
-/** One line about the account. "Change" puts the form in its place, and the focus comes back when that is gone. */
+/** One account detail. "Change" replaces it with a form, and the focus returns when the form closes. */
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
 import { type FormField, type FormState, idle } from '../../../contract/form-state.ts';
@@ -12,10 +12,10 @@ type Action = (state: FormState, data: FormData) => Promise<FormState>;
 interface DetailProps {
   term: string;
   value: string;
-  /** On the button that does it. */
+  /** The submit button's label. */
   act: string;
   action: Action;
-  /** The form's fields, with what was typed before a refusal and what was wrong with it. */
+  /** Renders the form's fields, given the values and errors of a refused submit. */
   children: (
     typed: (name: string) => string | undefined,
     refusalOf: (field: FormField) => string | undefined,

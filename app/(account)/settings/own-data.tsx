@@ -1,4 +1,4 @@
-/** How to take one's data along, and how to leave. */
+/** How to download your data, and how to leave. */
 import { Download } from 'lucide-react';
 import type { Actor } from '../../_server/account/actor.ts';
 import { listOperatorNames, whyNoDownload } from '../../_server/account/own-data.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** Where the account is signed in, and how to end it there. */
+/** Lists the account's sessions, each with a button to end it. */
 import { useState } from 'react';
 import { endSessionByForm } from '../../_server/account/session-actions.ts';
 import { AskFirst } from '../../_ui/ask-first.tsx';
@@ -10,7 +10,7 @@ interface Session {
   id: string;
   browser: string;
   startedMs: number | null;
-  /** Whole days since it was last used, to a day or so. */
+  /** Whole days since its last use, accurate to about a day. */
   idleDays: number;
   current: boolean;
 }

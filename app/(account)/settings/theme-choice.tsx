@@ -1,5 +1,8 @@
 'use client';
-/** Light, dark, or as the system has it. Applied at once, and kept in a cookie so that the next page arrives in it. */
+/**
+ * Light, dark or system. The choice applies at once, and a cookie keeps it so that the next page arrives in the right
+ * scheme.
+ */
 import { useState } from 'react';
 import { type Theme, themeCookie, themes } from '../../_ui/theme/theme.ts';
 

@@ -20,7 +20,7 @@ export async function generateMetadata({ searchParams }: { searchParams: Promise
 
 export default async function HistoryPage({ searchParams }: { searchParams: Promise<Query> }) {
   const query = await searchParams;
-  // A filter or a place that is none shows everything from the top.
+  // An invalid filter or cursor shows everything from the top.
   const kata = typeof query.kata === 'string' ? findKata(query.kata)?.slug : undefined;
   const after = typeof query.after === 'string' ? query.after : undefined;
   const { entries, next, hidden } = await listHistory(await requireActor(), { kata, after });

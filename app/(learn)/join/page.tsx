@@ -1,4 +1,4 @@
-/** For whoever was given a join code and no link. */
+/** For a user who has a join code but no link. */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { requireActor } from '../../_server/account/session.ts';

@@ -1,4 +1,7 @@
-/** Titles of the pages about a submission. What differs most between tabs comes first, because a tab shows only the start. */
+/**
+ * Titles of the pages about a submission. What differs most between tabs comes first, because a tab shows only the
+ * start.
+ */
 import { findKata } from '../../../content/catalogue.ts';
 import type { SubmissionName } from '../../_server/submission/name.ts';
 import { outcomes } from '../../_ui/status.tsx';

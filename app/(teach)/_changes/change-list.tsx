@@ -6,9 +6,9 @@ import { visibleText } from '../../_ui/verdict/visible-text.ts';
 import { changeWords } from './change-words.ts';
 
 interface ChangeListProps extends ChangePage {
-  /** The log's own address, for the next page. */
+  /** The log's URL, for the link to the next page. */
   path: string;
-  /** Whether each line names its cohort: not on a cohort's own page. */
+  /** Whether each line names its cohort. False on a cohort's own page. */
   withCohort: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** A change in a few words. Who made it and whom it is about stand beside it. */
+/** Describes a change in a few words. Other columns say who made it and whom it affects. */
 import { findKata } from '../../../content/catalogue.ts';
 import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { counted } from '../../../contract/text/counted.ts';
@@ -73,6 +73,6 @@ export function changeWords({ kind, detail }: ChangeOf): string {
   }
 }
 
-/** Dates as the clock on the wall shows them, in the cohort's zone. */
+/** Dates are in the cohort's time zone. */
 const datesText = ({ opens, due }: { opens: string | null; due: string | null }): string =>
   [opens && `opens ${opens.replace('T', ' ')}`, due && `due ${due.replace('T', ' ')}`].filter(Boolean).join(', ');

@@ -1,4 +1,4 @@
-/** The cohorts that one instructs; for an operator every one. */
+/** The cohorts that the user instructs. An operator sees them all. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { showJoinCode } from '../../../records/cohort/join-code.ts';

@@ -1,13 +1,13 @@
 /** How full the disk is, in words. */
 
-/** As app/_server/installation has it. */
+/** Mirrors the type in app/_server/installation. */
 export interface Disk {
   freeBytes: number;
   totalBytes: number;
   filling: boolean;
 }
 
-/** Counted as disks are sold: 950 MB, 1.2 GB, 70 GB. */
+/** Decimal units, as disks are sold: 950 MB, 1.2 GB, 70 GB. */
 export function sizeWords(bytes: number): string {
   const megabytes = bytes / 1e6;
   if (megabytes < 999.5) return `${Math.round(megabytes)} MB`;

@@ -3,7 +3,7 @@ import { ClipboardPaste } from 'lucide-react';
 import { arrivalWords, isPasted } from '../../../content/attempt/arrival.ts';
 import { smallIcon } from '../icon.ts';
 
-/** Of a submission; nothing for one from before this was kept. */
+/** Renders nothing for a submission from before this was recorded. */
 export function Arrival({ pastedPercent }: { pastedPercent: number | null }) {
   const words = arrivalWords(pastedPercent);
   if (words === null) return null;
@@ -15,7 +15,7 @@ export function Arrival({ pastedPercent }: { pastedPercent: number | null }) {
   );
 }
 
-/** Where there is room for a sign alone, beside a pass that was pasted. */
+/** A compact sign for a pasted pass, for places with no room for words. */
 export const PastedSign = () => (
   <span className="inline-flex align-middle text-ink-3" title="Pasted" data-arrival="pasted">
     <ClipboardPaste {...smallIcon} />

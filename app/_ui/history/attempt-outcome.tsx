@@ -1,4 +1,4 @@
-/** How an attempt came out, in two words and a glyph. */
+/** An attempt's outcome, in two words and a glyph. */
 import { Check, Circle, CircleDot, CircleSlash, Hourglass } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { isGivenUp } from '../../../content/standing/evidence.ts';
@@ -18,7 +18,10 @@ export type AttemptOutcome =
   | 'given-up'
   | 'ended';
 
-/** What of an attempt decides. `passed`: null where no submission passed. `prose`: there is no code to pass. */
+/**
+ * The facts that decide the outcome. `passed` is null if no submission passed. `prose` means that there is no code to
+ * pass.
+ */
 export interface OutcomeFacts {
   mode: AttemptMode;
   state: { kind: 'open' } | { kind: 'expiring' } | { kind: 'ended'; end: 'handed-in' | 'expired' | 'abandoned' };
@@ -27,7 +30,7 @@ export interface OutcomeFacts {
   prose: boolean;
 }
 
-/** A pass within the limit is a pass unless the attempt was given up; one in overtime is said to be one. */
+/** A pass within the limit counts unless the attempt was given up. A pass in overtime is labelled as such. */
 export function outcomeOf({ mode, state, passed, submissions, prose }: OutcomeFacts): AttemptOutcome {
   if (state.kind !== 'ended') return state.kind;
   if (isGivenUp({ mode, end: state.end })) return 'given-up';

@@ -1,14 +1,14 @@
-/** Chooses two of a list to be compared: a plain form, which leads to an address of its own. */
+/** Chooses two versions to compare. It is a plain form, so each comparison has its own URL. */
 import { ChevronDown } from 'lucide-react';
 import Form from 'next/form';
 import { Button } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 
 export interface Choice {
-  /** In the address. */
+  /** As it appears in the URL. */
   id: string;
   name: string;
-  /** Under which it is listed: those of one group stand together. */
+  /** Its heading in the list. Choices of one group are adjacent. */
   group?: string;
 }
 
@@ -18,9 +18,9 @@ interface CompareFormProps {
   choices: readonly Choice[];
   left?: string;
   right?: string;
-  /** What else the address carries. */
+  /** Another parameter for the URL to keep. */
   part?: string;
-  /** Where something outside chooses, too. */
+  /** For a caller that can also change the choice. */
   onChange?(side: 'left' | 'right', id: string): void;
 }
 

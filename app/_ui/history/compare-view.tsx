@@ -1,5 +1,5 @@
 'use client';
-/** Two texts beside each other, what they are above, and the way from difference to difference. */
+/** Two texts side by side under their headings, with buttons to step through the differences. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
@@ -13,10 +13,10 @@ import { isShortcut } from '../shell/shortcut.ts';
 export interface ComparedSide {
   name: string;
   href: string;
-  /** What stands beside the name: when it was, what came of it. */
+  /** Shown beside the name: its time and outcome. */
   detail: ReactNode;
   text: string;
-  /** Said where only a part of it is compared. */
+  /** A note, if only part of the text is compared. */
   cut: string | null;
 }
 
@@ -34,7 +34,7 @@ export function CompareView({ left, right, language, lines }: CompareViewProps) 
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (!isShortcut(event, 'F7')) return;
-      // Taken on its way down: Monaco would open a view of its own.
+      // Handled in the capture phase, or Monaco would open its own view.
       event.preventDefault();
       event.stopPropagation();
       handle.current?.goTo(event.shiftKey ? 'previous' : 'next');

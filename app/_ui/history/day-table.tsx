@@ -1,5 +1,8 @@
 'use client';
-/** Rows under the days of the reader's own clock, which the server cannot know: until the page is awake they are days of UTC, without a time. */
+/**
+ * Groups rows by day in the reader's time zone. The server cannot know that zone, so until hydration the days are UTC
+ * and have no times.
+ */
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { byDay, timeOfDay } from './days.ts';
 
@@ -7,16 +10,16 @@ export interface DayRow {
   id: string;
   /** Milliseconds since 1970. */
   at: number;
-  /** Its cells, but for the last one, the time. */
+  /** All cells but the last, which is the time. */
   cells: ReactNode;
 }
 
 interface DayTableProps {
   caption: string;
-  /** Heads of the cells; that of the time is added. */
+  /** Column headings. The table adds the one for the time. */
   heads: readonly { name: string; figures: boolean }[];
   rows: readonly DayRow[];
-  /** When the page was made, in ms since 1970. */
+  /** When the page was rendered, in ms since 1970. */
   now: number;
 }
 

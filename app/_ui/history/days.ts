@@ -1,12 +1,15 @@
-/** What happened, by the days of the reader's own clock. Pure. */
+/** Groups things by day in the reader's time zone. Pure. */
 
 export interface Day<Thing> {
-  /** "Today", "Yesterday", "Thursday 19 November", with the year where it is another one. */
+  /** "Today", "Yesterday" or "Thursday 19 November", with the year if it is not this one. */
   name: string;
   things: Thing[];
 }
 
-/** `things` in any order by time, which is kept; neighbours of one day stand together. Times are ms since 1970. */
+/**
+ * Groups adjacent things of the same day. `things` may be sorted either way, and keep their order. Times are ms since
+ * 1970.
+ */
 export function byDay<Thing extends { at: number }>(
   things: readonly Thing[],
   now: number,
@@ -27,12 +30,12 @@ function dayName(at: number, now: number, timeZone: string): string {
     new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(ms);
   const date = (ms: number) => format(ms, { dateStyle: 'short' });
   if (date(at) === date(now)) return 'Today';
-  // A day may have 23 or 25 hours: what was 24 hours before noon is yesterday in every case.
+  // A day may have 23 or 25 hours, but 24 hours before noon is always yesterday.
   const noon = now - (Number(format(now, { hour: 'numeric', hourCycle: 'h23' })) - 12) * 3_600_000;
   if (date(at) === date(noon - 86_400_000)) return 'Yesterday';
   const sameYear = format(at, { year: 'numeric' }) === format(now, { year: 'numeric' });
   const day = format(at, { day: 'numeric', month: 'long', ...(!sameYear && { year: 'numeric' }) });
-  // Put together here: with a year, the locale would set a comma after the weekday.
+  // Joined by hand, because with a year the locale would put a comma after the weekday.
   return `${format(at, { weekday: 'long' })} ${day}`;
 }
 

@@ -1,4 +1,4 @@
-/** What stands in the place of old work while an attempt from memory is open. */
+/** Replaces earlier work while a from-memory attempt is open. */
 import { EyeOff } from 'lucide-react';
 import Link from 'next/link';
 import { smallIcon } from '../icon.ts';

@@ -1,4 +1,4 @@
-/** The prose of a draft as plain text, to be read and compared: each field under its name, one answer after the other. */
+/** A draft's prose as plain text for reading and comparing: each field under its name, one answer after another. */
 import type { Prose } from '../../../contract/draft.ts';
 
 export function proseText(prose: Prose | null): string {

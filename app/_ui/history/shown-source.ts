@@ -1,15 +1,18 @@
-/** How much of a source a page shows. Older submissions that were rejected for their size have up to 1 MB, which nobody reads and which would hold the page up. */
+/**
+ * Limits how much of a source a page shows. Older submissions that were rejected for their size can be 1 MB, which
+ * would stall the page.
+ */
 
-/** Characters; more than can be judged, so that all of that is shown whole. */
+/** In characters. It exceeds the judge's limit, so every judged source is shown whole. */
 export const shownMax = 256 * 1024;
 
 export interface ShownSource {
   text: string;
-  /** Characters that are not shown; 0 where all are. */
+  /** How many characters are not shown. */
   leftOut: number;
 }
 
-/** Ends at the end of a line where there is one in the last tenth, and never in the middle of a character. */
+/** Cuts at a line end if the last tenth has one, and never inside a character. */
 export function shownSource(source: string, max = shownMax): ShownSource {
   if (source.length <= max) return { text: source, leftOut: 0 };
   const line = source.lastIndexOf('\n', max - 1) + 1;

@@ -6,8 +6,9 @@ type Version = Pick<TimelineItem, 'id' | 'glyph'>;
 const isPass = ({ glyph }: Version): boolean => glyph.kind === 'submission' && glyph.outcome === 'passed';
 
 /**
- * Two ids, older first. The most telling pair is the change that turned a failure into a pass, then the latest change between submissions.
- * Submitting saves a draft with the same text, so a lone submission is compared with the first draft, not with its neighbour.
+ * Two ids, older first. The most telling pair is the change that turned a failure into a pass, then the latest change
+ * between submissions. Submitting saves a draft with the same text, so a lone submission is compared with the first
+ * draft, not with its neighbour.
  */
 export function suggestedPair(versions: readonly Version[]): string[] {
   const submissions = versions.filter(({ glyph }) => glyph.kind === 'submission');

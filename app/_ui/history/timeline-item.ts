@@ -1,4 +1,4 @@
-/** A line of a timeline, as the page describes it to the drawing. */
+/** One line of a timeline, ready to draw. */
 import type { Outcome } from '../status.tsx';
 
 export type TimelineGlyph =
@@ -11,15 +11,15 @@ export interface TimelineItem {
   /** Milliseconds since 1970. */
   at: number;
   title: string;
-  /** Said beside the title, quietly; empty where there is nothing to say. */
+  /** Muted text beside the title. May be empty. */
   aside: string;
-  /** Empty where the title says all. */
+  /** Empty if the title says it all. */
   detail: string;
   /** The detail is the id of an invariant. */
   invariant: boolean;
-  /** Right-aligned: how much. */
+  /** Right-aligned figures. */
   figures: string;
-  /** Where it is shown whole; null where there is nothing more. */
+  /** A link to the full item, or null if there is no more to see. */
   href: string | null;
   /** Whether it can be compared with another one, by its id. */
   comparable: boolean;

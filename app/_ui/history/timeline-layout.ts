@@ -1,13 +1,13 @@
-/** Where a timeline's events stand on its axis: as far apart as they were in time, as in a timetable, with quiet time cut out. Pure. */
+/** Spaces a timeline's events in proportion to their times, and cuts out long pauses. Pure. */
 
-/** Before an event: how far it is from the one before, in px; where time is cut, how much of it, in ms. */
+/** The gap before an event: a distance in px, or the length of a cut in ms. */
 export type Gap = { kind: 'open'; px: number } | { kind: 'cut'; ms: number };
 
-/** A minute on the axis; a quiet time of more than `cutMs` is cut. */
+/** The length of a minute on the axis. Pauses longer than `cutMs` are cut. */
 const pxPerMinute = 14;
 const cutMs = 4 * 60_000;
 
-/** `times`: ms since any moment, ascending. One gap per event; that of the first is nothing. */
+/** `times` are ascending ms from any origin. Returns one gap per event, and the first is zero. */
 export function gapsBetween(times: readonly number[]): Gap[] {
   return times.map((at, index): Gap => {
     const ms = at - (times[index - 1] ?? at);
@@ -15,11 +15,14 @@ export function gapsBetween(times: readonly number[]): Gap[] {
   });
 }
 
-/** Two of what may be compared, the one that was marked first on the left; a third takes the place of the older. Marking again takes the mark away. */
+/** Toggles a mark. At most two items are marked, in the order of marking, and a third replaces the older mark. */
 export function mark(marked: readonly string[], id: string): string[] {
   return marked.includes(id) ? marked.filter((one) => one !== id) : [...marked, id].slice(-2);
 }
 
-/** Older first, whichever was marked first: what is compared reads from before to after. `order`: ids, oldest first. */
+/**
+ * Sorts the marked ids older first, so that a comparison reads from before to after. `order` lists all ids, oldest
+ * first.
+ */
 export const inTimeOrder = (marked: readonly string[], order: readonly string[]): string[] =>
   [...marked].sort((one, other) => order.indexOf(one) - order.indexOf(other));

@@ -1,4 +1,4 @@
-/** The sign of an event on the axis: a stop of the timetable, and for a submission the glyph of its outcome. */
+/** An event's sign on the axis: a plain stop, or for a submission the glyph of its outcome. */
 import { Clock, Flag, Lightbulb, Pencil, Play, Plus } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { smallIcon } from '../icon.ts';
@@ -14,7 +14,7 @@ const glyphs: Record<Exclude<TimelineGlyph['kind'], 'draft' | 'submission'>, Luc
   ended: Flag,
 };
 
-/** The word stands beside it: this is for the eye alone. */
+/** Decorative, because the word is next to it. */
 export function TimelineSign({ glyph }: { glyph: TimelineGlyph }) {
   switch (glyph.kind) {
     case 'draft':

@@ -1,5 +1,5 @@
 'use client';
-/** An attempt from its start to its end, down an axis. What can be compared can be marked, also by the key C. */
+/** An attempt from start to end along a vertical axis. The mouse or the C key marks versions to compare. */
 import Link from 'next/link';
 import { useEffect, useRef, useState } from 'react';
 import { isWriting } from '../shell/keys.ts';
@@ -17,7 +17,7 @@ interface TimelineProps {
   items: readonly TimelineItem[];
   /** Milliseconds since 1970. */
   startedAt: number;
-  /** Where two are compared. */
+  /** The comparison page's URL. */
   compareHref: string;
 }
 
@@ -52,7 +52,7 @@ export function Timeline({ items, startedAt, compareHref }: TimelineProps) {
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
   }, []);
-  // The way to the comparison is one key away once there are two.
+  // Once two versions are marked, one key opens the comparison.
   useEffect(() => {
     if (marked.length === 2) list.current?.querySelector<HTMLElement>('[data-compare]')?.focus({ preventScroll: true });
   }, [marked]);

@@ -1,17 +1,17 @@
 /**
- * What those who manage a cohort see of its learners: its instructors, and the operator of the installation. The page to join, the
- * question on home and the settings all show these lists, so that learners agree to exactly what the settings say. Whoever shows
- * instructors more adds it here, and asks learners anew.
+ * What a cohort's instructors and the operator see of its learners. The join page, the question on the home page and
+ * the settings all show these lists, so learners agree to exactly what the settings say. If you show instructors more,
+ * add it here and ask learners again.
  */
 
-/** Of every learner in an open cohort, whether or not they share their work. */
+/** Seen for every learner in an open cohort, whether or not they share their work. */
 export const seenOfEveryLearner = [
   'your name and email address',
   'the analyses, arguments and explanations you submit, which they review',
   'your open attempt and its remaining time, so that they can add minutes',
 ] as const;
 
-/** Of learners who share their work (app/_server/cohort/sharing.ts). */
+/** Seen for learners who share their work (app/_server/cohort/sharing.ts). */
 export const seenOfSharedWork = [
   'where you stand on each requirement, with your times and number of tries',
   'every attempt: its times, drafts, opened hints and added minutes',
@@ -23,7 +23,7 @@ export const seenOfSharedWork = [
 export const neverSeen =
   'They never see your password, runs of the visible scenario, or drafts of explanations and reviews that you haven’t submitted.';
 
-/** How far sharing goes: back in time and to whom, out of the site, and on after the end. */
+/** How far sharing reaches: into the past and to whom, outside the site, and after it ends. */
 export const reachOfSharing = {
   before: 'This includes work from before you joined. The operator of this site sees the same.',
   outside: 'They can export what they see, and may show your counterexamples in class without your name.',

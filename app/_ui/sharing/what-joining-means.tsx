@@ -1,4 +1,4 @@
-/** What somebody agrees to by joining a cohort, on every page that asks them to. */
+/** What a learner agrees to by joining a cohort. Every page that asks shows this. */
 import { SeenList } from './seen-list.tsx';
 import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from './what-instructors-see.ts';
 

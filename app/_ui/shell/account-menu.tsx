@@ -1,5 +1,5 @@
 'use client';
-/** Whose account this is, and what they can do with it. */
+/** The signed-in user's name and account actions. */
 import { Activity, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
 import Link from 'next/link';
 import { signOut } from '../auth-client.ts';

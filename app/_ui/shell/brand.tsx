@@ -1,4 +1,6 @@
-/** The mark: five nodes on a ring, three of them joined: a quorum, and with the stroke between the other two a Q. */
+/**
+ * The logo: five nodes on a ring. Three are joined, which is a quorum, and the stroke between the other two makes a Q.
+ */
 import Link from 'next/link';
 
 /** `ground`: the colour behind it, which shows through the two open nodes. */
@@ -31,7 +33,7 @@ export function Mark({ ground = 'panel', size = 24 }: { ground?: 'panel' | 'page
   );
 }
 
-/** The way home. `compact` leaves the name to screen readers, where the bar is needed for something else. */
+/** Links to the home page. `compact` shows the name only to screen readers, to leave room in the bar. */
 export function Brand({ compact = false }: { compact?: boolean }) {
   return (
     <Link href="/" className="quiet flex items-center gap-2 whitespace-nowrap font-semibold tracking-[-0.005em]">

@@ -1,5 +1,5 @@
 'use client';
-/** The keys that work everywhere, and the two dialogs they open. Wraps every page of somebody signed in. */
+/** The global shortcuts and the two dialogs that they open. Wraps every signed-in page. */
 import { usePathname, useRouter } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { type Destination, mainPages, type Teaching } from './destinations.ts';
@@ -11,7 +11,7 @@ import { isShortcut } from './shortcut.ts';
 interface Commands {
   goTo: () => void;
   showKeys: () => void;
-  /** What of the bar is for instructors. */
+  /** Decides which instructor pages to offer. */
   teaching: Teaching;
 }
 
@@ -44,7 +44,7 @@ export function CommandsProvider({
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (isShortcut(event, 'Ctrl+k')) {
-        // Taken on its way down: the editor has its own use for Ctrl K, the browser too.
+        // Handled in the capture phase, because both the editor and the browser also use Ctrl+K.
         event.preventDefault();
         event.stopPropagation();
         setOpen('go-to');
@@ -55,7 +55,7 @@ export function CommandsProvider({
       else if (event.timeStamp - chordAt.current < chordMs) {
         const page = mainPages.find(({ key }) => isShortcut(event, key.toLowerCase()));
         if (page) {
-          // Letters have uses of their own on some pages.
+          // Some pages have their own shortcuts for these letters.
           event.preventDefault();
           router.push(page.href);
         }

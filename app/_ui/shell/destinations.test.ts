@@ -23,7 +23,7 @@ test('only an operator is offered the people', () => {
   expect(destinationsFor(katas, true, learns).map(({ href }) => href)).toContain('/people');
 });
 
-test('reviews and cohorts are for whoever instructs, cohorts also for an operator, each once', () => {
+test('reviews and cohorts are for instructors, cohorts also for an operator, each once', () => {
   expect(teachingPages(learns)).toEqual([]);
   expect(teachingPages(instructs)).toEqual([
     { title: 'Reviews', href: '/reviews', count: 7 },

@@ -1,12 +1,12 @@
-/** Where "Go to" leads: pure data and the matching of what was typed. */
+/** The destinations of "Go to", and how a query matches them. Pure. */
 
 export interface Destination {
-  /** What it is called. */
+  /** The name to show and match. */
   title: string;
   /** What kind of place it is, shown beside it. */
   kind: string;
   href: string;
-  /** A second way there, shown as keys. */
+  /** Its shortcut, shown as keys. */
   keys?: readonly string[];
 }
 
@@ -23,13 +23,13 @@ export const mainPages = [
   { title: 'Concepts', href: '/concepts', key: 'C' },
 ] as const;
 
-/** What somebody has to do with teaching. `waiting`: reviews. */
+/** The user's teaching role. `waiting` counts reviews. */
 export interface Teaching {
   instructs: boolean;
   waiting: number;
 }
 
-/** The pages of the bar that instructors have besides; `count` where a number belongs to it. */
+/** The bar's extra pages for instructors. Some have a `count`. */
 export const teachingPages = ({ instructs, waiting }: Teaching): { title: string; href: string; count?: number }[] =>
   instructs
     ? [
@@ -38,7 +38,7 @@ export const teachingPages = ({ instructs, waiting }: Teaching): { title: string
       ]
     : [];
 
-/** The page that one of `mainPages` is, or belongs to. */
+/** Whether a path is one of `mainPages` or lies below it. */
 export const isWithin = (path: string, href: string): boolean =>
   path === href || path.startsWith(href === '/' ? '/katas/' : `${href}/`);
 
@@ -63,7 +63,7 @@ export function destinationsFor(katas: readonly Open[], operator: boolean, teach
   ];
 }
 
-/** Those whose title or kind holds every word typed, titles that begin with the query first. */
+/** The destinations whose title or kind contains every typed word. Titles that start with the query come first. */
 export function matching(destinations: readonly Destination[], query: string): Destination[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const begins = (destination: Destination) => destination.title.toLowerCase().startsWith(query.trim().toLowerCase());

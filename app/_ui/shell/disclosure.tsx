@@ -1,7 +1,7 @@
 'use client';
 /**
- * A button that opens a small panel below itself. Escape, a press or the focus elsewhere, following a link and pressing a button in it
- * close it, but for buttons under `data-stays`, which one presses again and again.
+ * A button that opens a small panel below it. Escape, a click or focus elsewhere, a link or a button inside closes the
+ * panel. Buttons under `data-stays` keep it open, for repeated presses.
  */
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
@@ -10,7 +10,7 @@ interface DisclosureProps {
   /** The button's accessible name. */
   label: string;
   button: ReactNode;
-  /** Of the button: a lone icon's, where nothing is said. */
+  /** The button's classes. The default suits a lone icon. */
   look?: string;
   className?: string;
   children: ReactNode;
@@ -39,7 +39,8 @@ export function Disclosure({ label, button, look = iconLook, className = '', chi
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Escape') close();
     };
-    // Before the button does its work: a dialog that it opens gives the focus back to what is still there.
+    // Move the focus before the button acts, so that a dialog which it opens can return the focus to an element that
+    // still exists.
     const panel = document.getElementById(id);
     const onChoice = (event: MouseEvent) => {
       const button = (event.target as Element).closest('button');

@@ -1,5 +1,5 @@
 'use client';
-/** "Go to": type a few letters of a kata or a page, choose with the arrows, Enter goes there. */
+/** "Go to": type a few letters of a kata or page, choose with the arrow keys, and press Enter. */
 import { Search } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { type KeyboardEvent, useId, useState } from 'react';

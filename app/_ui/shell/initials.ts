@@ -1,4 +1,4 @@
-/** First letters of a name's first and last word, whole characters even where they are several code units; "?" where there are none. */
+/** The initials of a name's first and last word, or "?" if it has none. Never splits a character. */
 export function initialsOf(name: string): string {
   const words = name
     .split(/\s+/u)

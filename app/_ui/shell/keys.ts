@@ -1,4 +1,4 @@
-/** Which key does what, as the `?` sheet lists it; `where` is the part of the site in which it works. */
+/** The shortcuts, as the `?` sheet lists them. `where` is the part of the site in which each works. */
 import { mainPages } from './destinations.ts';
 
 export interface KeyHelp {
@@ -70,7 +70,7 @@ export const diagram: readonly KeyHelp[] = [
   { keys: ['Home', 'End'], does: 'First and last event' },
 ];
 
-/** Whether a key belongs to what is being written and not to the page. */
+/** Whether a key press goes to a text field rather than to the page. */
 export function isWriting(target: EventTarget | null): boolean {
   return (
     target instanceof Element && target.closest('input, textarea, select, [contenteditable], .monaco-editor') !== null

@@ -1,7 +1,7 @@
 'use client';
 /**
- * A native modal dialog: open as long as it is mounted. Escape and a press outside close it, and the focus returns where it was.
- * It begins on what carries data-first-focus, else on the first thing that can have it.
+ * A native modal dialog, open while it is mounted. Escape or a click outside closes it, and the focus returns to where
+ * it was. It first focuses the element with data-first-focus, or else the first focusable one.
  */
 import { type ReactNode, useEffect, useRef } from 'react';
 

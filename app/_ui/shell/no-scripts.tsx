@@ -1,4 +1,4 @@
-/** What somebody whose browser runs no JavaScript is told. no-scripts.css keeps the pages readable for them. */
+/** Notices for browsers without JavaScript. no-scripts.css keeps the pages readable there. */
 import type { ReactNode } from 'react';
 
 /** Above every page. */

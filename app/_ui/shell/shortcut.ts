@@ -1,4 +1,7 @@
-/** Which shortcut a key press means, on any keyboard layout. Every listener for a letter, digit, symbol or Ctrl shortcut asks here. */
+/**
+ * Which shortcut a key press means, on any keyboard layout. Every listener for a letter, digit, symbol or Ctrl shortcut
+ * asks here.
+ */
 
 /** The parts of a `KeyboardEvent` that decide. */
 export type KeyPress = Pick<
@@ -7,9 +10,10 @@ export type KeyPress = Pick<
 >;
 
 /**
- * The shortcut among `offered` that `press` means, or undefined. Shortcuts are named by `KeyboardEvent.key`, with letters in lower case and
- * `Ctrl+` for Ctrl or Cmd: `j`, `?`, `Escape`, `Ctrl+Enter`, `Shift+Alt+f`. The character that a key types wins over its position, so the French key for
- * `-` and 6 zooms out on a page that offers `-`, and picks node 6 on a page that does not.
+ * The shortcut among `offered` that `press` means, or undefined. Shortcuts are named by `KeyboardEvent.key`, with
+ * letters in lower case and `Ctrl+` for Ctrl or Cmd: `j`, `?`, `Escape`, `Ctrl+Enter`, `Shift+Alt+f`. The character
+ * that a key types wins over its position, so the French key for `-` and 6 zooms out on a page that offers `-`, and
+ * picks node 6 on a page that does not.
  */
 export function shortcutOf<Name extends string>(press: KeyPress, offered: readonly Name[]): Name | undefined {
   return meanings(press).find((name): name is Name => offered.includes(name as Name));
@@ -37,7 +41,8 @@ function meanings(press: KeyPress): string[] {
   const keys = [typed, ...byPosition(press)];
   if (!press.ctrlKey && !press.metaKey) return keys;
   if (zoomKeys.includes(typed)) return [];
-  // Shift may be how a layout types a digit or a symbol. With any other key it makes another shortcut, such as the editor's Ctrl Shift K.
+  // Shift may be how a layout types a digit or a symbol. With any other key it makes another shortcut, such as the
+  // editor's Ctrl Shift K.
   if (press.shiftKey) return isSymbol || /^\d$/.test(typed) ? [`Ctrl+${typed}`] : [];
   return keys.map((key) => `Ctrl+${key}`);
 }

@@ -1,4 +1,7 @@
-/** Around every page of somebody signed in: the link past the bar, the keys and "Go to". The bar itself is the page's, as the workbench has its own. */
+/**
+ * Wraps every signed-in page with the skip link, the shortcuts and "Go to". Each page brings its own bar, because the
+ * workbench has a different one.
+ */
 import type { ReactNode } from 'react';
 import { catalogue } from '../../../content/catalogue.ts';
 import { CommandsProvider } from './commands.tsx';

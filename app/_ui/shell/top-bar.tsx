@@ -13,7 +13,7 @@ import { Disclosure, panelItem } from './disclosure.tsx';
 
 interface TopBarProps {
   person: Person;
-  /** A page that is not linked from here, though not forbidden: the glossary while it would give an answer away. */
+  /** A page to leave out of the bar, although it stays reachable: the glossary, while it would give an answer away. */
   without?: string;
 }
 
@@ -58,7 +58,10 @@ export function TopBar({ person, without }: TopBarProps) {
   );
 }
 
-/** Underlines a link whose page takes longer than 200 ms. Pages have no loading.tsx, because a streamed page stays hidden without scripts. */
+/**
+ * Underlines a link whose page takes longer than 200 ms. Pages have no loading.tsx, because a streamed page stays
+ * hidden without scripts.
+ */
 function OnItsWay() {
   const { pending } = useLinkStatus();
   return pending && <span className="skeleton absolute inset-x-0 bottom-0 border-b-2 border-dotted border-ai" />;
@@ -72,7 +75,7 @@ const Count = ({ count }: { count: number | undefined }) =>
     </span>
   ) : null;
 
-/** Opens "Go to"; on a phone the glass alone. */
+/** Opens "Go to". On a phone it shows only the icon. */
 export function GoToButton() {
   const commands = useCommands();
   return (

@@ -1,5 +1,5 @@
 'use client';
-/** Single keys of a page, named as in shortcut.ts. Not while something is typed, nor behind a dialog. */
+/** A page's single-key shortcuts, named as in shortcut.ts. They are off during typing and behind a dialog. */
 import { useLayoutEffect, useRef } from 'react';
 import { isTyping } from '../prose/use-mark-keys.ts';
 import { shortcutOf } from './shortcut.ts';
@@ -9,10 +9,10 @@ export function useKeys(keys: Readonly<Record<string, (() => void) | undefined>>
   useLayoutEffect(() => {
     latest.current = keys;
   });
-  // Listens before the first paint, so that a page that shows never drops a key.
+  // Listens before the first paint, so that a visible page never misses a key.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      // Taken already: the second key of "go to".
+      // Already handled, as the second key of a "go to" chord.
       if (event.defaultPrevented || event.repeat) return;
       if (isTyping(event.target) || document.querySelector('dialog[open]')) return;
       const key = shortcutOf(event, Object.keys(latest.current));

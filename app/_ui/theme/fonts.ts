@@ -1,6 +1,6 @@
 /**
- * The three families, served by the site itself: upright latin, about 137 kB together. next/font adds fallbacks whose metrics match,
- * so that nothing moves when they arrive. The system stacks behind them are in tokens.css.
+ * The three families, served by the site itself: upright latin, about 137 kB together. next/font adds fallbacks whose
+ * metrics match, so that nothing moves when they arrive. The system stacks behind them are in tokens.css.
  */
 import localFont from 'next/font/local';
 

@@ -4,7 +4,7 @@ export type Theme = (typeof themes)[number];
 
 export const themeCookie = 'theme';
 
-/** A cookie is input: anything else than a theme means `system`. */
+/** A cookie is untrusted input, so any unknown value means `system`. */
 export function readTheme(value: string | undefined): Theme {
   return themes.find((theme) => theme === value) ?? 'system';
 }

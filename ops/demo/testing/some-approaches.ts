@@ -1,4 +1,4 @@
-/** Approaches that nobody had to judge: each mistake breaks one rule, and some break one more that they share. */
+/** Approaches that need no judge. Each mistake breaks one rule, and some also break a shared one. */
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Approach, Program } from '../programs.ts';
 

@@ -4,8 +4,8 @@ import iconv from 'iconv-lite';
 import { evidentUnicode } from '../../file/unicode.ts';
 
 /**
- * Tries the byte order mark, UTF-8, the declared encoding, then windows-1252. Unlike a browser, it prefers evident UTF-8 to the
- * declaration, because editors convert a file and leave its `<meta>` alone.
+ * Tries the byte order mark, UTF-8, the declared encoding, then windows-1252. Unlike a browser, it prefers evident
+ * UTF-8 to the declaration, because editors convert a file and leave its `<meta>` alone.
  */
 export function decodePage(file: Buffer): string {
   const evident = evidentUnicode(file);

@@ -61,7 +61,9 @@ export function plainText(text: string): PageText {
 /** Images and fonts can make up nearly all of a file, and both parsers would read them a character at a time. */
 const withoutEmbeddedFiles = (source: string): string => source.replaceAll(/;base64,[\w+/=]{100}[\w+/=]*/g, ';base64,');
 
-/** XHTML may write `<script/>`. To an HTML parser that only opens the element, which then swallows the rest of the page. */
+/**
+ * XHTML may write `<script/>`. To an HTML parser that only opens the element, which then swallows the rest of the page.
+ */
 const withEndTags = (html: string): string =>
   html.replaceAll(/<(script|style|title|iframe|textarea|noscript)\b[^<>]{0,2000}\/>/gi, (tag, name: string) =>
     /["'\s]\/>$|^<\w+\/>$/.test(tag) ? `${tag}</${name}>` : tag,

@@ -1,4 +1,6 @@
-/** Reads a file in a child process. Some markup costs a parser minutes or gigabytes, and the site must keep answering. */
+/**
+ * Reads a file in a child process. Some markup costs a parser minutes or gigabytes, and the site must keep answering.
+ */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -15,7 +17,10 @@ const readingSchema: z.ZodType<Reading> = z.discriminatedUnion('kind', [
 
 const tooComplex = refused('The file is too complex to read. Copy the report’s text into a .txt file and import that.');
 
-/** `root` is the repository: the child runs from source, also beside a built site. The time limit is below a proxy's usual minute. */
+/**
+ * `root` is the repository: the child runs from source, also beside a built site. The time limit is below a proxy's
+ * usual minute.
+ */
 export async function readApart(
   { name, bytes }: SavedFile,
   { root = process.cwd(), timeLimitMs = 30_000, heapLimitMiB = 512 } = {},

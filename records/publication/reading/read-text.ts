@@ -1,4 +1,7 @@
-/** Reads a report from the file that an operator saved. Pure, but an odd file can take minutes: call it through read-apart.ts. */
+/**
+ * Reads a report from the file that an operator saved. Pure, but an odd file can take minutes: call it through
+ * read-apart.ts.
+ */
 import PostalMime from 'postal-mime';
 import { countWords } from '../../../content/prose/prose.ts';
 import { evidentUnicode } from '../../file/unicode.ts';
@@ -70,7 +73,10 @@ function measured(page: PageText): Reading {
   return { kind: 'read', report: { title, text, words, bodyWords: countWords(body.join('\n')) } };
 }
 
-/** Recognises a notice by its wording, for pages that do not mark it up as one. A very long line may hold the report, too. */
+/**
+ * Recognises a notice by its wording, for pages that do not mark it up as one. A very long line may hold the report,
+ * too.
+ */
 const isNotice = (line: string): boolean =>
   line.length < 1000 &&
   /\b(?:uses?|accept(?: all)?) cookies\b|\benable JavaScript\b|\byou are (?:a )?human\b/i.test(line);

@@ -25,6 +25,7 @@ export interface Report {
 export type Refused = { kind: 'refused'; message: string };
 export type Reading = { kind: 'read'; report: Report } | Refused;
 
+/** A refusal, with the sentence that the operator sees. */
 export const refused = (message: string): Refused => ({ kind: 'refused', message });
 
 export const saveAsPage =
@@ -35,6 +36,7 @@ export const fileTooLarge = refused(
   'The file is larger than 50 MB. Save the page as “Webpage, Complete” and import only the .html file, which has no images.',
 );
 
+/** "1,480 words" */
 export const inWords = (words: number): string => `${words.toLocaleString('en-GB')} ${words === 1 ? 'word' : 'words'}`;
 
 /** For example: “What happened on 3 March”, 1,480 words */

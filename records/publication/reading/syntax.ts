@@ -6,7 +6,8 @@ export type Syntax = 'mime' | 'html' | 'markdown' | 'plain';
 /** `source` has `\n` for line ends, and no leading white space. */
 export function syntaxOf(source: string, name: string): Syntax {
   if (isMime(source)) return 'mime';
-  // Markdown may begin with a comment or a tag. But saving GitHub's view of a .md file gives a whole page under that name.
+  // Markdown may begin with a comment or a tag. But saving GitHub's view of a .md file gives a whole page under that
+  // name.
   const opensWithMarkup = /^<(?:[!?]|[a-z][a-z\d-]*(?::[a-z]+)?(?:\s|\/?>))/i.test(source);
   if (opensWithMarkup && pageTag.test(source.slice(0, 4096))) return 'html';
   if (/\.(?:md|markdown|mdown|mdx)(?:\.txt)?$/i.test(name)) return 'markdown';

@@ -10,7 +10,7 @@ import { EnterPage } from '../../_enter/enter-page.tsx';
 import { NewPasswordForm } from '../../_enter/new-password-form.tsx';
 import { untilInWords } from '../../_enter/until-in-words.ts';
 
-// The address holds what opens the door: no other site may learn it.
+// The URL holds a secret token, so no other site may learn it.
 export const metadata: Metadata = { title: 'New password', referrer: 'no-referrer', robots: { index: false } };
 
 type Props = { params: Promise<{ token: string }> };

@@ -3,7 +3,7 @@ import { requireActor } from '../../../_server/account/session.ts';
 
 export const dynamic = 'force-dynamic';
 
-/** The account and work of the person who asks, to be saved. */
+/** Downloads the signed-in user's account data and work. */
 export async function GET(): Promise<Response> {
   const data = await exportOwnData(await requireActor());
   const headers = { 'Cache-Control': 'private, no-store' };

@@ -1,6 +1,6 @@
 /**
- * What can be compared: what the attempt's timeline has, oldest first, and what the address names where it is older than that; then, attempt
- * by attempt, the work of the others of its kata.
+ * Lists the versions that can be compared: this attempt's, oldest first, plus any older one that the URL names; then
+ * those of the kata's other attempts.
  */
 import type { ComparableAttempt } from '../../../_server/attempt/comparable.ts';
 import type { Timeline } from '../../../_server/attempt/timeline.ts';
@@ -45,7 +45,7 @@ function nameOf(id: string): string {
   return revision === undefined ? 'Submission' : `Draft ${revision}`;
 }
 
-/** Under the attempt's name, each with the time at which it was in that attempt. */
+/** Groups versions under the attempt's name, each with its time into that attempt. */
 function ofAttempt({ id, mode, number, startedAt, drafts, submissions }: ComparableAttempt): Choice[] {
   const works = [
     ...drafts.map(({ revision, savedAt }) => ({ id: `${id}.d${revision}`, at: savedAt, name: `Draft ${revision}` })),

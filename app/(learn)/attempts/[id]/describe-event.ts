@@ -89,7 +89,7 @@ function submissionLines({
   };
 }
 
-/** "+12 −3", and the words of prose beside it. U+2212, a minus as wide as the plus. */
+/** "+12 −3", followed by the prose's word count. The minus is U+2212, which is as wide as the plus. */
 function sizeOf({ added, removed, words }: Extract<TimelineEvent, { kind: 'draft' }>): string {
   const lines = [added > 0 && `+${added}`, removed > 0 && `\u2212${removed}`].filter(Boolean).join(' ');
   return [lines, words !== null && counted(words, 'word')].filter(Boolean).join(', ') || 'unchanged';

@@ -21,7 +21,7 @@ interface AttemptPageProps {
   searchParams: Promise<{ before?: string | string[] }>;
 }
 
-/** Of each of up to two hundred comparisons: about a millisecond. */
+/** Limits each of up to 200 diffs to about a millisecond. */
 const cellsMax = 250_000;
 
 export async function generateMetadata({ params }: AttemptPageProps): Promise<Metadata> {
@@ -69,6 +69,6 @@ export default async function AttemptPage({ params, searchParams }: AttemptPageP
   );
 }
 
-/** Ms since 1970; anything else is no moment. */
+/** Parses ms since 1970, and ignores anything else. */
 const momentOf = (text: string | string[] | undefined): Date | undefined =>
   typeof text === 'string' && /^\d{1,14}$/.test(text) ? new Date(Number(text)) : undefined;

@@ -1,6 +1,6 @@
 /**
- * What an address names, to be compared: `d12` a draft of the attempt itself by its revision, `ID.d12` one of another attempt of the same
- * kata, else a submission by its id. Server only.
+ * Loads the version that a comparison's URL names: `d12` is this attempt's draft 12, `ID.d12` is a draft of another
+ * attempt at the same kata, and anything else is a submission's id. Server only.
  */
 import { type Language } from '../../../../contract/languages.ts';
 import type { Actor } from '../../../_server/account/session.ts';
@@ -12,20 +12,20 @@ import type { Verdict } from '../../../../contract/verdict.ts';
 
 export interface Side {
   id: string;
-  /** Of the attempt itself, not of another one. */
+  /** Whether it belongs to this attempt. */
   own: boolean;
   href: string;
   at: Date;
   language: Language | null;
   source: string;
   prose: Prose | null;
-  /** Of a submission that was judged. */
+  /** Set only for a judged submission. */
   outcome: Verdict['kind'] | null;
 }
 
 const draftName = /^(?:([0-9a-f-]{36})\.)?d(\d{1,10})$/;
 
-/** Null where there is no such thing by the same learner about the same kata, or this actor may not see it now. */
+/** Returns null if this learner has no such version for this kata, or the actor may not see it now. */
 export async function selectOptionalSide(
   actor: Actor,
   { attempt, kata, owner }: { attempt: string; kata: string; owner: string },

@@ -1,4 +1,4 @@
-/** What an attempt was, and how it came out, above its timeline. */
+/** The attempt's summary and outcome, above its timeline. */
 import Link from 'next/link';
 import { findKata } from '../../../../content/catalogue.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
@@ -10,7 +10,7 @@ import { Fact } from '../../../_ui/history/fact.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 
-/** `own`: the reader's, who may go on with it. */
+/** `own`: the attempt is the reader's, who may continue it. */
 export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: number; own: boolean }) {
   const {
     kata: slug,

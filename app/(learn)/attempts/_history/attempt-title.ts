@@ -5,7 +5,10 @@ import { selectAttemptSubject } from '../../../_server/attempt/attempt-subject.t
 import { incidentName } from '../../../_ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 
-/** The title of a page about an attempt, such as "Draft 4 · Attempt 2 · Raft leader election". Instructors get the learner's name too. */
+/**
+ * The title of a page about an attempt, such as "Draft 4 · Attempt 2 · Raft leader election". Instructors get the
+ * learner's name too.
+ */
 export async function attemptTitle(id: string, page?: string): Promise<Metadata> {
   const subject = await selectAttemptSubject(await requireActor(), id);
   if (subject.kind === 'unknown') return notFoundTitle;

@@ -1,4 +1,4 @@
-/** One side of a comparison, as it is headed and cut. */
+/** The heading and the shown text of one side of a comparison. */
 import { type Language, languageRecords } from '../../../../contract/languages.ts';
 import type { Verdict } from '../../../../contract/verdict.ts';
 import type { ComparedSide } from '../../../_ui/history/compare-view.tsx';

@@ -1,4 +1,4 @@
-/** A line of history: how it came out, what it was, how it was done, and the figures. */
+/** The cells of a history row: outcome, name, mode and figures. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import Link from 'next/link';
 import { findKata } from '../../../../content/catalogue.ts';
@@ -64,7 +64,7 @@ function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
   );
 }
 
-/** To the first pass, else to the end, else until now. A deadline is what there was in all, granted minutes included. */
+/** Time to the first pass, or else to the end, or else until now. The limit includes granted minutes. */
 function TimeUsed({ attempt: { passed, state, startedAt, deadlineAt }, now }: { attempt: AttemptRow; now: number }) {
   const until = state.kind === 'ended' ? state.endedAt.getTime() : now;
   const used = passed?.usedMs ?? until - startedAt.getTime();

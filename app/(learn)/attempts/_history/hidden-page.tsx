@@ -1,4 +1,4 @@
-/** In the place of a page about old work, for as long as an attempt from memory is open. */
+/** Replaces a page about earlier work while a from-memory attempt is open. */
 import { findKata } from '../../../../content/catalogue.ts';
 import { HiddenNote } from '../../../_ui/history/hidden-note.tsx';
 import { HistoryPageFrame } from './page-frame.tsx';

@@ -1,9 +1,9 @@
-/** History's head, with its filter by kata. */
+/** The history page's heading and kata filter. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { catalogue } from '../../../../content/catalogue.ts';
 
-/** `kata`: the slug of the one that is filtered by. */
+/** `kata`: the slug to filter by. */
 export function HistoryFrame({ kata, children }: { kata?: string; children: ReactNode }) {
   const filters = [{ slug: undefined, title: 'All katas' }, ...catalogue];
   return (

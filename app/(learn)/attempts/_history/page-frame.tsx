@@ -1,4 +1,4 @@
-/** A page about work that was done: the way back above it, to one's own history or to the learner whose work it is. */
+/** The frame of a page about past work, with a link back to the reader's history or to the learner's page. */
 import Link from 'next/link';
 import { Fragment, type ReactNode } from 'react';
 import type { WorkOwner } from '../../../_server/cohort/sharing.ts';
@@ -6,7 +6,7 @@ import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 export interface Crumb {
   title: string;
-  /** Absent where it is this page. */
+  /** Absent for the current page. */
   href?: string;
 }
 

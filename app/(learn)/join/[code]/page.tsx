@@ -1,4 +1,4 @@
-/** What a join code opens, and what joining means, before anybody joins. */
+/** Shows the cohort behind a join code, and what joining means, before the user joins. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { cache } from 'react';

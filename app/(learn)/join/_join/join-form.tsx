@@ -1,5 +1,5 @@
 'use client';
-/** Asks before anybody joins, and says what became of it. */
+/** Asks for confirmation before joining, and shows the result. */
 import Link from 'next/link';
 import { type ReactNode, useActionState } from 'react';
 import { idle } from '../../../../contract/form-state.ts';
@@ -10,7 +10,7 @@ import { Joined } from './joined.tsx';
 interface JoinFormProps {
   code: string;
   name: string;
-  /** The question and what joining means, which go once it is answered. */
+  /** The question and its explanation. Both disappear once it is answered. */
   children: ReactNode;
 }
 

@@ -1,5 +1,5 @@
 'use client';
-/** Replaces the question for somebody who is in the cohort, and leads on. */
+/** Replaces the question for a member of the cohort, and links to the next step. */
 import Link from 'next/link';
 import { useEffect, useRef } from 'react';
 import { buttonClass } from '../../../_ui/button.tsx';

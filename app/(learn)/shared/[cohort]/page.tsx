@@ -1,4 +1,4 @@
-/** What the instructors of one’s cohort see of one’s work: the page that they see. */
+/** Shows learners the page that their instructors see about them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { requireActor } from '../../../_server/account/session.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** Leads to the comparison with another submission of the same kata. */
+/** Opens a comparison with another submission for the same kata. */
 import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
@@ -15,13 +15,13 @@ type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'outcome'>;
 export function CompareWith({ id, others }: { id: string; others: readonly Other[] }) {
   const router = useRouter();
   const [chosen, setChosen] = useState(others[0]?.id);
-  // Times are of the reader's own clock, which the server does not know.
+  // Times are in the reader's zone, which the server does not know.
   const [awake, setAwake] = useState(false);
   useEffect(() => setAwake(true), []);
   if (others.length < 2 || chosen === undefined) return null;
   const compare = () => {
     const at = others.findIndex((one) => one.id === chosen);
-    // Ids of version 7 are in the order of their making: what is compared reads from before to after.
+    // Version 7 UUIDs sort by creation time, so the older submission goes on the left.
     const [left, right] = others[at]!.id < id ? [chosen, id] : [id, chosen];
     router.push(`/submissions/${left}/compare/${right}`);
   };

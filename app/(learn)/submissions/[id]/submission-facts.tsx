@@ -1,4 +1,4 @@
-/** When, in what and how a submission was handed in, and what help there was: beside the result, and never part of it. */
+/** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
 import Link from 'next/link';
 import { languageRecords } from '../../../../contract/languages.ts';
 import type { Surroundings } from '../../../_server/submission/history.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** A submission as it was: its source, and the verdict beside it; or how far the judge has come, if it is not there yet. */
+/** A submission's source beside its verdict, or beside the judge's progress until the verdict arrives. */
 import { useCallback, useState } from 'react';
 import type { SubmissionState } from '../../../../contract/progress.ts';
 import type { SourceHandle } from '../../../_ui/editor/mount-source.ts';
@@ -12,7 +12,7 @@ import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
 import { PrintedSource } from './printed-source.tsx';
 
 interface SubmissionViewProps {
-  /** Its source as far as it is shown. */
+  /** Holds the shown part of the source. */
   subject: Subject;
   state: SubmissionState;
   /** Characters of the source that are not shown. */

@@ -1,4 +1,4 @@
-/** What the link of an invitation opens: who invites whom, what joining means, and the way in, with an account or without one. */
+/** An invitation: who invites whom, what joining means, and how to join with or without an account. */
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { cache } from 'react';
@@ -20,7 +20,7 @@ const lookUp = cache(async (code: string) =>
   lookUpInvitation(code, await currentActor(), addressOf((await headers()).get('x-forwarded-for'))),
 );
 
-/** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
+/** The link is a secret, so search engines must not index it and linked pages get no referrer. */
 export async function generateMetadata({ params }: InvitedPageProps): Promise<Metadata> {
   const link = await lookUp((await params).code);
   return {

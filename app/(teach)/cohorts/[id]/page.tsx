@@ -1,4 +1,4 @@
-/** A cohort: who stands where, who is stuck and on what, and who is at work now. */
+/** A cohort: each learner's standing, who is stuck and on what, and who is working now. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { now } from '../../../../records/clock.ts';
@@ -29,7 +29,7 @@ export async function generateMetadata({ params }: CohortPageProps): Promise<Met
 
 export default async function CohortPage({ params }: CohortPageProps) {
   const [actor, { id }] = [await requireTeacher(), await params];
-  // Before all else: what happens while the page is made changes it, and the page is made anew.
+  // Read the pulse first. Anything that happens during rendering then changes it, and the page refreshes.
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);
   if (cohort === null || pulse === null) notFound();

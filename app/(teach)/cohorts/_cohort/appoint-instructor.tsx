@@ -1,5 +1,5 @@
 'use client';
-/** Appoints an instructor by the e-mail of their account, after showing whose account that is. */
+/** Appoints an instructor by email, after showing whose account that is. */
 import { useId, useState, useTransition } from 'react';
 import { appointInstructorByForm } from '../../../_server/cohort/actions.ts';
 import { type Found, findAppointeeByEmail } from '../../../_server/cohort/find-appointee.ts';

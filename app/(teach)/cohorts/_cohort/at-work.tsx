@@ -1,5 +1,5 @@
 'use client';
-/** Who has an attempt open now, what is left of it, and more minutes for whom they are due. */
+/** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
 import { useEffect, useState } from 'react';
 import { countdownAt, timerText } from '../../../_ui/attempt/countdown.ts';
 import { modeNames } from '../../../_ui/attempt/mode-words.ts';
@@ -11,7 +11,7 @@ import { GrantMinutes } from './grant-minutes.tsx';
 export interface AtWorkEntry {
   attempt: string;
   name: string;
-  /** Of the kata, or of the incident that is analysed. */
+  /** The kata's title, or the incident's for an analysis. */
   title: string;
   mode: Mode;
   /** ms since 1970; null in practice. */
@@ -19,10 +19,10 @@ export interface AtWorkEntry {
   minutesGranted: number;
 }
 
-/** More would push what stands below out of sight. */
+/** More would push the next sections out of sight. */
 const firstEntries = 8;
 
-/** `serverMs`: the server's time as it made this page. */
+/** `serverMs`: the server's time when it rendered this page. */
 export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[]; serverMs: number }) {
   const nowMs = useServerTime(serverMs);
   const [all, setAll] = useState(false);
@@ -74,7 +74,7 @@ function TimeLeft({ leftMs }: { leftMs: number }) {
   );
 }
 
-/** The server's time, by the second: what it said, and how long ago that was by a clock that nobody sets. */
+/** The server's time, updated each second: the time that it reported, plus the time since on a monotonic clock. */
 function useServerTime(saidMs: number): number {
   const [time, setTime] = useState(saidMs);
   useEffect(() => {

@@ -20,7 +20,7 @@ export const dueWords = (dues: readonly (BoardDue | null)[], timeZone: string, n
       },
   );
 
-/** On a phone, where the board has no head. */
+/** For phones, where the board has no header row. */
 export function DuesLine({ dues }: { dues: readonly (BoardDue | null)[] }) {
   const words = dues.flatMap((due, index) => (due ? `${requirementColumns[index]!.title} ${shortDay(due.wall)}` : []));
   return words.length > 0 && <p className="mb-1 text-12 text-ink-2 wide:hidden">Due: {words.join(', ')}</p>;

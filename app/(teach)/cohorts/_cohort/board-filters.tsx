@@ -1,4 +1,4 @@
-/** Who of a cohort is shown, the field that finds a name, and what makes somebody stuck. */
+/** The board's filters, the name search, and the definition of "stuck". */
 import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '../../../../content/trouble/stuck-words.ts';
@@ -23,7 +23,7 @@ interface BoardFiltersProps {
 }
 
 export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProps) {
-  // Most cohorts have nobody late, and many no dates.
+  // In most cohorts nobody is late, and many have no dates.
   const isOffered = (show: Show) => show !== 'late' || counts.late > 0 || view.show === 'late';
   return (
     <div className="board-filters">
@@ -67,7 +67,7 @@ export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProp
   );
 }
 
-/** What the signs of the cells mean. */
+/** Explains the symbols in the cells. */
 export function BoardLegend() {
   return (
     <p className="board-legend" aria-hidden="true">

@@ -1,4 +1,4 @@
-/** The board's head: what each column is, how many have met it, and the buttons that sort by it. */
+/** The board's header row: each column's name, how many have met it, and its sort button. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { standard } from '../../../../content/standing/standard.ts';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
@@ -10,7 +10,7 @@ type Sort = BoardView['sort'];
 
 interface BoardHeadProps {
   rows: readonly BoardRow[];
-  /** Of each requirement. */
+  /** One per requirement. */
   dues: readonly (DueWords | null)[];
   sort: Sort;
   onSort: (sort: Sort) => void;
@@ -51,7 +51,7 @@ interface SortHeadProps extends Pick<BoardHeadProps, 'sort' | 'onSort'> {
   column: Column;
   title: string;
   hint?: string | undefined;
-  /** At the right, above figures. */
+  /** Right-aligned, above numbers. */
   end?: boolean;
   children?: React.ReactNode;
 }

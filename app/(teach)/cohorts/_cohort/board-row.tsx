@@ -1,4 +1,4 @@
-/** A learner's row of the board; on a phone a line with their ring. */
+/** A learner's row on the board. On a phone it is a line with their ring. */
 import Link from 'next/link';
 import { memo } from 'react';
 import type { BoardCell, BoardRow as Row } from '../../../_server/cohort/board.ts';
@@ -14,13 +14,13 @@ interface BoardRowProps {
   /** Their page. */
   href: string;
   nowMs: number;
-  /** Whether Tab stops here: at one row of the table. */
+  /** Whether Tab stops here. It stops at only one row. */
   tabbable: boolean;
-  /** Whether the ring may be seen. */
+  /** Whether the ring can be visible. */
   ring: boolean;
 }
 
-/** Every refresh brings new objects, most of which say what the old ones said. */
+/** Every refresh brings new objects, most of which equal the old ones. */
 export const BoardRow = memo(PlainRow, ({ row: before, ...old }, { row, ...next }) => {
   const alike = old.href === next.href && old.tabbable === next.tabbable && old.ring === next.ring;
   const seenAlike = agoOf(before, old.nowMs) === agoOf(row, next.nowMs);

@@ -1,10 +1,13 @@
-/** Which learners of a cohort's board are shown, and in which order. Pure, and the same on the server, in the browser and in a link. */
+/**
+ * Which learners of a cohort's board are shown, and in which order. Pure, and the same on the server, in the browser
+ * and in a link.
+ */
 import type { BoardCell, BoardRow } from '../../../_server/cohort/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'complete'] as const;
 export type Show = (typeof shows)[number];
 
-/** The requirements' columns, in the order of the standard, with what stands above them. */
+/** The requirement columns and their headings, in the standard's order. */
 export const requirementColumns = [
   { id: 'clocks', title: 'Clocks' },
   { id: 'raft', title: 'Raft' },
@@ -20,13 +23,13 @@ export interface BoardView {
   show: Show;
   /** As it was typed. */
   find: string;
-  /** Best, fastest, most and latest come first; `reversed` turns that round. */
+  /** Best, fastest, most and latest come first, unless `reversed`. */
   sort: { by: Column; reversed: boolean };
 }
 
 const findLengthMax = 100;
 
-/** The view that an address asks for. What it does not say, or says wrongly, is as in a plain link: everybody, by name. */
+/** Reads the view from a URL. Missing or invalid parameters get the default: everyone, by name. */
 export function viewOf(query: Pick<URLSearchParams, 'get'>): BoardView {
   const sort = query.get('sort') ?? '';
   const by = columnIds.find((id) => id === sort.replace(/^-/, ''));
@@ -37,7 +40,7 @@ export function viewOf(query: Pick<URLSearchParams, 'get'>): BoardView {
   };
 }
 
-/** The query of a view: `?show=stuck&sort=-seen`; empty for the plain one. */
+/** A view's query, such as `?show=stuck&sort=-seen`. Empty for the default view. */
 export function queryOf({ show, find, sort: { by, reversed } }: BoardView): string {
   const query = new URLSearchParams();
   if (show !== 'all') query.set('show', show);
@@ -64,7 +67,7 @@ export const countShown = (rows: readonly BoardRow[]): Record<Show, number> => (
   complete: rows.filter(isShown.complete).length,
 });
 
-/** The rows of a view, in its order. `rows` are by name, and equals stay so. */
+/** A view's rows in order. `rows` arrive sorted by name, which breaks ties. */
 export function rowsOf(rows: readonly BoardRow[], { show, find, sort }: BoardView): readonly BoardRow[] {
   const words = plain(find).split(/\s+/).filter(Boolean);
   const found = rows.filter((row) => isShown[show](row) && words.every((word) => plain(row.name).includes(word)));
@@ -77,7 +80,7 @@ export function rowsOf(rows: readonly BoardRow[], { show, find, sort }: BoardVie
   return [...placed, ...unplaced].map(({ row }) => row);
 }
 
-/** Without case and accents: "novak" finds "Novák". */
+/** Ignores case and accents, so "novak" finds "Novák". */
 const plain = (text: string): string =>
   text
     .normalize('NFD')
@@ -86,7 +89,7 @@ const plain = (text: string): string =>
 
 const stateRanks: Record<BoardCell['state'], number> = { met: 0, 'in-review': 1, partly: 2, open: 3 };
 
-/** Compared number by number; the least comes first. */
+/** Ranks are compared number by number, lowest first. */
 function rankOf({ work }: BoardRow, by: Exclude<Column, 'name'>): readonly number[] | null {
   if (work === null) return null;
   if (by === 'met') return [-work.met];

@@ -1,5 +1,5 @@
 'use client';
-/** People by requirements: who stands where, who is stuck, and on what. */
+/** People by requirements: each learner's standing, who is stuck, and on what. */
 import { useRouter } from 'next/navigation';
 import {
   type MouseEvent,
@@ -22,16 +22,16 @@ import { countShown, queryOf, rowsOf } from './board-view.ts';
 import { moveInGrid } from './grid-keys.ts';
 import { useBoardView } from './use-board-view.ts';
 
-/** What the server draws, more than fits a window; the browser draws the rest. */
+/** The server renders this many rows, which is more than fit a window. The browser renders the rest. */
 const firstRows = 60;
 
 interface BoardProps {
   cohort: string;
-  /** The rows as JSON: React takes several times as long to hand over hundreds of objects. */
+  /** The rows as JSON, because React takes several times as long to serialise hundreds of objects. */
   rows: string;
   /** When the kata of each requirement is due. */
   dues: readonly (BoardDue | null)[];
-  /** Of the cohort. */
+  /** The cohort's time zone. */
   timeZone: string;
   /** The server's time. */
   nowMs: number;
@@ -47,7 +47,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
   const ring = useNarrow();
   useSlash(field);
 
-  // What is typed shows at once, and hundreds of rows follow as soon as they can.
+  // Typed text shows at once, and the hundreds of rows follow when they can.
   const shownView = useDeferredValue(view);
   const found = rowsOf(rows, shownView);
   const shown = all ? found : found.slice(0, firstRows);
@@ -95,7 +95,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
   );
 }
 
-/** Whether the page is awake, and all rows may be drawn. */
+/** Whether the page has hydrated, so that all rows may render. */
 function useAllRows(): boolean {
   const [all, setAll] = useState(false);
   useEffect(() => startTransition(() => setAll(true)), []);
@@ -104,7 +104,7 @@ function useAllRows(): boolean {
 
 const narrow = '(max-width: 900px)';
 
-/** Whether the window may be a phone's: the server cannot know. */
+/** Whether the window may be a phone's. The server cannot know, so it assumes so. */
 const useNarrow = (): boolean =>
   useSyncExternalStore(
     (onChange) => {

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import type { BrokenRule } from '../../../_server/cohort/board.ts';
 import { Button } from '../../../_ui/button.tsx';
 
-/** As many as a lesson has time for. */
+/** As many as one lesson can cover. */
 const firstRules = 4;
 
 export function BrokenRules({

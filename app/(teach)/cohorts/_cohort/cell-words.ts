@@ -1,4 +1,4 @@
-/** What stands in the cells of a cohort's board. Pure. */
+/** The text of the cells on a cohort's board. Pure. */
 import type { BoardCell } from '../../../_server/cohort/board.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 
@@ -10,15 +10,15 @@ const stateWords: Record<BoardCell['state'], string> = {
 };
 
 export interface CellWords {
-  /** The fastest time, how much is there, or how often it was tried; empty where nothing was done. */
+  /** The fastest time, the progress, or the number of tries. Empty if nothing was done. */
   figure: string;
-  /** "×3": tries, where the figure does not say them. */
+  /** "×3": the tries, if the figure does not show them. */
   tries: string;
-  /** All of it, for those who hear it. */
+  /** The whole cell, for screen readers. */
   spoken: string;
 }
 
-/** `late`: its kata was due, and something of it is still owed. */
+/** `late`: the kata is past due and not finished. */
 export function cellWords({ state, have, need, bestMs, tries, pasted }: BoardCell, late = false): CellWords {
   const amount = `${have} of ${need}`;
   const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
@@ -41,7 +41,7 @@ export function cellWords({ state, have, need, bestMs, tries, pasted }: BoardCel
 
 const minuteMs = 60_000;
 
-/** "now", "12 min", "3 h", "9 d"; empty for somebody who has not begun. */
+/** "now", "12 min", "3 h", "9 d". Empty for a learner who has not started. */
 export function agoText(seenMs: number | null, nowMs: number): string {
   if (seenMs === null) return '';
   const minutes = Math.floor((nowMs - seenMs) / minuteMs);

@@ -1,4 +1,4 @@
-/** What is rarely needed of a cohort, each behind a line: how people join, who is in it, who instructs it, its name, and archiving it. */
+/** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '../../../_server/cohort/actions.ts';
@@ -12,7 +12,7 @@ import { RenameCohort } from './rename-cohort.tsx';
 
 interface CohortDetailsProps {
   cohort: CohortDetail;
-  /** The account of whoever looks. */
+  /** The viewer's account. */
   own: string;
 }
 
@@ -114,7 +114,7 @@ function Archive({ cohort, archived }: { cohort: string; archived: boolean }) {
 interface DetailsProps {
   title: string;
   note?: ReactNode;
-  /** From the beginning. */
+  /** Whether it starts unfolded. */
   open?: boolean;
   children: ReactNode;
 }

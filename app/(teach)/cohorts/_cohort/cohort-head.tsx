@@ -1,4 +1,4 @@
-/** A cohort's name, how many learn in it, and what an instructor does next. */
+/** A cohort's name, its number of learners, and the instructor's next actions. */
 import Link from 'next/link';
 import { counted } from '../../../../contract/text/counted.ts';
 import { showJoinCode } from '../../../../records/cohort/join-code.ts';
@@ -7,7 +7,7 @@ import { buttonClass } from '../../../_ui/button.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { ExportMenu } from './export-menu.tsx';
 
-/** `waiting`: how much waits for this instructor's review. */
+/** `waiting`: how many texts await this instructor's review. */
 export function CohortHead({ cohort, waiting }: { cohort: CohortDetail; waiting: number }) {
   const { id, name, learners, archived, joinCode } = cohort;
   return (

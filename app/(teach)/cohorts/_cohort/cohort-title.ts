@@ -3,7 +3,9 @@ import { requireActor } from '../../../_server/account/session.ts';
 import { selectManagedCohort } from '../../../_server/cohort/managed.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 
-/** The title of a page about a cohort, such as "Dates · Autumn class". Only those who manage the cohort get its name. */
+/**
+ * The title of a page about a cohort, such as "Dates · Autumn class". Only those who manage the cohort get its name.
+ */
 export async function cohortTitle(id: string, page?: string): Promise<Metadata> {
   const cohort = await selectManagedCohort(await requireActor(), id);
   return cohort ? titled(page, cohort.name) : notFoundTitle;

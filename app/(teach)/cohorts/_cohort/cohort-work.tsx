@@ -1,6 +1,9 @@
-/** What is worth acting on in a cohort, beside its board: who is stuck, who works now, what goes wrong in its katas, and how long each takes. */
+/**
+ * The panel beside a cohort's board: who is stuck, who is working now, which rules get broken, and how long each kata
+ * takes.
+ */
 import { findKata } from '../../../../content/catalogue.ts';
-import type { AtWork as Sitting } from '../../../_server/cohort/at-work.ts';
+import type { AtWork as OpenAttempt } from '../../../_server/cohort/at-work.ts';
 import type { Board } from '../../../_server/cohort/board.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { incidentName } from '../../../_ui/prose/incident-name.ts';
@@ -12,16 +15,16 @@ import { TimesStrip } from './times-strip.tsx';
 interface CohortWorkProps {
   cohort: CohortDetail;
   board: Board;
-  atWork: readonly Sitting[];
+  atWork: readonly OpenAttempt[];
   nowMs: number;
 }
 
-/** More than these are no longer what a class has in common. */
+/** Rules beyond these are too rare to concern the whole class. */
 const commonRules = 8;
 
 export function CohortWork({ cohort: { id, members }, board, atWork, nowMs }: CohortWorkProps) {
   const nameOf = new Map(members.map((member) => [member.id, member.name]));
-  // Whose time runs out first stands first.
+  // The earliest deadline comes first.
   const byDeadline = atWork.toSorted((one, other) => timeOf(one) - timeOf(other));
   const entries = byDeadline.map(({ accountId, kata, incident, deadlineAt, attempt, mode, minutesGranted }) => ({
     ...{ attempt, mode, minutesGranted },
@@ -51,7 +54,7 @@ export function CohortWork({ cohort: { id, members }, board, atWork, nowMs }: Co
   );
 }
 
-const timeOf = ({ deadlineAt }: Sitting): number => deadlineAt?.getTime() ?? Number.MAX_SAFE_INTEGER;
+const timeOf = ({ deadlineAt }: OpenAttempt): number => deadlineAt?.getTime() ?? Number.MAX_SAFE_INTEGER;
 
 const SideHead = ({ title, note }: { title: string; note: string }) => (
   <div className="side-head">

@@ -1,4 +1,4 @@
-/** A new cohort explains itself: what there is to do before the first day. */
+/** A new cohort's checklist of things to do before the first day. */
 import { counted } from '../../../../contract/text/counted.ts';
 import type { FirstSteps } from '../../../_server/cohort/first-steps.ts';
 import type { Step } from '../../../_ui/checklist.tsx';

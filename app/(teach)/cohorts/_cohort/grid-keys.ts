@@ -1,10 +1,13 @@
-/** Arrow keys in a table whose cells are marked with `data-stop`, each with its column's name: a table is one stop for Tab. */
+/** Arrow keys for a table whose cells carry `data-stop` with their column's name. The whole table is one tab stop. */
 import type { KeyboardEvent } from 'react';
 
 const stopsIn = (row: Element): HTMLElement[] =>
   [...row.querySelectorAll<HTMLElement>('[data-stop]')].filter((stop) => stop.offsetParent !== null);
 
-/** Left and right go through a row, up and down keep the column, Home and End go to the row's ends, and with Ctrl to the table's. */
+/**
+ * Left and Right move along a row, and Up and Down along a column. Home and End go to the row's ends, or with Ctrl to
+ * the table's.
+ */
 export function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
   if (event.altKey || event.metaKey || event.shiftKey) return;
   const at = (event.target as Element).closest<HTMLElement>('[data-stop]');
@@ -16,7 +19,7 @@ export function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
   to?.focus();
 }
 
-/** Undefined for a key that is not the grid's; null where there is nothing in that direction. */
+/** Returns undefined for a key that the grid does not use, and null if there is no cell in that direction. */
 function target({ key, ctrlKey }: KeyboardEvent, at: HTMLElement, row: Element): HTMLElement | null | undefined {
   const stops = stopsIn(row);
   const place = stops.indexOf(at);

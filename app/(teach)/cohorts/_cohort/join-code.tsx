@@ -1,14 +1,14 @@
 'use client';
-/** The join code, large enough to be read from the last row, and the link that holds it. */
+/** The join code, large enough to read from the back of a room, and its link. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Button } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 
-/** How long, in ms, "Copied" stands. */
+/** How long "Copied" shows. */
 const copiedMs = 2500;
 
-/** `link`: of this site, with the code as it is kept. */
+/** `link`: a path on this site, with the code in its stored form. */
 export function JoinCode({ code, link }: { code: string; link: string }) {
   const [copied, setCopied] = useState<'code' | 'link' | 'refused' | null>(null);
   useEffect(() => {
@@ -18,7 +18,7 @@ export function JoinCode({ code, link }: { code: string; link: string }) {
   }, [copied]);
   const copy = (what: 'code' | 'link') => async () => {
     const text = what === 'code' ? code : new URL(link, window.location.href).href;
-    // Without https a browser gives pages no clipboard at all.
+    // Without HTTPS, browsers give pages no clipboard API.
     const done = await Promise.resolve(navigator.clipboard?.writeText(text).then(() => true)).catch(() => false);
     setCopied(done ? what : 'refused');
   };

@@ -1,5 +1,5 @@
 'use client';
-/** Makes the cohort's page anew when something happened in the cohort, at most once a second. What is typed, chosen and focused stays. */
+/** Refreshes the cohort's page when something happens, at most once a second. Typed text, choices and focus stay. */
 import { useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
 import { useEventStream } from '../../../_ui/use-event-stream.ts';
@@ -7,11 +7,11 @@ import { useRefresh } from '../../../_ui/use-refresh.ts';
 
 const everyMs = 1000;
 
-/** `pulse`: the cohort's as this page was made. */
+/** `pulse`: the cohort's pulse when this page was rendered. */
 export function LiveCohort({ cohort, pulse }: { cohort: string; pulse: string }) {
   const { refreshing, refresh } = useRefresh();
   const [told, setTold] = useState(pulse);
-  /** A pulse is followed by one refresh: what the page then has may be newer still. */
+  /** Each pulse causes one refresh, which may bring an even newer one. */
   const followed = useRef(pulse);
   const refreshedAt = useRef(-Infinity);
   useEventStream(`/api/cohorts/${cohort}/events`, (state) => setTold(z.string().parse(state)));

@@ -1,11 +1,11 @@
 'use client';
-/** A name, and there is a cohort: its dates are in the zone of the browser that made it, until somebody chooses another. */
+/** Creates a cohort from a name. Its dates use this browser's time zone until someone chooses another. */
 import { useActionState, useId } from 'react';
 import { idle } from '../../../../contract/form-state.ts';
 import { makeCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
 
-/** Only the browser knows its zone: the page that the server made has none. */
+/** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
 }

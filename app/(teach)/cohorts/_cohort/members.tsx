@@ -1,5 +1,7 @@
 'use client';
-/** Who is in a cohort, with their e-mail and the way to dismiss them. Drawn when it is asked for: there may be hundreds. */
+/**
+ * A cohort's members, with their emails and a button to remove each. Rendered on demand, because there may be hundreds.
+ */
 import { useState } from 'react';
 import { dismissMemberByForm } from '../../../_server/cohort/actions.ts';
 import { AskFirst } from '../../../_ui/ask-first.tsx';
@@ -20,7 +22,7 @@ interface MembersProps {
   count: number;
   /** As JSON, like the rows of the board. */
   members: string;
-  /** The account of whoever looks, who steps down instead. */
+  /** The viewer's account. Viewers step down rather than remove themselves. */
   own: string;
 }
 

@@ -1,9 +1,9 @@
-/** Who is stuck, and on what, each in a sentence: the first thing that an instructor asks. */
+/** Says in a sentence each who is stuck and on what, which is an instructor's first question. */
 import Link from 'next/link';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
-/** As many as one can see to; the rest stand in the table. */
+/** As many as one instructor can attend to. The table has the rest. */
 const shownLearners = 6;
 
 export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly BoardRow[] }) {
@@ -28,7 +28,7 @@ export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly Boar
       ))}
       {stuck.length > shownLearners && (
         <li>
-          {/* Loads the page anew, which reads its filter from the address. */}
+          {/* A full page load, because the page reads its filter from the URL. */}
           <a href={`/cohorts/${cohort}?show=stuck`}>Show all {stuck.length}</a>
         </li>
       )}

@@ -1,4 +1,4 @@
-/** In the board's place, where a cohort is archived. */
+/** Replaces the board of an archived cohort. */
 import { EmptyRing } from '../../../_ui/empty-ring.tsx';
 
 export function NoBoard() {

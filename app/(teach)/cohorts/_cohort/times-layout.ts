@@ -1,22 +1,25 @@
-/** Where the dots of "time to correct" stand: one for each learner, none over another. Pure; px, time from left to right. */
+/**
+ * Places the dots of "time to correct": one per learner, none overlapping. Pure. Units are px, and time runs left to
+ * right.
+ */
 import type { KataTimes } from '../../../_server/cohort/board.ts';
 
 export const strip = { width: 384, left: 96, right: 340, rowHeight: 44, top: 4, axisHeight: 22 } as const;
 
 export interface StripRow {
   kata: string;
-  /** The middle of its dots. */
+  /** The vertical centre of its dots. */
   y: number;
-  /** Every dot as a line of no length, which a round cap draws. */
+  /** A path with a zero-length line per dot, which a round cap makes visible. */
   dots: string;
   limitX: number;
-  /** Null where nobody has passed. */
+  /** Null if nobody has passed. */
   medianX: number | null;
 }
 
 export interface StripLayout {
   rows: readonly StripRow[];
-  /** Of every dot. */
+  /** The same for every dot. */
   radius: number;
   ticks: readonly { x: number; minutes: number }[];
   height: number;
@@ -24,7 +27,7 @@ export interface StripLayout {
 
 const minuteMs = 60_000;
 const tickMinutes = 15;
-/** Largest first. The smallest is still seen, and room is made for as many as there are. */
+/** Largest first. The smallest is still visible, and the strip grows to fit any number of dots. */
 const radii = [2.9, 2.2, 1.6, 1.1, 0.8];
 const gapPx = 0.4;
 const marginPx = 4;
@@ -62,7 +65,7 @@ export function layoutTimes(katas: readonly KataTimes[]): StripLayout {
   };
 }
 
-/** Dots that would touch each other side by side stand above each other: each is within half its width of its time. */
+/** Stacks dots that would otherwise touch. Each stays within half its width of its time. */
 function stacks(xs: readonly number[], radius: number): { x: number; dots: number }[] {
   const width = 2 * radius + gapPx;
   const counts = new Map<number, number>();
@@ -73,7 +76,7 @@ function stacks(xs: readonly number[], radius: number): { x: number; dots: numbe
   return [...counts].map(([column, dots]) => ({ x: column * width, dots }));
 }
 
-/** So many dots about the middle: 0; −½ and ½; −1, 0 and 1 of a dot's height. */
+/** Centres a stack: offsets are 0, or ±½, or −1, 0 and 1 dot heights, and so on. */
 const offsets = (dots: number, height: number): number[] =>
   Array.from({ length: dots }, (_, index) => (index - (dots - 1) / 2) * height);
 

@@ -1,4 +1,7 @@
-/** How long learners took to pass each kata: a dot for each, the median, and the limit. The label says the same in words. */
+/**
+ * How long learners took to pass each kata: a dot for each, the median, and the limit. The label says the same in
+ * words.
+ */
 import { findKata } from '../../../../content/catalogue.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { KataTimes } from '../../../_server/cohort/board.ts';

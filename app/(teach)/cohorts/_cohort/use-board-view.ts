@@ -4,7 +4,7 @@ import { useSearchParams } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { type BoardView, queryOf, viewOf } from './board-view.ts';
 
-/** How long after a key, in ms, the address follows: browsers let a page change it only so often. */
+/** The delay between a key press and the URL's update. Browsers limit how often a page may change it. */
 const typingMs = 300;
 
 export function useBoardView(): [BoardView, (part: Partial<BoardView>) => void] {

@@ -1,5 +1,5 @@
 'use client';
-/** Reads the figures anew every few seconds, unless the tab is hidden or the reader wants them to hold still. */
+/** Refreshes the figures every few seconds, unless the tab is hidden or the reader has paused them. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../../_ui/button.tsx';
 import { useAwake } from '../../../_ui/use-awake.ts';
@@ -7,7 +7,7 @@ import { useRefresh } from '../../../_ui/use-refresh.ts';
 
 const everyMs = 5000;
 
-/** Asked first, because a refresh that fails replaces the page. A database that cannot write can still tell its figures. */
+/** Checked first, because a failed refresh replaces the page. A read-only database can still report its figures. */
 const canRead = (): Promise<boolean> =>
   fetch('/api/health', { cache: 'no-store', signal: AbortSignal.timeout(everyMs) })
     .then((answer) => answer.json() as Promise<{ status?: string }>)

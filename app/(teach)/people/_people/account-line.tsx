@@ -1,5 +1,5 @@
 'use client';
-/** One account of the table of people, and below it the link for a new password once there is one. */
+/** One row of the people table, followed by the password link once there is one. */
 import { useState } from 'react';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
@@ -19,9 +19,9 @@ export interface ListedAccount {
   removedMs: number | null;
   /** When they asked for a new password. */
   askedMs: number | null;
-  /** When the link was made that they have not used yet. */
+  /** When their unused link was created. */
   linkMadeMs: number | null;
-  /** Of the operator who looks at the page. */
+  /** Whether this is the viewer's own account. */
   own: boolean;
 }
 

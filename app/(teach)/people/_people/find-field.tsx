@@ -1,11 +1,11 @@
 'use client';
-/** Looks for a name or an address while it is typed. */
+/** Searches names and emails as the user types. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
 import { peopleHref } from './view.ts';
 
-/** How long after a key, in ms, the server is asked. */
+/** The delay between a key press and the request. */
 const typingMs = 200;
 
 export function FindField({ find, found }: { find: string; found: number }) {

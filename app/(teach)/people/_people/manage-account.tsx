@@ -1,5 +1,8 @@
 'use client';
-/** What an operator can do with somebody's account. It says whose it is and what follows, so that nothing happens to the wrong person. */
+/**
+ * An operator's actions on an account. Each names the person and the consequences, so that it never hits the wrong
+ * account.
+ */
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
 import { type FormState, idle } from '../../../../contract/form-state.ts';

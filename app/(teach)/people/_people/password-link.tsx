@@ -1,5 +1,5 @@
 'use client';
-/** Makes somebody a link for a new password, shows it once, and copies it. */
+/** Creates a password link for an account, shows it once, and copies it. */
 import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';

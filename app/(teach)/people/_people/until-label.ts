@@ -1,4 +1,7 @@
-/** "today at 18:40", "tomorrow at 18:40" for the next two days; the date after. Time zone: the given one, or the machine's. */
+/**
+ * "today at 18:40", "tomorrow at 18:40" for the next two days; the date after. Time zone: the given one, or the
+ * machine's.
+ */
 export function untilLabel(at: Date, now: Date, timeZone?: string): string {
   const format = (date: Date, options: Intl.DateTimeFormatOptions) =>
     new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(date);

@@ -1,8 +1,8 @@
-/** What of the people is shown, as the address says it: a reload, Back and a copied link show the same. */
+/** The people page's filter, kept in the URL so that a reload, Back and a copied link show the same. */
 
 export interface PeopleView {
   find: string;
-  /** How many lines at most. */
+  /** The most rows to show. */
   most: number;
 }
 

@@ -5,7 +5,7 @@ import { tellSession } from '../../../_server/account/session.ts';
 
 type Context = { params: Promise<{ nextauth: string[] }> };
 
-/** Options are read on each request: a build has none. */
+/** The options are read per request, because no settings exist at build time. */
 async function handler(request: NextRequest, context: Context): Promise<Response> {
   if ((await context.params).nextauth[0] === 'session')
     return Response.json(await tellSession(), { headers: { 'Cache-Control': 'private, no-cache, no-store' } });

@@ -42,7 +42,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
   ]);
   if (left === null || right === null || timeline === null) notFound();
 
-  // Prose is compared by itself; where there is no code, there is nothing else.
+  // Prose is compared separately. Without code, it is the only part.
   const bare = left.language === null && right.language === null;
   const hasProse = left.prose !== null || right.prose !== null;
   const inProse = bare || (hasProse && query.part === 'prose');

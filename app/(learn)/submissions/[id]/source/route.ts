@@ -5,7 +5,7 @@ import { missingFile } from '../../../../_ui/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
-/** A submission's whole source, to be saved: whatever it holds, no browser takes it for anything but text. */
+/** Downloads a submission's whole source. The headers make every browser treat it as plain text. */
 export async function GET(_request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const actor = await currentActor();
   const submission = actor && (await selectOptionalSubmission(actor, (await params).id));

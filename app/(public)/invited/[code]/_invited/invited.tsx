@@ -1,4 +1,4 @@
-/** An invitation that is open, to read before anybody joins. */
+/** Shows an open invitation before the user joins. */
 import Link from 'next/link';
 import type { Actor } from '../../../../_server/account/actor.ts';
 import { signInPath } from '../../../../_server/account/own-path.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** Joins as the one who is signed in, who may be somebody else than the one invited. */
+/** Joins as the signed-in user, who may not be the invited person. */
 import { useActionState } from 'react';
 import { idle } from '../../../../../contract/form-state.ts';
 import { joinByLink } from '../../../../_server/roster/join-actions.ts';
@@ -11,7 +11,10 @@ interface Person {
   email: string;
 }
 
-/** `invited`: whose link it is. It may be `signedIn` with another address, or somebody whom it was passed on to. */
+/**
+ * `invited`: the link's addressee. `signedIn` may be the same person with another email, or someone who was passed the
+ * link.
+ */
 export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Person; invited: Person }) {
   const [state, send, pending] = useActionState(joinByLink, idle);
   return (

@@ -1,4 +1,4 @@
-/** A link that opens nothing: why, and where to go from here. */
+/** Explains why a link is not valid, and what to do next. */
 import Link from 'next/link';
 import { buttonClass } from '../../../../_ui/button.tsx';
 

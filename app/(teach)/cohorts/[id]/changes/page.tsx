@@ -1,4 +1,4 @@
-/** What was changed in a cohort, for those who manage it. */
+/** A cohort's change log, for its managers. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';

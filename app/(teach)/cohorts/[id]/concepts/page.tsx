@@ -1,4 +1,4 @@
-/** Which concepts a cohort misses in the spotting drill, and what it takes them for. */
+/** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';

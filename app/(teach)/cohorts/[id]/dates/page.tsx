@@ -1,4 +1,4 @@
-/** From when to when a cohort works on each kata, in its own time zone. */
+/** When a cohort works on each kata, in its own time zone. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
@@ -13,7 +13,7 @@ import { DatesForm } from './_dates/dates-form.tsx';
 
 interface DatesPageProps {
   params: Promise<{ id: string }>;
-  /** `zone`: one that is chosen and not saved, to say what its clocks do. */
+  /** `zone`: a chosen but unsaved zone, whose clock changes the page describes. */
   searchParams: Promise<{ zone?: string | string[] }>;
 }
 

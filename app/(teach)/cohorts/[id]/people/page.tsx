@@ -22,7 +22,7 @@ export async function generateMetadata({ params }: { params: Promise<{ id: strin
 
 export default async function PeoplePage({ params }: { params: Promise<{ id: string }> }) {
   const [actor, { id }] = [await requireTeacher(), await params];
-  // Before all else: who joins while the page is made changes it, and the page is made anew.
+  // Read the pulse first. If someone joins during rendering, it changes and the page refreshes.
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);
   if (cohort === null || pulse === null) notFound();

@@ -23,7 +23,7 @@ interface DraftPageProps {
   params: Promise<{ id: string; revision: string }>;
 }
 
-/** 0, which no draft has, for anything that is not a number. */
+/** Returns 0, which no draft has, if the text is not a number. */
 const revisionOf = (text: string): number => (/^\d{1,10}$/.test(text) ? Number(text) : 0);
 
 export async function generateMetadata({ params }: DraftPageProps): Promise<Metadata> {

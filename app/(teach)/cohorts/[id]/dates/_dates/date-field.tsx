@@ -1,5 +1,5 @@
 'use client';
-/** A day and a time, each in the browser's own field, and which weekday that is. */
+/** Native date and time fields, with the weekday. */
 import { useId } from 'react';
 import type { KataDates } from '../../../../../_server/assignment/plan.ts';
 import { weekdayOf } from '../../../../../../records/cohort/wall-time.ts';
@@ -12,7 +12,7 @@ interface DateFieldProps {
   role: keyof KataDates;
   values: Fields;
   invalid: boolean;
-  /** Id of what is said about it. */
+  /** The id of the element that describes it. */
   describedBy: string;
   onChange(values: Fields): void;
 }

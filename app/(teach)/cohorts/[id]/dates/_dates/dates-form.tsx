@@ -1,5 +1,5 @@
 'use client';
-/** The zone and every date, saved together. What is refused stays as it was typed. */
+/** Saves the time zone and all dates together. After an error, the typed values stay. */
 import { useActionState } from 'react';
 import { idle, type FormState } from '../../../../../../contract/form-state.ts';
 import { setDatesByForm } from '../../../../../_server/assignment/actions.ts';
@@ -25,7 +25,7 @@ export function DatesForm({ cohort, katas, saved, odd, clocks }: DatesFormProps)
   const { refreshing, refreshNow } = useRefresh();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await setDatesByForm(before, data);
-    // Refused or not: what somebody else has saved meanwhile shows, too.
+    // Refresh even after an error, to show what others have saved meanwhile.
     refreshNow();
     return after;
   }, idle);

@@ -4,7 +4,7 @@ import type { KataDates, Plan } from '../../../../../_server/assignment/plan.ts'
 import { timeOf } from '../../../../../../records/cohort/wall-time.ts';
 import { findZone, zoneWords } from '../../../../../_server/assignment/zones.ts';
 
-/** By the field's name, as `planFormSchema` reads them. */
+/** Keyed by field name, as `planFormSchema` reads them. */
 export type Fields = Readonly<Record<string, string>>;
 
 export function fieldsOf({ zone, katas }: Plan): Fields {
@@ -20,12 +20,12 @@ export function fieldsOf({ zone, katas }: Plan): Fields {
   return { zone: zoneWords(zone), ...Object.fromEntries(dates) };
 }
 
-/** The date that two fields make; null where no day is given. */
+/** Combines a day field and a time field. Null if the day is empty. */
 export function wallOf(fields: Fields, role: keyof KataDates, kata: string): string | null {
   const day = fields[`${role}-day:${kata}`];
   return day ? `${day}T${fields[`${role}-time:${kata}`] || usualTimes[role]}` : null;
 }
 
-/** Whether two values of a field say the same: "New York" is America/New York. */
+/** Whether two values of a field mean the same: "New York" is America/New York. */
 export const isSame = (field: string, one: string, other: string): boolean =>
   one === other || (field === 'zone' && findZone(one) !== null && findZone(one) === findZone(other));

@@ -1,5 +1,5 @@
 'use client';
-/** When one kata opens and is due, with what there is to say about that, and a button that clears both. */
+/** One kata's opening and due dates, with their notes and a button that clears both. */
 import { X } from 'lucide-react';
 import { type MouseEvent, useId } from 'react';
 import { dateRoles, isOutOfOrder } from '../../../../../_server/assignment/plan.ts';
@@ -30,7 +30,7 @@ export function KataDates({ kata, edits, saved, odd, refused, today }: KataDates
   const outOfOrder = isOutOfOrder({ opens, due });
   const clear = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     change({ [`opens-day:${slug}`]: '', [`due-day:${slug}`]: '' });
-    // The button goes with the dates.
+    // The button disappears with the dates, so move the focus.
     currentTarget.closest('li')?.querySelector('input')?.focus();
   };
   const notes = dateRoles.flatMap((role) => {

@@ -1,24 +1,24 @@
 'use client';
-/** What somebody typed over saved values, and has not saved. When the page is made anew, edits stay and all else is as it was saved. */
+/** Unsaved edits over saved values. When the page refreshes, edits stay and all other fields show what is saved. */
 import { useEffect, useState } from 'react';
 import { type Fields, isSame } from './fields.ts';
 
 interface Edit {
   value: string;
-  /** What was saved when they began. */
+  /** The saved value when the edit began. */
   from: string;
 }
 
 export interface Edits {
-  /** Of every field. */
+  /** The current value of every field. */
   values: Fields;
   dirty: boolean;
   change(values: Fields): void;
-  /** Somebody else has saved another value since this one was typed. */
+  /** Whether someone else has saved another value since this edit began. */
   isContested(field: string): boolean;
 }
 
-/** `typed`: values that a form of before has sent and that were refused. */
+/** `typed`: the values of an earlier submit that the server refused. */
 export function useEdits(saved: Fields, typed: Fields): Edits {
   const savedText = JSON.stringify(saved);
   const [edits, setEdits] = useState<Readonly<Record<string, Edit>>>(() => editsOf(typed, saved, {}));

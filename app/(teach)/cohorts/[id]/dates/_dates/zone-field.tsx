@@ -1,5 +1,8 @@
 'use client';
-/** The cohort's time zone: typed or chosen from a list that begins with the reader's own, with the time there and the next change of its clocks. */
+/**
+ * The cohort's time zone, typed or chosen from a list that starts with the reader's own. Shows the time there and the
+ * next clock change.
+ */
 import { useRouter } from 'next/navigation';
 import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 'react';
 import type { ZoneClock } from '../../../../../_server/assignment/select-plan.ts';
@@ -9,7 +12,7 @@ import { Button } from '../../../../../_ui/button.tsx';
 
 interface ZoneFieldProps {
   value: string;
-  /** Of the saved zone, and of the one that the address names. */
+  /** For the saved zone and for the one in the URL. */
   clocks: readonly ZoneClock[];
   refused: boolean;
   onChange(value: string): void;
@@ -28,7 +31,7 @@ export function ZoneField({ value, clocks, refused, onChange }: ZoneFieldProps) 
   const choose = (typed: string) => {
     onChange(typed);
     const found = findZone(typed);
-    // The server knows when clocks are changed.
+    // Only the server knows when the clocks change.
     if (found !== null) begin(() => router.replace(`?zone=${encodeURIComponent(found)}`, { scroll: false }));
   };
   return (
@@ -69,7 +72,7 @@ export function ZoneField({ value, clocks, refused, onChange }: ZoneFieldProps) 
   );
 }
 
-/** Null where it is UTC itself. */
+/** Null if the browser's zone is UTC. */
 function ownZone(): string | null {
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
   return findZone(zone) === 'UTC' ? null : zone;
@@ -83,7 +86,7 @@ const withOwnFirst = (own: string | null): string[] => {
 const timeIn = (timeZone: string): string =>
   new Intl.DateTimeFormat('en-GB', { timeZone, hour: '2-digit', minute: '2-digit' }).format(new Date());
 
-/** `known`: as the server knew it when it made the page. */
+/** `known`: the zone's clock when the server rendered the page. */
 function TimeThere({ zone, known }: { zone: string; known: string | undefined }) {
   const [time, setTime] = useState(known);
   useEffect(() => {

@@ -8,7 +8,7 @@ interface Context {
   params: Promise<{ id: string; file: string }>;
 }
 
-/** A cohort's matrix, attempts or submissions, as CSV or JSON, to be saved. */
+/** Downloads a cohort's matrix, attempts or submissions as CSV or JSON. */
 export async function GET(_request: Request, { params }: Context): Promise<Response> {
   const [{ id, file }, actor] = await Promise.all([params, currentActor()]);
   const found = actor && (await selectOptionalExport(actor, id, file));

@@ -1,5 +1,5 @@
 'use client';
-/** Asks before an invitation changes: a link that was handed out may be in somebody's mail already. */
+/** Asks before changing an invitation, because its link may already have been sent. */
 import { type ReactNode, useState } from 'react';
 import type { FormState } from '../../../../../../contract/form-state.ts';
 import {

@@ -1,5 +1,5 @@
 'use client';
-/** Copies, and says so in its own place for a moment. */
+/** Copies text, and briefly says so in its label. */
 import { Check, Copy } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '../../../../../_ui/button.tsx';
@@ -7,13 +7,13 @@ import type { ButtonLook } from '../../../../../_ui/button.tsx';
 import { copyText } from '../../../../../_ui/copy-text.ts';
 import { smallIcon } from '../../../../../_ui/icon.ts';
 
-/** How long, in ms, "Copied" stands. */
+/** How long "Copied" shows. */
 const copiedMs = 2500;
 
 interface CopyButtonProps extends Pick<ButtonLook, 'look'> {
-  /** Asked for when it is pressed: links begin with the address that the browser has of this site. */
+  /** Called on press, because links start with the site's origin as the browser knows it. */
   text: () => string;
-  /** For screen readers, where `children` alone would say too little. */
+  /** For screen readers, if `children` alone says too little. */
   label?: string;
   children: ReactNode;
 }

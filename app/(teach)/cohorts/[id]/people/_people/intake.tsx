@@ -1,5 +1,5 @@
 'use client';
-/** Where a roster comes in: as a file, or as lines that are pasted or typed. */
+/** Takes a roster as a file, or as pasted or typed lines. */
 import { Upload } from 'lucide-react';
 import { type KeyboardEvent, useId, useRef } from 'react';
 import { Button } from '../../../../../_ui/button.tsx';
@@ -65,7 +65,7 @@ export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
           className="hidden"
           onChange={({ target }) => {
             const [chosen] = target.files ?? [];
-            // So that the same file can be chosen again once it was corrected.
+            // Lets the user choose the same file again after correcting it.
             target.value = '';
             if (chosen) onGiven(chosen);
           }}

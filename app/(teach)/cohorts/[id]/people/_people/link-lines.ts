@@ -1,4 +1,4 @@
-/** Names, addresses and links as lines with tabs, which a spreadsheet takes as three columns. */
+/** Names, emails and links as tab-separated lines, which a spreadsheet reads as three columns. */
 import type { Person } from '../../../../../_server/roster/person.ts';
 
 export const linkOf = (origin: string, code: string): string => `${origin}/invited/${code}`;
@@ -10,7 +10,7 @@ export const linkLines = (origin: string, people: readonly Person[]): string =>
     )
     .join('\n');
 
-/** What a spreadsheet would compute stays text, as in an export, and quotation marks stay what they are. */
+/** As in an export, formulas stay text and quotation marks survive. */
 const asText = (cell: string): string => {
   const text = /^[=+\-@]/.test(cell) ? `'${cell}` : cell;
   return text.includes('"') ? `"${text.replaceAll('"', '""')}"` : text;

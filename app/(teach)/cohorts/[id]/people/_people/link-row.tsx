@@ -1,5 +1,5 @@
 'use client';
-/** One person: their link while it is open, and when they joined once it is not. */
+/** One invited person: their link while it is open, and afterwards when they joined. */
 import { Ellipsis } from 'lucide-react';
 import type { Person } from '../../../../../_server/roster/person.ts';
 import { icon } from '../../../../../_ui/icon.ts';
@@ -79,7 +79,9 @@ export function LinkRow({ person, onAsk }: LinkRowProps) {
   );
 }
 
-/** With another address than they were invited by: perhaps theirs, perhaps a classmate's who used their link. */
+/**
+ * They joined with another email than the invited one. It may be their own, or a classmate may have used their link.
+ */
 const joinedByAnother = ({ account, email }: Person): boolean => account !== null && account.email !== email;
 
 function JoinedAs({ person }: { person: Person }) {

@@ -1,5 +1,5 @@
 'use client';
-/** Everybody invited, with the link that is theirs alone, and those who have joined. */
+/** Everyone invited, with their personal links, and everyone who has joined. */
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { plainName } from '../../../../../_server/roster/compare.ts';
@@ -15,7 +15,7 @@ import { linkLines } from './link-lines.ts';
 import { LinkRow } from './link-row.tsx';
 
 const shownAtFirst = 60;
-/** From here on looking somebody up takes longer than typing their name. */
+/** From this many people on, typing a name is quicker than scanning the list. */
 const findableFrom = 20;
 
 /** `people`: as JSON. */

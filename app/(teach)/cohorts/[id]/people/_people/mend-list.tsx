@@ -1,5 +1,5 @@
 'use client';
-/** Rows that cannot be imported as they are: each by its number, with the reason and fields to mend it. */
+/** Rows that cannot be imported yet, each with its number, the reason and fields to fix it. */
 import { nameFromAddress } from '../../../../../_server/roster/name-from-address.ts';
 import type { Problem } from '../../../../../_server/roster/problems.ts';
 import { Button } from '../../../../../_ui/button.tsx';
@@ -8,7 +8,7 @@ import type { MendRow } from './sheet.ts';
 
 interface MendListProps {
   rows: readonly MendRow[];
-  /** What is wrong with each; null where nothing is. */
+  /** Each row's problem, or null. */
   problems: readonly (Problem | null)[];
   onChange: (rows: MendRow[]) => void;
 }

@@ -1,5 +1,8 @@
 'use client';
-/** People of the roster before whom this one lacks: shown, and asked about, because nobody is ever removed for it. */
+/**
+ * Lists people who were on the previous roster but not on this one. It asks about them, because an import never removes
+ * anyone.
+ */
 import { useId } from 'react';
 import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
 import type { Review } from './sheet.ts';

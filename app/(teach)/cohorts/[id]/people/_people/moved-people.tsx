@@ -1,5 +1,5 @@
 'use client';
-/** People whom a roster has with another address than before, most often because the one before was mistyped. */
+/** People whose email differs from the previous roster's, usually because that one was mistyped. */
 import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
 import type { Review, Sheet } from './sheet.ts';
 

@@ -1,5 +1,5 @@
 'use client';
-/** From a list to invitations: takes it in, shows it for checking, and imports it. What was typed and mended outlives errors and reloads. */
+/** Turns a list into invitations: reads it, shows it for checking, and imports it. Edits survive errors and reloads. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { inviteRoster, readRoster } from '../../../../../_server/roster/actions.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
@@ -16,11 +16,11 @@ import { useKept } from './use-kept.ts';
 
 interface PeopleDeskProps {
   cohort: string;
-  /** Whose desk it is: the next one who signs in here does not find what this one typed. */
+  /** Keys the stored edits, so that the next user of this browser does not see them. */
   account: string;
   /** As JSON, like the rows of the board. */
   people: string;
-  /** What the page shows while no list is being checked: the links, and what stands beside them. */
+  /** What the page shows while no list is being checked: the links and their side panel. */
   links: ReactNode;
   aside: ReactNode;
 }
@@ -39,7 +39,7 @@ export function PeopleDesk({ cohort, account, people: json, links, aside }: Peop
   const file = useRef<File | null>(null);
   const { refreshNow } = useRefresh();
 
-  /** Asks the server; a refusal is said and changes nothing else. */
+  /** Calls the server. A refusal shows its message and changes nothing else. */
   const ask = useCallback(
     async <Answer extends { kind: string }>(answer: Promise<Answer | { kind: 'refused'; message: string }>) => {
       setBusy(true);

@@ -1,5 +1,5 @@
 'use client';
-/** What a roster says before anybody is invited: what to mend, who is new, and who is missing. */
+/** Previews a roster before anyone is invited: what to fix, who is new, and who is missing. */
 import { ChevronDown, FileText } from 'lucide-react';
 import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
 import { legacyEncodings } from '../../../../../_server/roster/row.ts';
@@ -20,7 +20,7 @@ interface PreviewProps {
   busy: boolean;
   refusal: string | null;
   onChange: (sheet: Sheet) => void;
-  /** Null where the file is no longer at hand, as after a reload. */
+  /** Null if the file is no longer available, as after a reload. */
   onEncoding: ((encoding: LegacyEncoding) => void) | null;
   onImport: () => void;
   onClose: () => void;
@@ -32,7 +32,7 @@ export function Preview({ sheet, review, busy, refusal, onChange, onEncoding, on
   const { problems, bad, rows, states, moved, missing, whole } = review;
   const box = useRef<HTMLElement>(null);
   const begin = () => box.current?.querySelector<HTMLElement>('[aria-invalid=true], [data-import]')?.focus();
-  // Before the page is painted: whoever sees it can press Ctrl+Enter.
+  // Runs before paint, so that Ctrl+Enter works as soon as the preview shows.
   useLayoutEffect(begin, []);
   const send = () => {
     if (bad > 0) begin();

@@ -1,4 +1,4 @@
-/** A roster on its way in: what is ready, what has to be mended first, and what the import will do. */
+/** A roster being imported: the rows that are ready, those to fix first, and what the import will do. */
 import { compareRoster, stateOf } from '../../../../../_server/roster/compare.ts';
 import type { RowState } from '../../../../../_server/roster/compare.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
@@ -7,14 +7,14 @@ import type { Problem } from '../../../../../_server/roster/problems.ts';
 import type { Reading, RosterRow } from '../../../../../_server/roster/row.ts';
 
 export interface Sheet extends Omit<Reading, 'rows'> {
-  /** The file's name; null where it was pasted. */
+  /** The file's name, or null for pasted text. */
   file: string | null;
   ready: RosterRow[];
-  /** Rows that were not in order. They stay here once they are mended: a row that left while it is typed in would take the focus along. */
+  /** Rows that had a problem. They stay here once fixed, because removing a row during typing would lose the focus. */
   mend: MendRow[];
-  /** Whether it names everybody; null until somebody says so. */
+  /** Whether the list is the whole cohort. Null until the user says. */
   whole: boolean | null;
-  /** Numbers of the rows that are somebody else than the one of the same name. */
+  /** Numbers of the rows that are a different person from the known one of the same name. */
   namesakes: readonly number[];
 }
 
@@ -33,15 +33,15 @@ export function openSheet(file: string | null, { rows, ...reading }: Reading, pe
 }
 
 export interface Review {
-  /** What is wrong with each row of `mend`; null where it is mended or left out. */
+  /** The problem of each row in `mend`. Null if it is fixed or left out. */
   problems: (Problem | null)[];
-  /** How many still are. */
+  /** How many rows still have a problem. */
   bad: number;
   /** What will be imported. */
   rows: RosterRow[];
-  /** What becomes of each of them: first the changes that somebody may not expect. */
+  /** What happens to each row, surprising changes first. */
   states: { row: RosterRow; state: RowState; person: Person | null }[];
-  /** Rows taken for people whom the cohort knows by another address, because of their name, unless somebody says that they are not. */
+  /** Rows matched by name to people whom the cohort knows by another email, unless the user says otherwise. */
   moved: { row: RosterRow; person: Person }[];
   missing: Person[];
   whole: boolean;
@@ -51,7 +51,7 @@ const order: readonly RowState[] = ['moved', 'renamed', 'left', 'new', 'invited'
 
 export function reviewSheet({ ready, mend, whole, namesakes }: Sheet, people: readonly Person[]): Review {
   const kept = mend.filter(({ leftOut }) => !leftOut);
-  // Those that were in order come first, so that a mended row is told whose address it has, and not the other way round.
+  // Rows without a problem come first, so that a duplicate email is reported on the edited row.
   const all = [...ready, ...kept.map(({ row, name, email }) => ({ row, name, email }))];
   const found = findProblems(all, instructorsOf(people)).slice(ready.length);
   const problems = mend.map((row) => (row.leftOut ? null : (found[kept.indexOf(row)] ?? null)));
@@ -67,7 +67,7 @@ export function reviewSheet({ ready, mend, whole, namesakes }: Sheet, people: re
   const states = rows
     .map((row, index) => ({ row, state: stateOf(row, known[index]!), person: known[index]! }))
     .toSorted((one, other) => order.indexOf(one.state) - order.indexOf(other.state) || one.row.row - other.row.row);
-  // A list that names few of those who were there before adds people to them.
+  // A list that names few existing people is taken as an addition.
   const stayed = known.filter((person) => person?.invitation).length;
   return { problems, bad, rows, states, moved, missing, whole: whole ?? stayed >= missing.length };
 }

@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 const isField = (target: EventTarget | null) =>
   target instanceof HTMLElement && target.closest('input, textarea, select, dialog') !== null;
 
-/** `onGiven` is asked anew whenever it changes. */
+/** The listeners are replaced when `onGiven` changes. */
 export function useGiven(onGiven: (what: File | string) => void): void {
   useEffect(() => {
     const take = (event: Event, data: DataTransfer | null) => {
@@ -16,7 +16,7 @@ export function useGiven(onGiven: (what: File | string) => void): void {
     };
     const onPaste = (event: ClipboardEvent) => !isField(event.target) && take(event, event.clipboardData);
     const onDrop = (event: DragEvent) => take(event, event.dataTransfer);
-    // Without this a browser opens what is dropped, and the page is gone.
+    // Otherwise the browser opens the dropped file in place of the page.
     const onDragOver = (event: DragEvent) => event.preventDefault();
     document.addEventListener('paste', onPaste);
     document.addEventListener('drop', onDrop);

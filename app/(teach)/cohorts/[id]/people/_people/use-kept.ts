@@ -1,5 +1,5 @@
 'use client';
-/** State that a reload of the tab leaves as it was, and that ends with the tab: it names people. */
+/** State that survives a reload but ends with the tab, because it names people. */
 import { useCallback, useEffect, useState } from 'react';
 
 export function useKept<Value>(name: string, initial: Value): [Value, (value: Value) => void] {
@@ -14,7 +14,7 @@ export function useKept<Value>(name: string, initial: Value): [Value, (value: Va
       try {
         sessionStorage.setItem(name, JSON.stringify(next));
       } catch {
-        // Full, or forbidden by the browser: then it is kept for as long as the page is open.
+        // If storage is full or forbidden, the state lasts only while the page is open.
       }
     },
     [name],

@@ -4,7 +4,7 @@ import { missingFile } from '../../../../../_ui/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
-/** The links of everybody who is invited and has not joined, as CSV for a mail merge. */
+/** Downloads the links of invited people who have not joined, as CSV for a mail merge. */
 export async function GET({ headers }: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const [{ id }, actor] = await Promise.all([params, currentActor()]);
   const file = actor && (await selectOptionalLinks(actor, id, headers));

@@ -1,5 +1,5 @@
 'use client';
-/** What the learner is at now: what is left of its time, when it was last saved, and more minutes. */
+/** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { countdownAt, timerText } from '../../../../../../_ui/attempt/countdown.ts';
@@ -12,12 +12,12 @@ import { GrantMinutes } from '../../../../_cohort/grant-minutes.tsx';
 
 export interface OpenAttempt {
   attempt: string;
-  /** Of the kata, or of the incident that is analysed. */
+  /** The kata's title, or the incident's for an analysis. */
   title: string;
   mode: Mode;
-  /** Null where the learner does not share it. */
+  /** Null if the learner does not share their work. */
   number: number | null;
-  /** ms since 1970, as all times here. */
+  /** Ms since 1970, like all times here. */
   startedMs: number;
   /** Null in practice. */
   deadlineMs: number | null;
@@ -26,25 +26,25 @@ export interface OpenAttempt {
 }
 
 interface AtWorkNowProps {
-  sittings: readonly OpenAttempt[];
-  /** Of the learner. */
+  attempts: readonly OpenAttempt[];
+  /** The learner's name. */
   name: string;
-  /** The one who looks may give them time. */
+  /** Whether the viewer may grant time. */
   grants: boolean;
   /** Whether the learner shares when they save. */
   saves: boolean;
-  /** The server’s time as it made this page. */
+  /** The server's time when it rendered this page. */
   serverMs: number;
 }
 
-/** Saves, starts and ends are asked for anew as often as this, in ms. */
+/** How often the page checks for saves, starts and ends. */
 const refreshMs = 15_000;
 
-export function AtWorkNow({ sittings, name, grants, saves, serverMs }: AtWorkNowProps) {
+export function AtWorkNow({ attempts, name, grants, saves, serverMs }: AtWorkNowProps) {
   const router = useRouter();
   const [nowMs, setNow] = useState(serverMs);
   useEffect(() => {
-    // By a clock that nobody sets.
+    // A monotonic clock, which the user cannot set.
     const began = performance.now();
     const ticking = setInterval(() => setNow(serverMs + performance.now() - began), 1000);
     const refreshing = setInterval(() => document.visibilityState === 'visible' && router.refresh(), refreshMs);
@@ -55,7 +55,7 @@ export function AtWorkNow({ sittings, name, grants, saves, serverMs }: AtWorkNow
   }, [router, serverMs]);
   return (
     <section aria-label="Working now" className="grid gap-2 print:hidden">
-      {sittings.map(({ attempt, title, mode, number, startedMs, deadlineMs, savedMs, granted }) => (
+      {attempts.map(({ attempt, title, mode, number, startedMs, deadlineMs, savedMs, granted }) => (
         <div key={attempt} className="at-work" data-attempt={attempt}>
           {deadlineMs !== null && <TimeBar {...{ startedMs, deadlineMs, nowMs }} />}
           <p className="grow">

@@ -1,4 +1,4 @@
-/** The attempts of a learner, of one kata or all, a part at a time. */
+/** A learner's attempts at one kata or all, a page at a time. */
 import Link from 'next/link';
 import { catalogue } from '../../../../../../../content/catalogue.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
@@ -51,7 +51,7 @@ export function AttemptsSection({ attempts, query, base, now }: AttemptsSectionP
       {chosen.length === 0 ? (
         <p className="py-3 text-13 text-ink-3">No attempts yet.</p>
       ) : (
-        // One scale for all of them, whichever are shown.
+        // All attempts share one scale, on every page.
         <AttemptsTable lines={lines} scale={scaleOf(attempts.map((attempt) => lineOf(attempt, now)))} />
       )}
       {chosen.length > 0 && (

@@ -100,7 +100,7 @@ function Line({ line, scale }: { line: AttemptLine; scale: Scale }) {
   );
 }
 
-/** `reached`: by Tab; the arrow keys lead to the others of its line. */
+/** `reached`: Tab stops here. The arrow keys move to the line's other marks. */
 function Mark({ mark: { href, kind, name }, at, reached }: { mark: LineMark; at: number; reached: boolean }) {
   return (
     <Link

@@ -1,10 +1,10 @@
-/** The lines of a source around one of them. Pure. */
+/** The source lines around a given line. Pure. */
 
 export interface ExcerptLine {
   /** From 1. */
   number: number;
   text: string;
-  /** The one that it is about. */
+  /** Whether this is the given line. */
   marked: boolean;
 }
 
@@ -12,7 +12,10 @@ const around = 2;
 /** A minified source is one line of any length. */
 const charactersMax = 200;
 
-/** `line`: from 1; `[]` where the source has no such line. Blank lines at the edges and indentation that all lines share are left out. */
+/**
+ * `line` counts from 1. Returns `[]` if the source has no such line. Drops blank lines at the edges, and shared
+ * indentation.
+ */
 export function excerptOf(source: string, line: number): ExcerptLine[] {
   const lines = source.split(/\r\n|\r|\n/);
   if (line < 1 || line > lines.length) return [];

@@ -1,5 +1,5 @@
 'use client';
-/** Gives a learner more time for all that they start from now on. */
+/** Gives a learner extra time on every attempt that they start from now on. */
 import { useState } from 'react';
 import { catalogue } from '../../../../../../../content/catalogue.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';

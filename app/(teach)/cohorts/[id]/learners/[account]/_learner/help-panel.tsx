@@ -1,4 +1,4 @@
-/** The help there was: hints that the learner opened, and minutes that somebody granted. */
+/** The help that a learner had: opened hints and granted minutes. */
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
@@ -8,11 +8,11 @@ import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 interface HelpPanelProps {
   /** Newest first. */
   attempts: readonly SheetAttempt[];
-  /** Titles of hints, by kata, in their order. */
+  /** Hint titles by kata, in order. */
   hintTitles: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The newest ones; all of them stand in the attempts’ own timelines. */
+/** Shows only the newest. Each attempt's timeline has them all. */
 const shownMax = 8;
 
 export function HelpPanel({ attempts, hintTitles }: HelpPanelProps) {

@@ -1,4 +1,4 @@
-/** Who this is, where they learn, why they need somebody now, and who else sees this page. */
+/** The learner's name and cohort, why they need help now, and who else sees this page. */
 import { Eye } from 'lucide-react';
 import Link from 'next/link';
 import type { StuckWords } from '../../../../../../../content/trouble/stuck-words.ts';
@@ -10,7 +10,7 @@ import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 
 interface LearnerHeadProps {
   place: LearnerPlace;
-  /** Of the cohort’s page; null for the learner, who has none. */
+  /** Null when learners view their own page. */
   cohortHref: string | null;
   stuck: readonly StuckWords[];
 }

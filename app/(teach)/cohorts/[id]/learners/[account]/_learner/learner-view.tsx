@@ -1,4 +1,4 @@
-/** Everything about one learner on a page: on paper their standing, attempts and texts. */
+/** Everything about one learner. The printed page has their standing, attempts and texts. */
 import type { ReactNode } from 'react';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import { readKataTexts } from '../../../../../../../content/kata-files/read-kata.ts';
@@ -25,7 +25,7 @@ interface LearnerViewProps {
   query: SheetQuery;
   /** This page’s address, without a query. */
   base: string;
-  /** Null for the learner, who sees no such page. */
+  /** Null for the learner, who cannot open the cohort's page. */
   cohortHref: string | null;
   pager?: ReactNode;
 }
@@ -47,7 +47,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       </header>
       {open.length > 0 && (
         <AtWorkNow
-          sittings={open}
+          attempts={open}
           name={place.name}
           grants={!place.own}
           saves={place.shares}
@@ -77,7 +77,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
   );
 }
 
-/** By kata, of those in which a hint was opened. */
+/** By kata, for the katas in which a hint was opened. */
 async function hintTitlesOf(attempts: readonly SheetAttempt[]): Promise<ReadonlyMap<string, readonly string[]>> {
   const helped = new Set(attempts.flatMap(({ kata, hints }) => (hints.length > 0 && findKata(kata) ? kata : [])));
   const titles = [...helped].map(async (kata) => {

@@ -1,11 +1,14 @@
-/** Where an attempt’s line and its marks stand on a scale of minutes that all attempts of a learner share. Pure; places are percent of the scale. */
+/**
+ * Places an attempt's line and marks on a scale of minutes that all of a learner's attempts share. Pure. Positions are
+ * percentages of the scale.
+ */
 
 export interface LineAttempt {
-  /** From the start: to the end, or to now. */
+  /** From the start to the end, or to now. */
   lengthMs: number;
   /** Granted minutes included; null in practice. */
   limitMs: number | null;
-  /** What was handed in, in order, each at its time since the start. */
+  /** The submissions in order, each with its time since the start. */
   marks: readonly { id: string; afterMs: number }[];
 }
 
@@ -17,7 +20,7 @@ export interface Scale {
 
 export interface LineLayout {
   length: number;
-  /** Whether it went on beyond the scale, as practice does for days. */
+  /** Whether it continues past the scale, as practice can for days. */
   goesOn: boolean;
   limit: number | null;
   marks: readonly { id: string; at: number }[];
@@ -26,12 +29,12 @@ export interface LineLayout {
 const minuteMs = 60_000;
 /** Room for a little overtime, and for the mark at the very end. */
 const roomAfterLimit = 1.08;
-/** As much of an attempt without a clock is shown: it may go on for days. */
+/** The most that the scale shows of a practice attempt. */
 const practiceMsMax = 90 * minuteMs;
 const tickSteps = [5, 10, 15, 30, 60, 120];
 const ticksMax = 6;
 
-/** Long enough for the longest limit, and for what was done in practice, but for what went on for days. */
+/** Fits the longest limit and the practice work, except work that went on for days. */
 export function scaleOf(attempts: readonly LineAttempt[]): Scale {
   const shown = Math.max(5 * minuteMs, ...attempts.map((attempt) => attempt.limitMs ?? practisedMs(attempt)));
   const minutes = shown / minuteMs;
@@ -40,11 +43,11 @@ export function scaleOf(attempts: readonly LineAttempt[]): Scale {
   return { endMs: shown * roomAfterLimit, ticks };
 }
 
-/** Up to the end or the last submission that the scale may reach. */
+/** Up to the end, or to the last submission within `practiceMsMax`. */
 const practisedMs = ({ lengthMs, marks }: LineAttempt): number =>
   Math.max(0, ...[lengthMs, ...marks.map(({ afterMs }) => afterMs)].filter((ms) => ms <= practiceMsMax));
 
-/** Marks that lie beyond the scale stand at its end. */
+/** Marks beyond the scale are drawn at its end. */
 export function layoutLine({ lengthMs, limitMs, marks }: LineAttempt, { endMs }: Scale): LineLayout {
   const place = (ms: number): number => Math.round((Math.min(Math.max(0, ms), endMs) / endMs) * 1000) / 10;
   const until = Math.max(lengthMs, ...marks.map(({ afterMs }) => afterMs));

@@ -1,5 +1,5 @@
 'use client';
-/** Left and right go from submission to submission along the line of an attempt; Tab goes to the next line. */
+/** Left and Right move between an attempt's submissions. Tab moves to the next attempt. */
 import type { KeyboardEvent, ReactNode } from 'react';
 
 export function MarkKeys({ children }: { children: ReactNode }) {

@@ -1,4 +1,4 @@
-/** Who stands before and after a learner in a list. Pure. */
+/** Finds the previous and next learner in a list. Pure. */
 
 interface Listed {
   id: string;
@@ -12,7 +12,7 @@ export interface Neighbours {
   place: string;
 }
 
-/** A learner who is no longer in the list, because they are no longer stuck for example, comes before its first. */
+/** A learner who has left the list, for example because they are no longer stuck, counts as before its first entry. */
 export function neighboursIn(list: readonly Listed[], id: string): Neighbours {
   const at = list.findIndex((one) => one.id === id);
   return {

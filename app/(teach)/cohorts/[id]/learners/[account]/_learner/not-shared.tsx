@@ -1,4 +1,4 @@
-/** In the place of the work of a learner who does not share it. */
+/** Replaces the work of a learner who does not share it. */
 import { EyeOff } from 'lucide-react';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
 import { smallIcon } from '../../../../../../_ui/icon.ts';

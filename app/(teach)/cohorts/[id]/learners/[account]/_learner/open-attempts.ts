@@ -5,7 +5,7 @@ import type { SheetAttempt } from '../../../../../../_server/cohort/learner-shee
 import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
 import type { OpenAttempt } from './at-work-now.tsx';
 
-/** `shares`: of the others, instructors know the attempt and what is left of its time, not how often they tried. */
+/** `shares`: if false, instructors see the attempt and its time left, but not its number. */
 export function openAttempts(attempts: readonly SheetAttempt[], shares: boolean, now: Date): OpenAttempt[] {
   return attempts.flatMap((attempt) => {
     const { id, kata, incident, mode, number, startedAt, deadlineAt, savedAt, granted } = attempt;

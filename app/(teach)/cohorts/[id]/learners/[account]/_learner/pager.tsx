@@ -1,5 +1,5 @@
 'use client';
-/** To the learners before and after this one in the cohort’s list: K and J, or the buttons with their names. */
+/** Moves to the previous or next learner in the cohort's list, with K and J or the named buttons. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';

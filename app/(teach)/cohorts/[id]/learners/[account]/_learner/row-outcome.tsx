@@ -1,4 +1,4 @@
-/** How an attempt came out, in a word or two. */
+/** An attempt's outcome in a word or two. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '../../../../../../../contract/text/counted.ts';
 import { DiamondX } from '../../../../../../_ui/diamond-x.ts';

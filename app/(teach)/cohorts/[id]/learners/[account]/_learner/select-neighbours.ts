@@ -1,4 +1,4 @@
-/** Who comes before and after a learner, in the order and by the filter that the cohort's page had. Server only. */
+/** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
 import type { Actor } from '../../../../../../_server/account/session.ts';
 import { listLearnerNames } from '../../../../../../_server/cohort/learner-names.ts';
 import { selectOptionalBoard } from '../../../../../../_server/cohort/select-board.ts';
@@ -13,7 +13,7 @@ interface Place {
 
 export async function selectNeighbours(actor: Actor, { id, cohort }: Place, query: SheetQuery): Promise<Neighbours> {
   const view = viewOf(new URLSearchParams(query));
-  // By name, names are enough: the whole board takes longer than the rest of this page.
+  // Sorting by name needs only names, and loading the whole board takes longer than the rest of this page.
   const rows =
     view.show === 'all' && view.sort.by === 'name'
       ? (await listLearnerNames(cohort.id)).map((learner) => ({ ...learner, atWork: false, work: null }))

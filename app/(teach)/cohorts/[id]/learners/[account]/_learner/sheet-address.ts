@@ -1,11 +1,14 @@
-/** The address of a learner’s page. It carries the order and the filter that the cohort’s page had, so that J and K go through the same list. */
+/**
+ * The URL of a learner's page. It carries the order and filter of the cohort's page, so that J and K follow the same
+ * list.
+ */
 
 const ofCohort = ['show', 'find', 'sort'] as const;
 const ofLearner = ['kata', 'page'] as const;
 
 export type SheetQuery = Partial<Record<(typeof ofCohort)[number] | (typeof ofLearner)[number], string>>;
 
-/** Of what an address may hold, what is meant here. */
+/** Picks this page's parameters from a query. */
 export function readQuery(given: Record<string, string | string[] | undefined>): SheetQuery {
   const known = [...ofCohort, ...ofLearner].flatMap((key) => {
     const value = given[key];
@@ -14,14 +17,14 @@ export function readQuery(given: Record<string, string | string[] | undefined>):
   return Object.fromEntries(known) as SheetQuery;
 }
 
-/** Of the cohort’s page, as it was left. */
+/** The cohort's page, as the viewer left it. */
 export const cohortHref = (cohort: string, query: SheetQuery): string => `/cohorts/${cohort}${written(listOf(query))}`;
 
-/** Of the page of another learner, in the same list. */
+/** Another learner's page, in the same list. */
 export const neighbourHref = (cohort: string, account: string, query: SheetQuery): string =>
   `/cohorts/${cohort}/learners/${account}${written(listOf(query))}`;
 
-/** Of this page with another filter or another part of the attempts. `base`: without a query. */
+/** This page with another filter or another page of attempts. `base` has no query. */
 export const partHref = (base: string, query: SheetQuery, part: Pick<SheetQuery, 'kata' | 'page'>): string =>
   `${base}${written({ ...listOf(query), ...part })}`;
 

@@ -1,4 +1,4 @@
-/** An attempt and what belongs to it as a line of the table. Pure. */
+/** Turns an attempt and its submissions into a table row. Pure. */
 import { arrivalWord } from '../../../../../../../content/attempt/arrival.ts';
 import { isGivenUp } from '../../../../../../../content/standing/evidence.ts';
 import { findKata } from '../../../../../../../content/catalogue.ts';
@@ -34,11 +34,11 @@ export interface AttemptLine extends LineAttempt {
   /** "attempt 3, from memory" */
   about: string;
   startedMs: number;
-  /** To the first pass, else to the end, else until now. */
+  /** Time to the first pass, or else to the end, or else until now. */
   usedMs: number;
   open: boolean;
   outcome: LineOutcome;
-  /** Of the first pass; null where there is none. */
+  /** For the first pass. Null if there is none. */
   passedPercent: number | null;
   marks: readonly LineMark[];
 }
@@ -61,7 +61,7 @@ export function lineOf(attempt: SheetAttempt, now: Date): AttemptLine {
     startedMs: startedAt.getTime(),
     usedMs: pass?.usedMs ?? until,
     open: end === null,
-    // Practice lies open for days after the last work at it.
+    // Practice stays open for days after the last work on it.
     lengthMs: mode === 'practice' ? (submissions.at(-1)?.usedMs ?? until) : until,
     limitMs: deadlineAt && deadlineAt.getTime() - startedAt.getTime(),
     outcome: outcomeOfLine(attempt, pass, prose, now),

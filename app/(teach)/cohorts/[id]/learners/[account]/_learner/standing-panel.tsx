@@ -10,7 +10,7 @@ import { RequirementGlyph, requirementWord } from '../../../../../../_ui/standin
 import { StandingRing } from '../../../../../../_ui/standing/ring.tsx';
 import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 
-/** What does not count is all among the attempts. */
+/** Evidence that does not count also appears in the list of attempts. */
 const shownMax = 6;
 
 export function StandingPanel({ standing }: { standing: Standing }) {

@@ -7,7 +7,7 @@ import { Status } from '../../../../../../_ui/status.tsx';
 import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 import { reviewStatus } from './row-outcome.tsx';
 
-/** What is older is folded away. */
+/** Older texts are folded away. */
 const shownMax = 6;
 
 /** `writings`: newest first. */
@@ -54,7 +54,7 @@ const TextLines = ({ writings }: { writings: readonly WritingRecord[] }) => (
   </ul>
 );
 
-/** In the words of somebody who is not the writer. */
+/** Worded for a reader other than the author. */
 function reviewWords(review: WritingRecord['review']): string {
   switch (review.kind) {
     case 'incomplete':

@@ -1,5 +1,5 @@
 'use client';
-/** A counterexample as far as its sentence tells it: the diagram, and beside it the sentence and what belongs to it. */
+/** A counterexample up to the violation: the diagram, and beside it the message and its details. */
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Counterexample } from '../../../../../../../contract/verdict.ts';
 import { SpaceTime } from '../../../../../../_ui/space-time/space-time.tsx';
@@ -7,11 +7,11 @@ import { CitedSentence } from '../../../../../../_ui/verdict/cited-sentence.tsx'
 import { upToTheBreak } from '../../../../../../_ui/verdict/up-to.ts';
 
 interface TroubleFigureProps {
-  /** Null where no rule was broken. */
+  /** Null if no rule was broken. */
   message: string | null;
   counterexample: Counterexample;
   name: string;
-  /** The broken rule's id; absent where the code threw. */
+  /** The broken rule's id. Absent if the code threw. */
   rule?: string;
   children: ReactNode;
 }

@@ -1,4 +1,4 @@
-/** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of their code that did. */
+/** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of code at fault. */
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import { stuckThresholds } from '../../../../../../../content/trouble/stuck.ts';
@@ -10,7 +10,7 @@ import { TroubleFigure } from './trouble-figure.tsx';
 
 interface TroubleViewProps {
   trouble: Trouble;
-  /** Whose rules have pages; null for the learner, who sees none. */
+  /** The cohort whose rule pages to link to. Null for the learner, who cannot open them. */
   cohort: string | null;
 }
 
@@ -75,7 +75,7 @@ const shareWords = (alike: number, judged: number): string =>
       ? 'the only submission'
       : `all ${judged} submissions`;
 
-/** `broke`: a rule, rather than itself. */
+/** `broke`: the line broke a rule rather than threw. */
 function Excerpt({ line, lines, broke }: { line: number; lines: readonly ExcerptLine[]; broke: boolean }) {
   if (lines.length === 0) return null;
   return (
