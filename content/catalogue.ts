@@ -6,7 +6,7 @@ import { kata as outagePostmortem } from './katas/outage-postmortem/kata.ts';
 import { kata as raftElection } from './katas/raft-election/kata.ts';
 
 export const catalogue: readonly Kata[] = [
-  // Listing a kata does not make it part of the completion standard: required-katas.ts does.
+  // Listing a kata changes no one's standing, unless its kata.ts says `required: true`.
   logicalClocks,
   raftElection,
   idempotentPayments,
@@ -17,3 +17,6 @@ export const catalogue: readonly Kata[] = [
 export const judgedKatas = catalogue.filter(({ status, languages }) => status === 'open' && languages.length > 0);
 
 export const findKata = (slug: string): Kata | undefined => catalogue.find((kata) => kata.slug === slug);
+
+/** The kata that a new learner starts with, unless their cohort has another one due first. */
+export const firstKata: Kata = catalogue.find(({ status }) => status === 'open')!;

@@ -1,22 +1,52 @@
-/** The public half of a kata: what a page may know. Its suite, solutions and mutants live beside it and are never imported from here. */
-import { type Language } from '../contract/languages.ts';
+/**
+ * A kata's public record. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The suite,
+ * solutions, mutants and rubrics live beside it, and it never imports them.
+ */
+import type { Language } from '../contract/languages.ts';
+import type { ConceptId } from './concepts/concept-ids.ts';
+import type { ExplanationTask } from './prose/explanations.ts';
+import type { LineLimit } from './source/line-limit.ts';
+import type { BonusDistinction, KataRequirement } from './standing/requirement.ts';
 
 export interface Kata {
-  /** Also the folder under content/katas and the path of its page. */
+  /** Also names its folder under content/katas and its page's path. */
   slug: string;
   title: string;
+  /** One word, for chart labels. */
+  shortTitle: string;
   /** One sentence, at most 80 characters. */
   summary: string;
-  /** Of a timed attempt. */
+  /** The heading that greets a new learner if this kata comes first. Defaults to “Start with” and the title. */
+  invitation?: string;
+  /** The time limit of a timed attempt. */
   limitMinutes: number;
-  /** Empty where what is handed in is prose. */
+  /** Empty if learners submit only prose. */
   languages: readonly Language[];
-  /** What is written beside the code, or instead of it, and handed in with the attempt. */
+  /** The prose that an attempt submits with the code, or instead of it. */
   prose?: 'argument' | 'analysis';
-  /** `coming`: listed, and cannot be opened yet. */
+  /** A `coming` kata is listed, but no one can start it yet. */
   status: 'open' | 'coming';
-  /** Where the technique was first written down, as the prompt's foot cites it. */
+  /** The technique's original source, as cited below the prompt. */
   source: string;
-  /** How many schedules a submission is judged on unless asked otherwise. */
+  /** The default number of schedules per submission. */
   schedules: number;
+  lineLimit?: LineLimit;
+  /** The concepts that it drills. Their glossary pages link to it once it is open. */
+  concepts: readonly ConceptId[];
+  /** Its rubric is `explanation` in the kata's rubric-key.ts. A required kata must have both. */
+  explanation?: ExplanationTask;
+  /**
+   * Whether the completion standard covers it. Standings are recomputed from records, so turning this on takes
+   * completion away from everyone who has it: see docs/adding-a-kata.md.
+   */
+  required: boolean;
+  /** Ignored unless the kata is `required`. Without one, the standard asks only for its explanation. */
+  requirement?: KataRequirement;
+  /** Offered once the kata is open, even if it is optional. */
+  distinctions?: readonly BonusDistinction[];
+  /**
+   * Starters and from-memory signatures that earlier versions shipped, as the first 16 digits of each file's SHA-256.
+   * Before you change a released one, add what `sha256sum` prints for it.
+   */
+  formerStarters?: readonly string[];
 }

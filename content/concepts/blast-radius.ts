@@ -8,7 +8,6 @@ export const blastRadius: Concept = {
   atWorkWhere: 'one change, or one shared part, takes down everything at once, including the means of repair',
   goesWrong:
     'A chain of gyms opens its doors with an app that asks the head office for permission on every visit. The head office sends a new permission list to all 90 gyms in the same minute; it has a missing comma, the door units reject it, and having thrown the old list away they stay shut. Technicians need a badge to enter the server room, and the badge reader is a door unit. Three decisions turned one comma into 90 closed gyms: no gym received the list first, no unit kept yesterday’s, and the fix depended on the very thing that was broken.',
-  katas: ['outage-postmortem'],
   incidents: ['cloudflare-2023-10-30', 'cloudflare-2023-11-02', 'firefox-addons-2019-05-04', 'aws-s3-2017-02-28'],
   source: {
     what: 'Jim Gray, “Why Do Computers Stop and What Can Be Done About It?”; for the term “static stability”, Becky Weiss and Mike Furr, “Static Stability Using Availability Zones”',

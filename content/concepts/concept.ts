@@ -13,8 +13,6 @@ export interface Concept {
    * the postmortem kata asks about it.
    */
   goesWrong: string;
-  /** Slugs of the katas that drill it. */
-  katas: readonly string[];
   /** Slugs of up to four incidents of the postmortem kata worth reading with this concept in mind: a choice, not a key. */
   incidents: readonly string[];
   /** Where it was first written down. */

@@ -1,9 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../catalogue.ts';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
 import { conceptId, conceptIds, isConceptId } from './concept-ids.ts';
-import { conceptOf, concepts } from './concepts.ts';
+import { conceptOf, concepts, katasDrilling } from './concepts.ts';
 import { eightFallacies } from './eight-fallacies.ts';
 
 const words = (text: string) => text.trim().split(/\s+/).length;
@@ -55,8 +54,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
   });
 
   test('is drilled by a kata of the catalogue', () => {
-    expect(shown.katas.length).toBeGreaterThan(0);
-    for (const slug of shown.katas) expect(catalogue.map((kata) => kata.slug)).toContain(slug);
+    expect(katasDrilling(id)).not.toEqual([]);
   });
 
   test('points to incidents whose key agrees, and to no more than four, lest the list become a key itself', () => {

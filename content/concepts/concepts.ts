@@ -1,4 +1,6 @@
 /** The glossary, in its order: an explicit list, as the catalogue of katas is. */
+import { catalogue } from '../catalogue.ts';
+import type { Kata } from '../kata.ts';
 import { blastRadius } from './blast-radius.ts';
 import type { Concept } from './concept.ts';
 import type { ConceptId } from './concept-ids.ts';
@@ -43,3 +45,7 @@ export function conceptOf(id: ConceptId): Concept {
   if (!concept) throw new RangeError(`there is no concept ${id}`);
   return concept;
 }
+
+/** The open katas that list this concept, in learning order. */
+export const katasDrilling = (id: ConceptId): Kata[] =>
+  catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));

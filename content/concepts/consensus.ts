@@ -8,7 +8,6 @@ export const consensus: Concept = {
   atWorkWhere: 'several parties must settle on one value, but settle on two or never settle',
   goesWrong:
     'Three gate controllers at a railway junction must agree which of two trains goes first. Each proposes the train that it saw, sends its choice to the others, and adopts the first proposal that reaches it. All messages arrive, but in different orders, and two controllers clear the eastbound train while one clears the westbound. No controller failed and nobody was cut off. Adopting the first proposal you hear is not a decision, since nothing makes everyone hear the same thing first. A decision needs a second step: a value counts only when a majority has accepted it in the same numbered round.',
-  katas: ['raft-election'],
   incidents: ['etcd-2022-04', 'roblox-2021-10-28', 'cloudflare-2020-11-02'],
   source: {
     what: 'Michael Fischer, Nancy Lynch and Michael Paterson, “Impossibility of Distributed Consensus with One Faulty Process”',

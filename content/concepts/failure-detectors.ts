@@ -9,7 +9,6 @@ export const failureDetectors: Concept = {
     'a judgement that something is alive or dead comes too early, too late, or from looking at the wrong thing',
   goesWrong:
     'A courier firm’s dispatcher drops any van whose tablet has been silent for ten seconds, and gives its parcels to the next. In the tunnel under the river, tablets are silent for forty. Every morning at eight, vans that are driving perfectly well lose their rounds, other vans turn back to fetch parcels that are already on the road, and the extra traffic in the tunnel makes the silence longer. Nothing had failed but the guess. A limit longer than the tunnel would be slower to find a van that has really broken down; which of the two errors costs more is a decision, and nobody had made it.',
-  katas: ['raft-election', 'outage-postmortem'],
   incidents: ['stripe-2019-07-10', 'facebook-2021-10-04', 'cloudflare-2023-10-30', 'github-2012-12-22'],
   source: {
     what: 'Tushar Deepak Chandra and Sam Toueg, “Unreliable Failure Detectors for Reliable Distributed Systems”',

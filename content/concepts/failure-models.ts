@@ -8,7 +8,6 @@ export const failureModels: Concept = {
   atWorkWhere: 'a part misbehaves in a way, or in numbers, that the design did not allow for',
   goesWrong:
     'A pharmacy keeps its stock on four machines, any two of which may die. All four were bought on one invoice, and their disks count operating hours in a field that overflows after four years. On a Sunday in March, within seven minutes, every disk stops answering. The redundancy was real, and useless: it was sized for machines that die one at a time and for unrelated reasons. The remedy is not a fifth machine from the same batch but disks of a different age and make, and an honest sentence in the design about what two of four is supposed to survive.',
-  katas: ['raft-election', 'idempotent-payments', 'outage-postmortem'],
   incidents: ['aws-s3-2017-02-28', 'roblox-2021-10-28', 'facebook-2021-10-04', 'cloudflare-2025-11-18'],
   source: {
     what: 'Leslie Lamport, Robert Shostak and Marshall Pease, “The Byzantine Generals Problem”; the milder classes in Flaviu Cristian, “Understanding Fault-Tolerant Distributed Systems”',

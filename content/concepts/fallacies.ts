@@ -8,7 +8,6 @@ export const fallacies: Concept = {
   atWorkWhere: 'a design treats something remote as if it were local, and fails even though every part works as usual',
   goesWrong:
     'A warehouse moves its database to another city to save rent. The stock page, which runs a separate query for each of 300 items, used to take a third of a second; each query now crosses 40 milliseconds of cable and back, and the page takes half a minute. Nothing is broken and no component is slow: the page was written as if a query cost the same wherever the answer lives. The team doubles the database’s memory, which changes nothing. Asking once for all 300 items brings the page back to under a second.',
-  katas: ['outage-postmortem'],
   incidents: ['aws-2021-12-07', 'aws-kinesis-2020-11-25', 'github-2018-10-21'],
   source: {
     what: 'L. Peter Deutsch and colleagues, “The Eight Fallacies of Distributed Computing”; the eighth is James Gosling’s',

@@ -8,7 +8,6 @@ export const happensBefore: Concept = {
   atWorkWhere: 'an order between events is wrong, missing or inferred from numbers that cannot prove it',
   goesWrong:
     'A hospital’s wards number their entries with their own counters, and a nightly job merges them by number. Ward A, at 310, asks the pharmacy for a dose; the pharmacy, at 25, reads the request and files its approval under 26. In the merged record the approval appears long before the request, as if the pharmacy had acted on its own, and an auditor complains. No clock was wrong, since none was used. The pharmacy’s counter should have gone above 310 on reading the request; then any merge by number would have kept every answer after its question.',
-  katas: ['logical-clocks'],
   incidents: ['github-2018-10-21'],
   source: {
     what: 'Leslie Lamport, “Time, Clocks, and the Ordering of Events in a Distributed System”',

@@ -8,7 +8,6 @@ export const idempotency: Concept = {
   atWorkWhere: 'something is done twice, or not at all, because nobody could tell whether it had been done',
   goesWrong:
     'A hotel’s booking page calls the payment provider and waits five seconds. On a busy evening the charge succeeds, but the answer takes seven. The page says “please try again”, the guest does, and pays twice. The developer raises the limit to thirty seconds, and the complaints drop but don’t stop. A lost reply never arrives, however long you wait. The fix is a key, created when the guest first presses the button and sent with every retry: the provider, which has seen it before, returns the first charge instead of making a second.',
-  katas: ['idempotent-payments'],
   incidents: [],
   source: {
     what: 'Andrew Birrell and Bruce Nelson, “Implementing Remote Procedure Calls”; why only the ends can settle it, Jerome Saltzer, David Reed and David Clark, “End-to-End Arguments in System Design”',

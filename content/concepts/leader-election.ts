@@ -8,7 +8,6 @@ export const leaderElection: Concept = {
   atWorkWhere: 'two nodes believe that they are in charge, and the thing they act on obeys both',
   goesWrong:
     'A dam’s control room has a main and a spare operator station. The main one freezes while its disk recovers; after a minute the spare takes over and closes a gate for divers. The main station wakes, knows nothing of the minute it missed, and sends the next command of its old programme: open the gate. The gate obeys whoever speaks. Electing the spare was right, and a longer wait before doing so would only have made the collision rarer. If each takeover had a number, and the gate refused any command with a lower one than it had already seen, the old programme would have ended there.',
-  katas: ['raft-election'],
   incidents: ['stripe-2019-07-10', 'github-2012-12-22', 'aws-dynamodb-2025-10-19'],
   source: {
     what: 'Hector Garcia-Molina, “Elections in a Distributed Computing System”; as numbered terms over a log, Diego Ongaro and John Ousterhout, “In Search of an Understandable Consensus Algorithm”',

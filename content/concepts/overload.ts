@@ -8,7 +8,6 @@ export const overload: Concept = {
   atWorkWhere: 'work that is repeated, synchronised or already abandoned takes the capacity that useful work needs',
   goesWrong:
     'A theatre’s ticket site hangs for ten seconds at noon while its database is moved. Four thousand browsers wait three seconds each and reload. When the database is back, it answers in order of arrival: first the requests of people who have already reloaded twice. Each answer goes to nobody, each takes its full time, and the people still waiting give up before their turn comes. By one o’clock there are fewer visitors than on a quiet day, and still not one ticket is sold. It ends when the site turns everyone away for two minutes. Nothing was fixed: the queue was emptied.',
-  katas: ['outage-postmortem'],
   incidents: ['aws-2021-12-07', 'google-cloud-2025-06-12', 'cloudflare-2023-11-02', 'aws-dynamodb-2025-10-19'],
   source: {
     what: 'John Nagle, RFC 896, “Congestion Control in IP/TCP Internetworks”; as metastability, Nathan Bronson and others, “Metastable Failures in Distributed Systems”',

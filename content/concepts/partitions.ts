@@ -8,7 +8,6 @@ export const partitions: Concept = {
   atWorkWhere: 'a node must choose between answering now from local data and waiting for nodes it can’t reach',
   goesWrong:
     'An airline books seats at two sites, each with the full seating plan. A digger cuts the cable between them for an afternoon. Both sites keep selling, because management has promised that a customer is never turned away, and 61 seats are sold twice. The next afternoon’s post-mortem asks for a better cable. A better cable makes the choice rarer but does not remove it: with the other site out of reach, a site can refuse the sale, sell from its own allocation, or sell twice and settle later. The airline had chosen the third, without knowing that it had chosen.',
-  katas: ['raft-election'],
   incidents: ['github-2018-10-21', 'pagerduty-2013-04-13'],
   source: {
     what: 'Seth Gilbert and Nancy Lynch, “Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services”; without a partition, Daniel Abadi, “Consistency Tradeoffs in Modern Distributed Database System Design”',

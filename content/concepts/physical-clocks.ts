@@ -8,7 +8,6 @@ export const physicalClocks: Concept = {
   atWorkWhere: 'the time of day, a clock that moved or disagreed, or an expiry date decides the outcome',
   goesWrong:
     'A car park opens its barrier for tickets less than fifteen minutes old. The pay station stamps the ticket, the barrier compares the stamp with its own clock. Over a winter the barrier’s clock runs ahead by a few seconds a day, and nobody looks. By March it is eleven minutes fast, and drivers who paid five minutes ago are told that their time is up. A queue forms down to the third level. Both machines work and the network is idle; the rule compared two clocks as if they were one, with a margin that was only enough for the first few weeks.',
-  katas: ['outage-postmortem'],
   incidents: [
     'cloudflare-leap-2017-01-01',
     'cloudflare-1111-2023-10-04',

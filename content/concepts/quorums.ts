@@ -8,7 +8,6 @@ export const quorums: Concept = {
   atWorkWhere: 'it matters how many nodes must take part, or who counts as a member',
   goesWrong:
     'A museum’s alarm is armed or disarmed by any two of three guard posts. Two new posts open in the annexe, and a technician adds them to the configuration of the posts one after the other over lunch. For twenty minutes the old posts still act as two of three, while the annexe, already on the new list, acts as three of five with the first post that was updated. One pair disarms the halls for cleaning; the other three record them as armed. Every group had the number it needed. They were counting against different lists, and nothing forced the two groups to share a post.',
-  katas: ['raft-election'],
   incidents: ['pagerduty-2013-04-13', 'medalla-2020-08-14', 'github-2018-10-21'],
   source: {
     what: 'David Gifford, “Weighted Voting for Replicated Data”; Robert Thomas, “A Majority Consensus Approach to Concurrency Control for Multiple Copy Databases”',

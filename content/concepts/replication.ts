@@ -9,7 +9,6 @@ export const replication: Concept = {
     'a copy is behind, was promoted without the latest writes, or repeated a mistake that only a backup could undo',
   goesWrong:
     'A bookshop lets customers change their delivery address on one database and shows order pages from a copy a few seconds behind. A customer corrects the street, sees the old one, corrects it again, and phones. Support reads the copy as well and promises to look into it. On the following night a script sets every street to an empty string; the copies all apply the change within a second, so failing over is useless. The fix for the first problem is reading your own writes from the main copy; for the second, it is a backup that someone has tested.',
-  katas: ['outage-postmortem'],
   incidents: ['gitlab-2017-01-31', 'github-2018-10-21', 'etcd-2022-04', 'google-cloud-2025-06-12'],
   source: {
     what: 'Jim Gray, Pat Helland, Patrick O’Neil and Dennis Shasha, “The Dangers of Replication and a Solution”; what a reader may see, Douglas Terry and others, “Session Guarantees for Weakly Consistent Replicated Data”',

@@ -8,7 +8,6 @@ export const timingModels: Concept = {
   atWorkWhere: 'something is correct only as long as a delay stays below a limit that nobody guarantees',
   goesWrong:
     'A printing plant has two controllers, and either may start the press. Each asks the other “are you printing?” and, after 100 milliseconds without an answer, takes the silence for a no. In three years of tests the slowest answer took nine. Then one controller is moved onto a shared host, which stops it for two seconds while another guest is migrated. The other waits its 100 milliseconds and starts; the first wakes, still in the middle of its own start. Both feed paper. The limit of 100 was an observation that had been promoted to a law.',
-  katas: ['raft-election', 'outage-postmortem'],
   incidents: ['aws-2021-12-07', 'roblox-2021-10-28', 'aws-dynamodb-2025-10-19'],
   source: {
     what: 'Cynthia Dwork, Nancy Lynch and Larry Stockmeyer, “Consensus in the Presence of Partial Synchrony”',

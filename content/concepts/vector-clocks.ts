@@ -9,7 +9,6 @@ export const vectorClocks: Concept = {
     'two changes made without knowledge of each other must be distinguished from one that replaced the other',
   goesWrong:
     'Two surgeons plan the same operation on tablets without reception. One adds an allergy, the other moves the date. Back in the corridor, the server receives the plan with the allergy, then the plan with the new date, which never contained the allergy; it keeps whichever was saved last, and the allergy is gone. Neither plan was older in any sense that matters, since neither surgeon had seen the other’s. With a counter per tablet the server would have found each version ahead of the other in one place, kept both, and asked.',
-  katas: ['logical-clocks'],
   incidents: ['github-2018-10-21'],
   source: {
     what: 'Colin Fidge, “Timestamps in Message-Passing Systems That Preserve the Partial Ordering”; independently Friedemann Mattern, “Virtual Time and Global States of Distributed Systems”',

@@ -1,4 +1,4 @@
-/** Kata 3's argument for effectively-once processing. Public; what it must hold is the kata's argument-key.ts. */
+/** The written argument that accompanies a kata's code. Public; its rubric is in the kata's rubric-key.ts. */
 import { z } from 'zod';
 import { countWords } from './prose.ts';
 

@@ -1,14 +1,16 @@
 import { expect, it } from 'vitest';
+import { catalogue } from '../catalogue.ts';
 import { checkArgument } from './argument.ts';
-import { checkSentence, explanationTasks } from './explanations.ts';
+import { checkSentence, findExplanationTask } from './explanations.ts';
 import { requiredKatas } from '../standing/required-katas.ts';
 
 it('asks for a sentence about every required kata', () => {
-  expect(explanationTasks.map(({ kata }) => kata)).toEqual(requiredKatas);
+  for (const slug of requiredKatas) expect(findExplanationTask(slug), slug).toBeDefined();
+  expect(findExplanationTask('nothing')).toBeUndefined();
 });
 
 it('starts each audience in lower case, because it follows a colon', () => {
-  for (const { reader } of explanationTasks) expect(reader).toMatch(/^[a-z]/);
+  for (const { reader } of catalogue.flatMap(({ explanation }) => explanation ?? [])) expect(reader).toMatch(/^[a-z]/);
 });
 
 it('takes one sentence of six to sixty words', () => {

@@ -1,38 +1,18 @@
-/** The one-sentence explanations: what is asked of each required kata. Public; what a sentence must hold is its kata's explanation-key.ts. */
+/** One-sentence explanations. The task is public; its rubric is in the kata's rubric-key.ts. */
+import { findKata } from '../catalogue.ts';
 import { countSentences, countWords } from './prose.ts';
 
 export interface ExplanationTask {
-  kata: string;
   question: string;
-  /** For whom: what the writer may take for granted. */
+  /** The audience, which tells the writer what they may assume. It follows a colon, so it starts in lower case. */
   reader: string;
 }
 
-export const explanationTasks: readonly ExplanationTask[] = [
-  {
-    kata: 'logical-clocks',
-    question: 'How can counters put events in causal order without a wall clock?',
-    reader: 'a programmer who has never heard of Lamport.',
-  },
-  {
-    kata: 'raft-election',
-    question: 'Why can a term never have two leaders, despite crashes, partitions and duplicated messages?',
-    reader: 'a programmer who has never heard of Raft.',
-  },
-  {
-    kata: 'idempotent-payments',
-    question: 'How does a request that arrives many times move money only once?',
-    reader: 'someone who has written a payment handler but never protected one against retries.',
-  },
-  {
-    kata: 'outage-postmortem',
-    question: 'What do you look for in an outage to identify what made it possible?',
-    reader: 'someone who has been on call but has never read a research paper.',
-  },
-];
-
-export const findExplanationTask = (kata: string): ExplanationTask | undefined =>
-  explanationTasks.find((task) => task.kata === kata);
+/** Undefined unless the kata is open and asks for an explanation. */
+export function findExplanationTask(slug: string): ExplanationTask | undefined {
+  const kata = findKata(slug);
+  return kata?.status === 'open' ? kata.explanation : undefined;
+}
 
 /** Long enough to say it, short enough to remember. */
 export const explanationWords = { least: 6, most: 60 };

@@ -18,6 +18,14 @@ export interface Rubric {
   traps: readonly string[];
 }
 
+/** What a kata's rubric-key.ts exports: a rubric for each kind of prose that the kata asks for. */
+export interface Rubrics {
+  explanation?: Rubric;
+  argument?: Rubric;
+  /** Undefined for an unknown incident. */
+  analysis?: (incident: string) => Rubric | undefined;
+}
+
 export const markSchema = z.enum(['met', 'partly', 'missing']);
 export type Mark = z.infer<typeof markSchema>;
 

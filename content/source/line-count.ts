@@ -3,12 +3,12 @@
  * closing brace. So neither one long line nor one line per token changes the count. The judge counts by it, and the editor while one
  * types: Prettier's standalone form runs in both.
  */
-import type { Options, Plugin } from 'prettier';
+import type { Options, Parser, Plugin } from 'prettier';
 import * as babel from 'prettier/plugins/babel';
 import * as estree from 'prettier/plugins/estree';
 import * as typescript from 'prettier/plugins/typescript';
 import { format } from 'prettier/standalone';
-import { type Language } from '../../contract/languages.ts';
+import { type Language, type LanguageRecord, languageRecords } from '../../contract/languages.ts';
 
 export type LineCount =
   | { kind: 'counted'; lines: number }
@@ -17,14 +17,16 @@ export type LineCount =
   /** The formatter refuses the source. */
   | { kind: 'unformattable'; message: string };
 
-const parsers = { typescript: typescript.parsers.typescript, javascript: babel.parsers.babel };
-const parserNames = { typescript: 'typescript', javascript: 'babel' } as const;
+const parsers: Record<LanguageRecord['parser'], Parser> = {
+  typescript: typescript.parsers.typescript,
+  babel: babel.parsers.babel,
+};
 
 /** Columns at which the judge counts. */
 export const countedWidth = 120;
 
 const optionsFor = (language: Language): Options => ({
-  parser: parserNames[language],
+  parser: languageRecords[language].parser,
   plugins: [babel, estree as Plugin, typescript],
   embeddedLanguageFormatting: 'off',
 });
@@ -34,7 +36,7 @@ export const prettyPrint = (source: string, language: Language, style: Options):
   format(source, { ...optionsFor(language), ...style });
 
 const parse = async (text: string, language: Language): Promise<Module> =>
-  moduleOf(await parsers[language].parse(text, optionsFor(language) as never));
+  moduleOf(await parsers[languageRecords[language].parser].parse(text, optionsFor(language) as never));
 
 /** The offsets between which `countLines` counts; null if there is no such function. Rejects if the text does not parse. */
 export const findFunction = async (text: string, language: Language, exported: string): Promise<Span | null> =>

@@ -1,13 +1,11 @@
-/** How long a function may be: the judge's limit, as the contract says it, and what the editor shows while one types. */
+import { findKata } from '../catalogue.ts';
+
+/** A limit on one function's length. The contract states it, the judge enforces it and the editor shows it. */
 export interface LineLimit {
-  /** Slug. */
-  kata: string;
   function: string;
-  /** It has fewer lines than this, as line-count.ts counts them. */
+  /** The function must have fewer lines than this, as line-count.ts counts them. */
   under: number;
 }
 
-export const handlerLimit: LineLimit = { kata: 'idempotent-payments', function: 'handlePayment', under: 30 };
-
 /** Null if the kata limits no function's length. */
-export const lineLimitOf = (kata: string): LineLimit | null => (kata === handlerLimit.kata ? handlerLimit : null);
+export const lineLimitOf = (kata: string): LineLimit | null => findKata(kata)?.lineLimit ?? null;

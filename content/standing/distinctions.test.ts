@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { distinctionsOf } from './distinctions.ts';
+import type { Kata } from '../kata.ts';
 import { staleClaimRecovered } from '../katas/idempotent-payments/suite/rules/failures.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import type { StandingRecord } from './standing-record.ts';
@@ -48,11 +49,23 @@ describe('a bonus', () => {
     expect(distinction('raft-partition', practised, pass('logical-clocks', { bonus })).state).toEqual({ kind: 'open' });
     expect(distinction('claim-recovery', pass('raft-election', { bonus })).state).toEqual({ kind: 'open' });
   });
+  it('is offered by any open kata that declares it, even an optional one', () => {
+    const distinctions = [{ id: 'tidy', invariant: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
+    const kata = { ...allOpen[0]!, required: false, distinctions };
+    const records = [pass(kata.slug, { bonus: ['no-waste'] })];
+    const tidy = (katas: Kata[]) => distinctionsOf(records, katas).find(({ id }) => id === 'tidy');
+    expect(tidy([kata])).toMatchObject({ title: 'Tidy', state: { kind: 'earned' } });
+    expect(tidy([{ ...kata, status: 'coming' }])).toBeUndefined();
+  });
+  it('has a unique id', () => {
+    const ids = distinctionsOf([], allOpen).map(({ id }) => id);
+    expect(new Set(ids).size).toBe(ids.length);
+  });
   it('is named as the suites name it', () => {
     const held = [
       pass('raft-election', { bonus: [partitionMajorityElects.id] }),
       pass('idempotent-payments', { bonus: [staleClaimRecovered.id] }),
     ];
-    expect(distinctionsOf(held, allOpen).map(({ state }) => state.kind)).toEqual(['earned', 'earned']);
+    for (const id of ['raft-partition', 'claim-recovery']) expect(distinction(id, ...held).state.kind).toBe('earned');
   });
 });

@@ -2,37 +2,24 @@
 import { languageRecords } from '../../contract/languages.ts';
 import { analysesOf, attemptsOf } from './evidence.ts';
 import type { Kata } from '../kata.ts';
-import { requiredKatas } from './required-katas.ts';
 import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
 import type { Distinction } from './standing.ts';
 
-const bonuses = [
-  {
-    id: 'raft-partition',
-    kata: 'raft-election',
-    invariant: 'partition-majority-elects',
-    title: 'Raft’s 2–3 partition',
-    text: 'When the cluster splits 2–3, the three-node side elects a leader.',
-  },
-  {
-    id: 'claim-recovery',
-    kata: 'idempotent-payments',
-    invariant: 'stale-claim-recovered',
-    title: 'Claim recovery after a crash',
-    text: 'The handler takes over a claim left behind by a crash.',
-  },
-] as const;
-
+/** Fluent comes first, if it is on offer, then each open kata's own distinctions. */
 export function distinctionsOf(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction[] {
-  const required = katas.filter(({ slug }) => requiredKatas.includes(slug));
+  const required = katas.filter((kata) => kata.required);
+  const open = katas.filter(({ status }) => status === 'open');
   return [
     ...(canBeFluent(required) ? [fluency(records, required)] : []),
-    ...bonuses.map(({ id, kata, invariant, title, text }): Distinction => {
-      const submission = inTime(records, kata).find(({ bonus }) => bonus.includes(invariant));
-      return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
-    }),
+    ...open.flatMap((kata) => bonusesOf(records, kata)),
   ];
 }
+
+const bonusesOf = (records: readonly StandingRecord[], { slug, distinctions = [] }: Kata): Distinction[] =>
+  distinctions.map(({ id, invariant, title, text }) => {
+    const submission = inTime(records, slug).find(({ bonus }) => bonus.includes(invariant));
+    return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
+  });
 
 /** Of each attempt's passes that count, all: a bonus may come with a later one of the same attempt. */
 const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRecord[] =>

@@ -1,6 +1,7 @@
 /** What brings a standing on most: pure, from where each requirement stands. */
 import { findExplanationTask } from '../prose/explanations.ts';
 import type { Kata } from '../kata.ts';
+import { countInWords } from './count-in-words.ts';
 import type { AttemptMode, WritingRecord } from './standing-record.ts';
 import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
 
@@ -146,7 +147,7 @@ function explain(
 function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: boolean): NextBestStep | null {
   const { requirement, missing, evidence } = standing;
   const isOpen = (slug: string) => katas.some((kata) => kata.slug === slug && kata.status === 'open');
-  if (requirement.number === 5) return explain(standing, katas, isOpen);
+  if (requirement.demand === 'explanations') return explain(standing, katas, isOpen);
   const kata = katas.find(({ slug }) => slug === requirement.katas[0] && isOpen(slug));
   if (!kata || missing === null) return null;
   const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
@@ -165,7 +166,8 @@ function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: 
 function modeOf({ requirement, evidence }: RequirementStanding): Exclude<AttemptMode, 'practice'> {
   const passes = evidence.filter(({ counting }) => counting.kind === 'counts');
   const remembered = passes.some((one) => one.kind === 'attempt' && one.attempt.mode === 'from-memory');
-  return requirement.number === 1 && passes.length > 0 && !remembered ? 'from-memory' : 'timed';
+  const needsMemory = requirement.demand === 'two-passes-one-from-memory';
+  return needsMemory && passes.length > 0 && !remembered ? 'from-memory' : 'timed';
 }
 
 function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestStep {
@@ -174,7 +176,7 @@ function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestS
     return {
       kind: 'complete',
       kata: null,
-      title: 'All five requirements are met',
+      title: `All ${countInWords(requirements)} requirements are met`,
       text: 'Your record of completion tells an employer what you did, and lets them verify it.',
       act: 'Get your record',
       href: '/standing#record',

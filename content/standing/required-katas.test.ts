@@ -16,10 +16,12 @@ const completed = [
   ...requiredKatas.map((kata) => explanation(kata, { review: accepted })),
 ];
 
-/** Loads the standard again, because it could read the catalogue while it loads. */
+/** Loads the standard again, because it reads the catalogue while it loads. */
 async function standardWith(added: Kata) {
   vi.resetModules();
-  vi.doMock('../catalogue.ts', () => ({ catalogue: [added, ...catalogue] }));
+  const katas = [added, ...catalogue];
+  const find = (slug: string) => katas.find((kata) => kata.slug === slug);
+  vi.doMock('../catalogue.ts', () => ({ catalogue: katas, findKata: find }));
   return import('./standard.ts');
 }
 
@@ -29,11 +31,31 @@ afterEach(() => {
 });
 
 test.each(['coming', 'open'] as const)('a new kata that is %s changes no one’s standing', async (status) => {
-  const later = await standardWith({ ...findKata('logical-clocks')!, slug: 'newcomer', status });
+  const later = await standardWith({ ...findKata('logical-clocks')!, slug: 'newcomer', status, required: false });
   expect(later.standingOf(completed).met).toBe(5);
   for (let done = 0; done <= completed.length; done++) {
     const records = completed.slice(0, done);
     expect(later.standingOf(records)).toEqual(standingOf(records));
+  }
+});
+
+// Failing this is the last warning before a change takes completion away from everyone who has it.
+test('the released standard keeps its katas, its numbers and its columns', () => {
+  expect(standard.map(({ number, column, katas }) => [number, column.id, ...katas].join(' '))).toEqual([
+    '1 clocks logical-clocks',
+    '2 raft raft-election',
+    '3 payments idempotent-payments',
+    '4 postmortems outage-postmortem',
+    '5 sentences logical-clocks raft-election idempotent-payments outage-postmortem',
+  ]);
+});
+
+test('each requirement asks only for work that its kata accepts', () => {
+  for (const { requirement, languages, prose, slug } of catalogue) {
+    if (requirement === undefined) continue;
+    if (requirement.demand === 'two-analyses') expect(prose, slug).toBe('analysis');
+    else expect(languages, slug).not.toEqual([]);
+    if (requirement.demand === 'pass-with-argument') expect(prose, slug).toBe('argument');
   }
 });
 

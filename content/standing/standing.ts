@@ -1,14 +1,6 @@
 /** A learner against the completion standard, as `standingOf` (standard.ts) says it. */
+import type { Requirement } from './requirement.ts';
 import type { AttemptRecord, ReviewState, SubmissionRecord, WritingRecord } from './standing-record.ts';
-
-export interface Requirement {
-  number: 1 | 2 | 3 | 4 | 5;
-  /** The katas whose records may be evidence. */
-  katas: readonly string[];
-  /** A few words, for lists. */
-  title: string;
-  sentence: string;
-}
 
 /** Why something that was done is shown and not counted. */
 export type WhyNot =
@@ -76,7 +68,7 @@ export interface RequirementStanding {
 }
 
 export interface Distinction {
-  id: 'fluent' | 'raft-partition' | 'claim-recovery';
+  id: string;
   title: string;
   /** What it takes, or what is missing yet. */
   text: string;
@@ -97,7 +89,7 @@ export interface NextBestStep {
 }
 
 export interface Standing {
-  /** All five, in order. */
+  /** In the order of the standard. */
   requirements: readonly RequirementStanding[];
   met: number;
   /** How many pieces of prose wait for a review that could make them count. */

@@ -5,8 +5,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
-import { type Language, languageOfFile } from '../../contract/languages.ts';
+import { fileNameIn, languageOfFile } from '../../contract/languages.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { type RuleResult, rulesOf, type Verdict } from '../../contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
@@ -87,7 +88,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   });
 
   const known = readShortestKnown();
-  let judgingsDealt = 0;
+  let jobsDealt = 0;
   const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
   /**
    * Judges with the seed that a submission gets when it is handed in, and with those given, in both processes by turns. `compared`: with the
@@ -97,7 +98,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     const request = { kata: slug, language: languageOfFile(file), source };
     const all = [...(compared ? [undefined] : []), undefined, ...seeds];
     const verdicts = await Promise.all(
-      all.map((seed) => (judgingsDealt++ % 2 === 0 ? judge : elsewhere).grade({ ...request, seed })),
+      all.map((seed) => (jobsDealt++ % 2 === 0 ? judge : elsewhere).grade({ ...request, seed })),
     );
     if (!compared) return verdicts;
     const [first, ...others] = verdicts;
@@ -127,8 +128,14 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     }
   });
 
+  test('awards distinctions only for bonus rules that its suite has', async () => {
+    for (const { invariant } of kata.distinctions ?? [])
+      expect(await findRule(slug, invariant), invariant).toMatchObject({ bonus: true });
+  });
+
   test('type-checks: starters and solutions against the contract, as the editor would', timeout, () => {
-    const files = ['starter.ts', 'starter.js', ...solutions.map((file) => `solutions/${file}`)];
+    const starters = kata.languages.map((language) => fileNameIn(language, 'starter'));
+    const files = [...starters, ...solutions.map((file) => `solutions/${file}`)];
     expect(
       typeProblems(
         slug,

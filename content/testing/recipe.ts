@@ -1,11 +1,13 @@
 /** Follows the commands and edits of a page of the docs in a copy of the repository. */
 import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 
 const root = join(import.meta.dirname, '../..');
 const sources = ['app', 'content', 'contract', 'grader', 'ops', 'prisma', 'records', 'worker'];
 const configs = ['package.json', 'prisma.config.ts', 'tsconfig.json', 'vitest.config.ts'];
+const ignored = ['node_modules', 'content/generated', 'prisma/generated'];
 
 /** The sandbox process cannot read its packages through links: see `sandboxCode` in grader/sandbox/confine/code-paths.ts. */
 const sandboxPackages = ['acorn', 'acorn-walk', 'isolated-vm', 'node-gyp-build'];
@@ -25,6 +27,18 @@ export function copyRepository(copy: string): void {
     else if (name === '.bin' || !name.startsWith('.')) symlinkSync(from, to);
   }
   writeFileSync(join(copy, 'ops/bootstrap.cjs'), bootstrapWithoutInstall);
+}
+
+/** Hashes every file in the copy, by path. Leaves out installed packages and generated files, which git ignores. */
+export function hashFiles(copy: string, folder = copy): Record<string, string> {
+  const hashes: Record<string, string> = {};
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (ignored.includes(relative(copy, path))) continue;
+    if (entry.isDirectory()) Object.assign(hashes, hashFiles(copy, path));
+    else hashes[relative(copy, path)] = createHash('sha256').update(readFileSync(path)).digest('hex');
+  }
+  return hashes;
 }
 
 /** Runs the `sh` blocks and applies the `diff` blocks, in order. Returns what the commands printed, and throws if one fails. */

@@ -3,10 +3,30 @@ import type { Kata } from '../../kata.ts';
 export const kata: Kata = {
   slug: 'logical-clocks',
   title: 'Lamport and vector clocks',
+  shortTitle: 'Clocks',
   summary: 'Order events by cause, and tell “before” from “at the same time”.',
+  invitation: 'Start with logical clocks',
   limitMinutes: 20,
   languages: ['typescript', 'javascript'],
   status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',
   schedules: 1000,
+  concepts: ['happens-before', 'vector-clocks'],
+  explanation: {
+    question: 'How can counters put events in causal order without a wall clock?',
+    reader: 'a programmer who has never heard of Lamport.',
+  },
+  required: true,
+  requirement: {
+    number: 1,
+    demand: 'two-passes-one-from-memory',
+    title: 'Logical clocks twice, once from memory',
+    sentence: 'Logical clocks passed in two attempts, at least one of them from memory.',
+    column: { id: 'clocks', title: 'Clocks' },
+    plainWords: {
+      title: 'Ordering events without a shared clock',
+      task: 'Write Lamport and vector clocks, which tell a system of several computers which events could have caused which. Do it twice within a time limit, once from memory: no instructions, no earlier work and no pasting.',
+    },
+  },
+  formerStarters: ['41f0ec2d6d703584', '405ab0ea0c0958e3', 'cc875acf7ad90805', 'd47546428ee9405f', '805bbb71c309b601'],
 };

@@ -1,5 +1,6 @@
 /** The one thing to do next, and the only filled button of the page. */
 import Link from 'next/link';
+import { standard } from '../../../../content/standing/standard.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import type { Violation } from '../../../../contract/verdict.ts';
 import { exchange } from '../../../_ui/space-time/exchange.ts';
@@ -17,7 +18,7 @@ export function NextPanel({ next, violation }: { next: NextStep; violation: Viol
     >
       <div className="flex-none max-wide:order-2 max-wide:self-center">
         {next.kind === 'complete' ? (
-          <Seal />
+          <Seal requirements={standard} />
         ) : violation ? (
           <SpaceTimeThumbnail title="Space-time diagram of the counterexample" {...violation.counterexample} />
         ) : (

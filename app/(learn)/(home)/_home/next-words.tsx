@@ -1,6 +1,8 @@
 /** What the panel says and offers for each next step. */
 import type { ReactNode } from 'react';
+import { firstKata } from '../../../../content/catalogue.ts';
 import type { SubmissionRecord } from '../../../../content/standing/standing-record.ts';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { ButtonLook } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
@@ -79,7 +81,7 @@ function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, vi
     title: titleOf({ step, first }),
     text:
       (mend && mendText(mend, violation)) ??
-      (first && kata ? `${kata.summary}${step.kata === firstKata ? ' This is the first kata.' : ''}` : step.text),
+      (first && kata ? `${kata.summary}${step.kata === firstKata.slug ? ' This is the first kata.' : ''}` : step.text),
     acts: [
       ...begin,
       ...(code ? [practise(kata.slug)] : []),
@@ -96,9 +98,6 @@ function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, vi
   };
 }
 
-/** Where a learner begins, unless a cohort has another one due before. */
-const firstKata = 'logical-clocks';
-
 const practise = (slug: string): Act => ({
   href: `/katas/${slug}?start=practice`,
   word: 'Practise untimed',
@@ -106,7 +105,7 @@ const practise = (slug: string): Act => ({
 });
 
 function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 'first'>): string {
-  if (first && step.kata === firstKata) return 'Start with logical clocks';
+  if (first && step.kata === firstKata.slug) return firstKata.invitation ?? `Start with ${firstKata.title}`;
   return step.kata === null ? step.title : `Next: ${step.title}`;
 }
 
@@ -119,7 +118,7 @@ function mendText({ outcome }: SubmissionRecord, violation: Violation | null): R
         <span className="invariant" translate="no">
           {violation.invariant}
         </span>
-        . The shortest counterexample found has {events} {events === 1 ? 'event' : 'events'}.
+        . The shortest counterexample found has {counted(events, 'event')}.
       </>
     );
   }

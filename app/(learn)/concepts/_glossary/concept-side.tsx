@@ -1,7 +1,7 @@
 /** Where a concept is drilled and shown, where it was first written down, and how well one spots it. */
 import Link from 'next/link';
-import { findKata } from '../../../../content/catalogue.ts';
 import type { Concept } from '../../../../content/concepts/concept.ts';
+import { katasDrilling } from '../../../../content/concepts/concepts.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import type { ConceptAccuracy } from '../../../../content/concepts/accuracy.ts';
 import { incidentName } from '../../../_ui/prose/incident-name.ts';
@@ -15,7 +15,7 @@ interface ConceptSideProps {
 }
 
 export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
-  const { katas, incidents, source } = concept;
+  const { id, incidents, source } = concept;
   return (
     <aside aria-label="About this concept" className="grid content-start gap-6">
       <section aria-labelledby="katas">
@@ -23,9 +23,9 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
           Related katas
         </h2>
         <ul className="lines">
-          {katas.map((slug) => (
+          {katasDrilling(id).map(({ slug, title }) => (
             <li key={slug}>
-              <Link href={`/katas/${slug}`}>{findKata(slug)?.title ?? slug}</Link>
+              <Link href={`/katas/${slug}`}>{title}</Link>
             </li>
           ))}
         </ul>

@@ -1,4 +1,5 @@
 /** What can be done with one's record of completion: the place for it beside the ring. */
+import { countInWords } from '../../../../content/standing/count-in-words.ts';
 import type { Standing } from '../../../../content/standing/standing.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOwnRecord } from '../../../_server/record/queries.ts';
@@ -19,7 +20,8 @@ export async function RecordActions({ standing }: { standing: Standing }) {
         <MakeRecord />
       ) : (
         <p className="mt-2 text-13 text-ink-2">
-          Once you meet all five requirements, you can create a page of evidence to print or share.
+          Once you meet all {countInWords(standing.requirements)} requirements, you can create a page of evidence to
+          print or share.
         </p>
       )}
     </section>

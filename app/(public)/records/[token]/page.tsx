@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { notFound } from 'next/navigation';
 import { cache } from 'react';
+import { countInWords } from '../../../../content/standing/count-in-words.ts';
 import { addressOf } from '../../../_server/limit/address.ts';
 import { inWords } from '../../../_server/limit/in-words.ts';
 import { linkToken } from '../../../_server/link-token.ts';
@@ -19,6 +20,9 @@ const selectOnce = cache(async (token: string) =>
   selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for'))),
 );
 
+const describe = (count: string): string =>
+  `${count[0]!.toUpperCase()}${count.slice(1)} completed exercises in distributed systems, with the evidence for each.`;
+
 /** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
   const shared = await selectOnce((await params).token);
@@ -26,7 +30,7 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
     title: 'Record of completion',
     ...(shared.kind === 'valid' && {
       title: `Record of completion: ${visibleText(shared.record.name)}`,
-      description: 'Five completed exercises in distributed systems, with the evidence for each.',
+      description: describe(countInWords(shared.record.requirements)),
     }),
     robots: { index: false, follow: false, nocache: true },
     referrer: 'no-referrer',

@@ -10,7 +10,7 @@ const accepted = (by: string | null) => ({
 const said = (...readers: (string | null)[]) => whoAssessed(readers.map(accepted)).replaceAll(/[\u2068\u2069]/g, '');
 
 test('every requirement is explained without the site’s own words', () => {
-  for (const { number } of standard) expect(whatWasAsked[number]!.task).not.toMatch(/kata|schedule|suite|invariant/i);
+  for (const { number } of standard) expect(whatWasAsked(number)!.task).not.toMatch(/kata|schedule|suite|invariant/i);
 });
 
 test('the record names whoever reviewed the written work, and says so if nobody did', () => {

@@ -1,30 +1,12 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
+import type { Requirement } from '../../../../../content/standing/requirement.ts';
+import { standard } from '../../../../../content/standing/standard.ts';
 import type { RecordEntry } from '../../../../_server/record/queries.ts';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 
-/** By requirement number. They state no time limit, because a learner may have had extra time: each entry gives the time used. */
-export const whatWasAsked: Readonly<Record<number, { title: string; task: string }>> = {
-  1: {
-    title: 'Ordering events without a shared clock',
-    task: 'Write Lamport and vector clocks, which tell a system of several computers which events could have caused which. Do it twice within a time limit, once from memory: no instructions, no earlier work and no pasting.',
-  },
-  2: {
-    title: 'Electing one leader despite failures',
-    task: 'Write the leader election of the Raft protocol within a time limit. Servers crash and the network loses, delays and repeats messages, yet two leaders must never win the same election.',
-  },
-  3: {
-    title: 'Never charging a customer twice',
-    task: 'Within a time limit, write a payment handler that charges at most once despite retries and crashes. Predict how it behaves under four failures, and argue in writing why it is safe.',
-  },
-  4: {
-    title: 'Analysing real outages',
-    task: 'Read the published reports of two real outages, and explain within a time limit what made each one possible.',
-  },
-  5: {
-    title: 'Explaining it simply',
-    task: 'Explain each of these techniques in one sentence, to a reader who does not know it.',
-  },
-};
+/** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */
+export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>
+  standard.find((requirement) => requirement.number === number)?.plainWords;
 
 /** Who accepted the written work, by name. Self-assessment is never passed off as a review. */
 export function whoAssessed(entries: readonly RecordEntry[]): string {

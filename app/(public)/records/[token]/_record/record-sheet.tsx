@@ -1,5 +1,6 @@
 /** A record of completion as a document: a page of paper, black on white when printed. */
 import { CircleCheck, Info } from 'lucide-react';
+import { countInWords } from '../../../../../content/standing/count-in-words.ts';
 import type { CheckedRecord } from '../../../../_server/record/queries.ts';
 import { smallIcon } from '../../../../_ui/icon.ts';
 import { Brand } from '../../../../_ui/shell/brand.tsx';
@@ -31,11 +32,11 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
               <bdi>{visibleText(name)}</bdi>
             </h1>
           </div>
-          <Seal />
+          <Seal requirements={requirements} />
         </div>
         <p className="record-summary">
-          has completed five exercises in distributed systems: software that must stay correct when computers and
-          networks fail.
+          has completed {countInWords(requirements)} exercises in distributed systems: software that must stay correct
+          when computers and networks fail.
         </p>
         <p className="mt-2 text-ink-2">
           Each piece of code passed an automatic test of a thousand or more simulated runs. {whoAssessed(entries)} The
@@ -56,9 +57,9 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
                 <span className="number" aria-hidden="true">
                   {number}
                 </span>
-                {whatWasAsked[number]?.title ?? sentence}
+                {whatWasAsked(number)?.title ?? sentence}
               </h2>
-              <p className="task">{whatWasAsked[number]?.task}</p>
+              <p className="task">{whatWasAsked(number)?.task}</p>
               <ul>
                 {evidence.map(({ entry, check }) => (
                   <EntryLine

@@ -1,7 +1,7 @@
-import type { Rubric } from '../../prose/rubric.ts';
+import type { Rubric, Rubrics } from '../../prose/rubric.ts';
 
 /** Lamport 1978, section 2 (the clock condition, IR1 and IR2). */
-export const explanationKey: Rubric = {
+const explanation: Rubric = {
   lines: [
     {
       id: 'advance',
@@ -27,3 +27,5 @@ export const explanationKey: Rubric = {
     'The receiver takes the sender’s number.',
   ],
 };
+
+export const rubrics: Rubrics = { explanation };

@@ -1,6 +1,8 @@
-import type { Rubric } from '../../prose/rubric.ts';
+import type { Rubric, RubricLine, Rubrics } from '../../prose/rubric.ts';
+import type { Key } from './key.ts';
+import { keyOf } from './keys/keys.ts';
 
-export const explanationKey: Rubric = {
+const explanation: Rubric = {
   lines: [
     {
       id: 'assumption',
@@ -22,3 +24,17 @@ export const explanationKey: Rubric = {
     'Find what the design assumed about failures, time or the network, find the moment in the report that disproved it, and give the gap between the two its textbook name.',
   traps: ['The root cause is a person’s mistake.', 'Find the first thing that broke.', 'Retell the timeline.'],
 };
+
+/** One line per question, because a reviewer marks an analysis answer by answer. */
+const lineOf = ({ answer, lookFor, acceptable = [] }: Key['questions'][number], index: number): RubricLine => ({
+  id: `q${index + 1}`,
+  text: answer,
+  lookFor: [...lookFor, ...acceptable.map((other) => `Also acceptable: ${other}`)],
+});
+
+function analysis(incident: string): Rubric | undefined {
+  const key = keyOf(incident);
+  return key && { lines: key.questions.map(lineOf), model: '', traps: key.traps };
+}
+
+export const rubrics: Rubrics = { explanation, analysis };

@@ -1,7 +1,7 @@
-import type { Rubric } from '../../prose/rubric.ts';
+import type { Rubric, Rubrics } from '../../prose/rubric.ts';
 
 /** Ongaro and Ousterhout 2014, figure 2 and section 5.2 (election safety). */
-export const explanationKey: Rubric = {
+const explanation: Rubric = {
   lines: [
     {
       id: 'one-vote',
@@ -30,3 +30,5 @@ export const explanationKey: Rubric = {
     'A partition cannot have two leaders: it can, in different terms.',
   ],
 };
+
+export const rubrics: Rubrics = { explanation };

@@ -1,0 +1,88 @@
+/** Measures a learner's records against each kind of demand that a requirement can make. Pure. */
+import type { Kata } from '../kata.ts';
+import { argumentLeastWords } from '../prose/argument.ts';
+import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf } from './evidence.ts';
+import type { Requirement } from './requirement.ts';
+import type { StandingRecord } from './standing-record.ts';
+import { awaited, type Evidence, type RequirementStanding } from './standing.ts';
+
+interface Progress extends Pick<RequirementStanding, 'have' | 'need' | 'evidence'> {
+  /** Tells the learner what is left. Call it only if `have` is less than `need`. */
+  missing: () => string;
+}
+
+type Records = readonly StandingRecord[];
+
+/** `katas` supplies the titles that `missing` names. */
+export function progressTowards(requirement: Requirement, records: Records, katas: readonly Kata[]): Progress {
+  const kata = requirement.katas[0]!;
+  switch (requirement.demand) {
+    case 'pass':
+      return onePass(records, kata);
+    case 'two-passes-one-from-memory':
+      return twoPasses(records, kata);
+    case 'pass-with-argument':
+      return passWithArgument(records, kata);
+    case 'two-analyses':
+      return twoAnalyses(records, kata);
+    case 'explanations':
+      return explanations(records, requirement.katas, katas);
+  }
+}
+
+const counted = <T extends Evidence>(evidence: readonly T[]): T[] =>
+  evidence.filter(({ counting }) => counting.kind === 'counts');
+
+function onePass(records: Records, kata: string): Progress {
+  const evidence = attemptsOf(records, kata);
+  const missing = () => 'Pass it once within the time limit.';
+  return { have: Math.min(counted(evidence).length, 1), need: 1, evidence, missing };
+}
+
+function twoPasses(records: Records, kata: string): Progress {
+  const evidence = attemptsOf(records, kata);
+  const passes = counted(evidence);
+  const remembered = passes.some(({ attempt }) => attempt.mode === 'from-memory');
+  const missing = () => {
+    if (passes.length === 0) return 'Pass it in two timed attempts, one of them from memory.';
+    return remembered ? 'Pass it in one more attempt, timed or from memory.' : 'Pass it once more, from memory.';
+  };
+  return { have: Math.min(passes.length, remembered ? 2 : 1), need: 2, evidence, missing };
+}
+
+/** The pass and the argument count as two parts, and must come from the same attempt. */
+function passWithArgument(records: Records, kata: string): Progress {
+  const evidence = attemptsWithArgument(records, kata);
+  const passed = counted(attemptsOf(records, kata));
+  const parts = counted(evidence).length > 0 ? 2 : passed.length > 0 ? 1 : 0;
+  const missing = () => {
+    if (parts === 0) return 'Pass it within the time limit and submit your argument in the same attempt.';
+    return passed.some(({ attempt }) => attempt.end === null)
+      ? 'Submit your argument before time runs out.'
+      : `Pass it again and submit an argument of at least ${argumentLeastWords} words in the same attempt.`;
+  };
+  return { have: parts, need: 2, evidence, missing };
+}
+
+function twoAnalyses(records: Records, kata: string): Progress {
+  const evidence = analysesOf(records, kata);
+  const accepted = counted(evidence).length;
+  const missing = () => {
+    const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
+    if (accepted + waiting === 0) return 'Analyse two different incidents, each in a timed attempt.';
+    if (accepted + waiting === 1) return 'Analyse a different incident in a timed attempt.';
+    return `${waiting === 1 ? 'One analysis is' : 'Both analyses are'} awaiting ${awaited(evidence)}.`;
+  };
+  return { have: Math.min(accepted, 2), need: 2, evidence, missing };
+}
+
+function explanations(records: Records, slugs: readonly string[], katas: readonly Kata[]): Progress {
+  const evidence = explanationsOf(records, slugs);
+  const missing = () => {
+    const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
+    if (left.length === 0) return `Your written work is awaiting ${awaited(evidence)}.`;
+    const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
+    return `Explain ${new Intl.ListFormat('en-GB').format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
+  };
+  return { have: counted(evidence).length, need: slugs.length, evidence, missing };
+}

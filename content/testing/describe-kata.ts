@@ -1,0 +1,21 @@
+/** Prints as JSON what the product says about one kata. The recipe test runs this in its copy of the repository. */
+import { rubricOf } from '../../records/writing/rubric-of.ts';
+import { conceptIds } from '../concepts/concept-ids.ts';
+import { katasDrilling } from '../concepts/concepts.ts';
+import { findExplanationTask } from '../prose/explanations.ts';
+import { standingOf } from '../standing/standard.ts';
+import { attempt, submission } from './standing-records.ts';
+
+const kata = process.argv[2]!;
+const afterOnePass = standingOf([submission(attempt(kata, 'timed'))]);
+
+const description = {
+  explanation: findExplanationTask(kata),
+  rubric: rubricOf({ kind: 'explanation', kata, incident: null }),
+  concepts: conceptIds.filter((id) => katasDrilling(id).some(({ slug }) => slug === kata)),
+  requirements: afterOnePass.requirements
+    .filter(({ requirement }) => requirement.katas.includes(kata))
+    .map(({ requirement, state }) => ({ number: requirement.number, title: requirement.title, state })),
+  nextStep: afterOnePass.next.href,
+};
+console.log(JSON.stringify(description));
