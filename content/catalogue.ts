@@ -1,4 +1,4 @@
-/** Every kata, in the order in which they are learnt. A list rather than a directory scan: adding a kata is a decision. */
+/** Every kata, in learning order. This is a list rather than a directory scan, because adding a kata is a decision. */
 import type { Kata } from './kata.ts';
 import { kata as idempotentPayments } from './katas/idempotent-payments/kata.ts';
 import { kata as logicalClocks } from './katas/logical-clocks/kata.ts';

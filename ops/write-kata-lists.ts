@@ -1,6 +1,6 @@
 /**
- * Lists what the katas bring beside their record, in content/generated, so that a new kata is named only in the catalogue. The catalogue
- * cannot import these itself: every page would then carry all the words, and a browser would get the keys.
+ * Writes lists of the katas' words and rubrics to content/generated, so that only the catalogue has to name a new kata.
+ * The catalogue can't import these itself: every page would then carry all the words, and browsers would get the keys.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';

@@ -1,4 +1,7 @@
-/** Copies what the rules of every open kata say into content/generated/rules.json, where the site finds it (content/kata-files/read-rules.ts). */
+/**
+ * Copies every open kata's rule descriptions into content/generated/rules.json, which the site reads with
+ * content/kata-files/read-rules.ts.
+ */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -26,7 +29,9 @@ await runCommand(async () => {
   writeKataLists();
 });
 
-/** In the suite's order, then its static checks', then the bonuses. Throws for a rule that is checked and described nowhere. */
+/**
+ * Lists the suite's rules in order, then its static checks, then the bonuses. Throws if a listed rule isn't exported.
+ */
 async function rulesOf(kata: string): Promise<RuleWords[]> {
   const files = readdirSync(suiteFile(kata), { recursive: true, encoding: 'utf8' });
   const modules = files.filter((file) => /\.ts$/.test(file) && !/\.test\.ts$|^testing\b/.test(file));

@@ -7,7 +7,7 @@ it('a submission is called pasted from the threshold on, and then says how much 
   expect(isPasted(pastedFromPercent)).toBe(true);
 });
 
-it('nothing is said of what was handed in before this was kept', () => {
+it('says nothing about submissions made before this was recorded', () => {
   expect(arrivalWords(null)).toBeNull();
   expect(isPasted(null)).toBe(false);
 });

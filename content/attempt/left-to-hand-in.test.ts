@@ -29,7 +29,7 @@ describe('of code', () => {
     ['it was handed in already', { submission: { ...submission, source: 'draft' } }],
     ['something newer was handed in', { submission: { ...submission, createdAt: at(11) } }],
     ['the kata is prose', { draft: { ...draft, language: null } }],
-  ])('nothing is handed in where %s', (_why, over) => {
+  ])('nothing is submitted if %s', (_why, over) => {
     expect(leftToHandIn(code, work(over)).code).toBeNull();
   });
 
@@ -55,11 +55,11 @@ describe('of prose', () => {
     ['was never begun', { draft: { ...draft, prose: {} } }],
     ['was handed in already', { writing: { prose, createdAt: at(5) } }],
     ['was handed in since', { writing: { prose: { argument: 'Newer' }, createdAt: at(11) } }],
-  ])('nothing is handed in where it %s', (_why, over) => {
+  ])('nothing is submitted if it %s', (_why, over) => {
     expect(leftToHandIn(argument, { ...written, ...over }).prose).toBeNull();
   });
 
-  it('an analysis is handed in as soon as a word is written, not where an incident was chosen', () => {
+  it('an analysis is submitted once it has a word, but not if it only has an incident', () => {
     const blank = { incident: 'some-outage', answers: ['', '', '', '', '', ''], quotation: '', concepts: [] };
     const draftOf = (more: object) => work({ draft: { ...draft, language: null, prose: { ...blank, ...more } } });
     expect(leftToHandIn(analysis, draftOf({})).prose).toBeNull();
@@ -70,7 +70,7 @@ describe('of prose', () => {
     });
   });
 
-  it('is the same whatever the order of its fields', () => {
+  it('does not depend on the order of its fields', () => {
     const one = { incident: 'i', quotation: 'q', concepts: ['quorums'] };
     const other = { concepts: ['quorums'], quotation: 'q', incident: 'i' };
     const writing = { prose: other, createdAt: at(5) };

@@ -1,16 +1,19 @@
-/** What the end of an attempt takes along of work that was saved and not yet handed in. Pure: the site asks when a learner ends it, a worker when time does. */
+/**
+ * Decides which saved but unsubmitted work to submit when an attempt ends. Pure: the site calls it when a learner ends
+ * the attempt, and a worker when time runs out.
+ */
 import type { Prose } from '../../contract/draft.ts';
 import { type Language } from '../../contract/languages.ts';
 import type { Kata } from '../kata.ts';
 
 export interface SavedWork {
-  /** The last one that was in time; null where nothing was saved. */
+  /** The last draft saved in time. Null if there is none. */
   draft: { language: Language | null; source: string; prose: Prose | null; savedAt: Date } | null;
-  /** The attempt's last one. */
+  /** The attempt's last submission. */
   submission: { language: Language; source: string; createdAt: Date } | null;
-  /** The attempt's last one. */
+  /** The attempt's last writing. */
   writing: { prose: unknown; createdAt: Date } | null;
-  /** What the editor began with. */
+  /** The editor's initial text. */
   untouched: Partial<Record<Language, string>>;
 }
 
@@ -19,7 +22,7 @@ export interface LeftToHandIn {
   prose: { kind: 'argument' | 'analysis'; prose: Prose } | null;
 }
 
-/** Nothing is handed in twice, nor a starter that nobody touched, nor a draft that a later submission has overtaken. */
+/** Skips work that was already submitted, an untouched starter, and a draft that a later submission has superseded. */
 export function leftToHandIn(kata: Pick<Kata, 'prose'>, work: SavedWork): LeftToHandIn {
   return { code: codeLeft(work), prose: proseLeft(kata, work) };
 }
@@ -44,13 +47,13 @@ function proseLeft({ prose: kind }: Pick<Kata, 'prose'>, { draft, writing }: Sav
   return { kind, prose: fields };
 }
 
-/** Which incident it is about is a choice, not text. */
+/** Choosing an incident doesn't count as writing. */
 const holdsText = ({ incident: _incident, ...fields }: Prose): boolean =>
   Object.values(fields)
     .flat()
     .some((text) => text !== null && text.trim() !== '');
 
-/** Of JSON values, whatever the order of their keys. */
+/** Compares JSON values, ignoring the order of keys. */
 const sameValue = (left: unknown, right: unknown): boolean => canonical(left) === canonical(right);
 
 const canonical = (value: unknown): string =>

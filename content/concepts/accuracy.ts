@@ -1,12 +1,15 @@
-/** How well somebody spots a concept, as pages show it. What it is counted from is the drill's, which is the server's alone. */
+/**
+ * A learner's accuracy at spotting a concept, as pages show it. The drill computes it from data that stays on the
+ * server.
+ */
 import type { ConceptId } from './concept-ids.ts';
 
 export interface ConceptAccuracy {
   concept: ConceptId;
   /** Answers to vignettes that show it. */
   asked: number;
-  /** Of these, how many named it. */
+  /** How many of those answers named it. */
   right: number;
-  /** How many of the latest ten named it; of all, while there are fewer than ten. */
+  /** How many of the latest ten answers named it, or of all answers if there are fewer. */
   lastTenRight: number;
 }

@@ -1,4 +1,4 @@
-/** The fifteen concepts' ids, in the order of the glossary: what is said of a story before what is done about it. */
+/** The fifteen concepts' ids in glossary order: those that describe a story come before those that remedy it. */
 import { z } from 'zod';
 
 export const conceptIds = [
@@ -21,7 +21,7 @@ export const conceptIds = [
 
 export type ConceptId = (typeof conceptIds)[number];
 
-/** For what arrives from outside: a form, a record, a citation. */
+/** Parses outside input: a form, a record or a citation. */
 export const conceptId = z.enum(conceptIds);
 
 export const isConceptId = (id: string): id is ConceptId => conceptIds.some((known) => known === id);

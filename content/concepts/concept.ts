@@ -1,4 +1,4 @@
-/** One entry of the glossary: public, whoever asks. */
+/** One glossary entry. It is public. */
 import type { ConceptId } from './concept-ids.ts';
 
 export interface Concept {
@@ -9,13 +9,13 @@ export interface Concept {
   /** Completes "It applies when …": what a story must contain to show this concept. */
   atWorkWhere: string;
   /**
-   * A story of it going wrong, 60 to 120 words. Invented: a real incident told under the name of its concept would answer the questions that
-   * the postmortem kata asks about it.
+   * A story of it going wrong, in 60 to 120 words. It is invented, because telling a real incident under its concept's
+   * name would answer the postmortem kata's questions.
    */
   goesWrong: string;
-  /** Slugs of up to four incidents of the postmortem kata worth reading with this concept in mind: a choice, not a key. */
+  /** Slugs of up to four postmortem incidents worth reading with this concept in mind. It is a selection, not a key. */
   incidents: readonly string[];
-  /** Where it was first written down. */
+  /** The original source. */
   source: { what: string; where: string };
   confusedWith: readonly { id: ConceptId; difference: string }[];
 }

@@ -15,7 +15,7 @@ test('the glossary has the fifteen concepts, in the order of their ids', () => {
   for (const id of conceptIds) expect(conceptOf(id).id).toBe(id);
 });
 
-test('what is no concept is refused where data enters', () => {
+test('an unknown concept id is rejected at the boundary', () => {
   expect(conceptId.safeParse('quorums').success).toBe(true);
   for (const other of ['Quorums', 'quorum', '', '__proto__', 'constructor', 7]) {
     expect(conceptId.safeParse(other).success).toBe(false);
@@ -35,17 +35,17 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
     expect(words(goesWrong)).toBeLessThanOrEqual(120);
   });
 
-  test('has a tell that fits into the middle of a sentence', () => {
+  test('has a telltale sign that fits into the middle of a sentence', () => {
     expect(atWorkWhere).toMatch(/^[a-z].*[a-z]$/);
     expect(words(atWorkWhere)).toBeLessThanOrEqual(30);
   });
 
-  test('names where it was first written down, with a year', () => {
+  test('names its original source, with a year', () => {
     expect(source.what.length).toBeGreaterThan(20);
     expect(source.where).toMatch(/\b(19|20)\d\d\b/);
   });
 
-  test('is told from other concepts only', () => {
+  test('is contrasted only with other concepts', () => {
     const others = confusedWith.map((one) => one.id);
     expect(others.length).toBeGreaterThanOrEqual(2);
     expect(others).not.toContain(id);
@@ -63,7 +63,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
     for (const slug of shown.incidents) expect(keyOf(slug)?.concepts, slug).toContain(id);
   });
 
-  test('tells no incident of the catalogue in its own words', () => {
+  test('retells no incident from the catalogue', () => {
     const publishers =
       /\b(AWS|Amazon|Cloudflare|Facebook|GitHub|GitLab|Google|Kinesis|Mozilla|Firefox|PagerDuty|Roblox|Stripe)\b/;
     expect(goesWrong).not.toMatch(publishers);

@@ -1,4 +1,4 @@
-/** The glossary, in its order: an explicit list, as the catalogue of katas is. */
+/** The glossary, in order. Like the catalogue of katas, it is an explicit list. */
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata.ts';
 import { blastRadius } from './blast-radius.ts';
@@ -39,7 +39,7 @@ export const concepts: readonly Concept[] = [
 
 const byId = new Map(concepts.map((concept) => [concept.id, concept]));
 
-/** The concept of that id, of which there is always one: the tests hold the list to the ids. */
+/** Every id has a concept: the tests check the list against the ids. */
 export function conceptOf(id: ConceptId): Concept {
   const concept = byId.get(id);
   if (!concept) throw new RangeError(`there is no concept ${id}`);

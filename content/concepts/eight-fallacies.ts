@@ -3,7 +3,7 @@ export interface Fallacy {
   id: 'F1' | 'F2' | 'F3' | 'F4' | 'F5' | 'F6' | 'F7' | 'F8';
   /** The false assumption itself. */
   name: string;
-  /** What is true instead, in one sentence. */
+  /** The truth, in one sentence. */
   truth: string;
 }
 

@@ -1,4 +1,4 @@
-/** How often a group misses a concept, as pages show it. What it is counted from is the drill's, which is the server's alone. */
+/** How often a group misses a concept, as pages show it. The drill computes it from data that stays on the server. */
 import type { ConceptId } from './concept-ids.ts';
 
 export interface MissedConcept {
@@ -6,8 +6,8 @@ export interface MissedConcept {
   /** Answers to vignettes that show it, and how many of them did not name it. */
   answers: number;
   missed: number;
-  /** Who missed it once at least. */
+  /** How many learners missed it at least once. */
   learners: number;
-  /** What was picked most often instead; null where nothing was. */
+  /** The concept picked most often instead. Null if none was. */
   takenFor: { concept: ConceptId; answers: number } | null;
 }

@@ -1,4 +1,4 @@
-/** What holds for the catalogue as a whole; each kata's own contract is tried beside it, in its folder. */
+/** Tests the catalogue as a whole. Each kata's folder tests its own content contract. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -15,7 +15,7 @@ test('every open kata has its content contract tried', () => {
     expect(existsSync(join(import.meta.dirname, '../katas', slug, 'content.test.ts')), slug).toBe(true);
 });
 
-test('a kata that is not in the catalogue has no texts, whatever its name looks like', async () => {
+test('a slug outside the catalogue has no texts, even if it looks like a path', async () => {
   for (const slug of ['nothing', '../../..', 'logical-clocks/suite', ''])
     await expect(readKataTexts(slug)).rejects.toThrow('there is no kata');
 });

@@ -1,22 +1,22 @@
-/** The texts of a kata, read from its folder. Server only; never a suite, a solution or a mutant. */
+/** Reads a kata's texts from its folder, but never a suite, solution or mutant. Server only. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Language, fileNameIn } from '../../contract/languages.ts';
 import { findKata } from '../catalogue.ts';
 
 export interface KataTexts {
-  /** Markdown; empty where the kata is not written yet. */
+  /** Markdown. Empty if the kata isn't written yet. */
   prompt: string;
-  /** Markdown, each beginning with its `## ` heading, from the first nudge to the last. */
+  /** Markdown, vaguest first. Each starts with its `## ` heading. */
   hints: string[];
-  /** The contract, TypeScript declarations; empty where what is handed in is prose. */
+  /** The contract, as TypeScript declarations. Empty for a prose kata. */
   api: string;
   starters: Partial<Record<Language, string>>;
-  /** What an attempt from memory starts from: the exported signatures and nothing else. */
+  /** The initial text of an attempt from memory: only the exported signatures. */
   signatures: Partial<Record<Language, string>>;
 }
 
-/** Throws for a slug that the catalogue does not have, so that no other path can be asked for. A file that is missing reads as empty. */
+/** Throws for a slug outside the catalogue, so a caller can't reach any other path. A missing file reads as empty. */
 export async function readKataTexts(slug: string): Promise<KataTexts> {
   const kata = findKata(slug);
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
@@ -47,7 +47,9 @@ export const hintsOf = (markdown: string): string[] =>
 
 const known = new Map<string, string>();
 
-/** Most pages and many saves need these files. A built site reads each once; in development an author sees every edit. */
+/**
+ * Most pages and many saves need these files. A built site reads each once; in development an author sees every edit.
+ */
 async function textOf(path: string): Promise<string> {
   const text = known.get(path) ?? (await readOrEmpty(path));
   if (process.env.NODE_ENV === 'production') known.set(path, text);

@@ -17,6 +17,5 @@ test('a rule is found by its kata and its name, and nothing by another', async (
     ['logical-clocks', 'single-leader-per-term'],
     ['constructor', 'name'],
   ])
-    // prettier-ignore
     expect(await findRule(kata!, rule!)).toBeUndefined();
 });

@@ -1,5 +1,6 @@
 /**
- * What the rules of a kata say, for those who teach it. Server only. The site imports no suite; ops/write-rules.ts copies out these words.
+ * Reads the descriptions of each kata's rules, for instructors. Server only. The site imports no suite, so
+ * ops/write-rules.ts copies them out.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,11 +9,11 @@ import { z } from 'zod';
 const ruleWords = z.object({
   /** As verdicts name it: `merge-takes-maximum`. */
   id: z.string(),
-  /** The rule in a few words; here and below, code stands in backticks. */
+  /** The rule in a few words. Here and below, backticks mark code. */
   title: z.string(),
-  /** Why it is one. */
+  /** Why the rule matters. */
   explanation: z.string(),
-  /** The paper and section that says so, or the sentence of the contract. */
+  /** The paper and section, or the contract's sentence, that states the rule. */
   source: z.string(),
   /** Reported, but never fails a submission. */
   bonus: z.boolean(),
@@ -27,6 +28,6 @@ export async function readRules(): Promise<z.infer<typeof rulesSchema>> {
   return rulesSchema.parse(JSON.parse(text));
 }
 
-/** Undefined where the kata has no such rule. */
+/** Undefined if the kata has no such rule. */
 export const findRule = async (kata: string, rule: string): Promise<RuleWords | undefined> =>
   new Map(Object.entries(await readRules())).get(kata)?.find(({ id }) => id === rule);

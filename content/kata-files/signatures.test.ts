@@ -1,4 +1,4 @@
-/** What an attempt from memory begins with: every kata's exported signatures, and nothing that would have to be remembered. */
+/** An attempt from memory starts with the kata's exported signatures, and nothing that the learner should remember. */
 import { expect, test } from 'vitest';
 import { judgedKatas as katas } from '../catalogue.ts';
 import { readKataTexts } from './read-kata.ts';
@@ -24,7 +24,10 @@ test.each(katas)('$slug: exports what the contract asks for, in every language',
 test.each(katas)('$slug: explains nothing', async ({ slug, languages }) => {
   const { signatures } = await readKataTexts(slug);
   for (const language of languages) {
-    const comments = [...signatures[language]!.matchAll(/\/\*\*?([\s\S]*?)\*\/|\/\/(.*)/g)].map(([, block, line]) => block ?? line!); // prettier-ignore
-    for (const comment of comments) expect(comment.replaceAll(/^[\s*]+/gm, '')).toMatch(/^(@(import|param|returns|type) .*\n?)+$/); // prettier-ignore
+    const comments = [...signatures[language]!.matchAll(/\/\*\*?([\s\S]*?)\*\/|\/\/(.*)/g)].map(
+      ([, block, line]) => block ?? line!,
+    );
+    for (const comment of comments)
+      expect(comment.replaceAll(/^[\s*]+/gm, '')).toMatch(/^(@(import|param|returns|type) .*\n?)+$/);
   }
 });

@@ -1,4 +1,4 @@
-/** Tells the judge where each kata's hidden suite lies. The judge knows no catalogue of its own. */
+/** Tells the judge where to find each kata's hidden suite. The judge has no catalogue of its own. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JudgedKata } from '../../contract/judged-kata.ts';

@@ -11,7 +11,7 @@ export type Argument = z.infer<typeof argumentSchema>;
 
 export const argumentLeastWords = 50;
 
-/** `message`: for the writer, how far it is. */
+/** `message` tells the writer how far along they are. */
 export type ArgumentCheck = { kind: 'ready' | 'too-short' | 'too-long'; words: number; message: string };
 
 export function checkArgument({ argument }: Argument): ArgumentCheck {

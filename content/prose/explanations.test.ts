@@ -49,7 +49,7 @@ it('counts an argument to fifty words', () => {
   });
 });
 
-it('counts the words of an argument that are seen, not what zero-width spaces make of them', () => {
+it('counts an argument’s visible words, ignoring zero-width spaces', () => {
   const split = [...'effectively'].join('\u200B');
   expect(checkArgument({ argument: `${split} `.repeat(5) })).toMatchObject({ kind: 'too-short', words: 5 });
   expect(checkArgument({ argument: '\u200B '.repeat(60) })).toMatchObject({ kind: 'too-short', words: 0 });

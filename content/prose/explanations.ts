@@ -16,12 +16,14 @@ export function findExplanationTask(slug: string): ExplanationTask | undefined {
 
 /** Long enough to say it, short enough to remember. */
 export const explanationWords = { least: 6, most: 60 };
-/** In UTF-16 units: what is refused before it is looked at. */
+/** In UTF-16 code units. Longer text is rejected without being examined. */
 export const explanationLimit = 2000;
 
 export type SentenceCheck = { kind: 'ready'; words: number } | { kind: 'refused'; message: string };
 
-/** Exactly one sentence; what may be one is taken for one, and the reviewer sees it. The messages are for the writer. */
+/**
+ * Requires exactly one sentence. Doubtful cases pass, because the reviewer sees them. The messages are for the writer.
+ */
 export function checkSentence(text: string): SentenceCheck {
   if (text.length > explanationLimit) return { kind: 'refused', message: 'This is too long for one sentence.' };
   const found = countSentences(text);

@@ -1,4 +1,4 @@
-/** Characters that nobody sees, which mail programs, chats and right-to-left text add to whatever is copied from them. */
+/** Invisible characters, which mail programs, chats and right-to-left text add to copied text. */
 
 /** Joiners belong to the spelling of Persian and the Indic scripts, and hold an emoji together. */
 export const joinerInUse =

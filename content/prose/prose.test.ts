@@ -26,11 +26,11 @@ it.each(sentenceCases)('counts as a reader does in %j', (text, count) => {
 it('counts words, not punctuation, and numbers as words', () => {
   expect(countWords('One node, one vote — 2 of 3; that’s all.')).toBe(9);
   expect(countWords('')).toBe(0);
-  // Underscores alone are word-like to Unicode, and no word to anybody.
+  // Unicode treats bare underscores as a word, but no reader would.
   expect(countWords('__ ___ snake_case')).toBe(1);
 });
 
-it('counts what is seen: characters that nobody sees neither make nor divide words', () => {
+it('ignores invisible characters, which neither make nor split words', () => {
   expect(countWords('a ma\u200Bjority of no\u00ADdes \u202E \uFEFF')).toBe(4);
 });
 
@@ -38,10 +38,10 @@ it.each([
   ['It was late, i.e. too late.', 7],
   ['node.js, at blog.example.com, says a:b', 9],
   ['From 18:03 on, 1,200 of 1.5 million', 8],
-])('counts the words of %j alike in every engine, of which some join at a full stop and some do not', (text, count) => {
+])('counts the words of %j alike in every engine, whether or not it joins words at a full stop', (text, count) => {
   expect(countWords(text)).toBe(count);
 });
 
-it('shows what is seen of a text that hides something', () => {
+it('returns only the visible part of a text', () => {
   expect(visible('a\u0000b\u202Ec\u00ADd \n\t e\uD800')).toBe('a\uFFFDbcd e\uFFFD');
 });

@@ -1,9 +1,12 @@
-/** Counting in what learners write. Pure, so that the page counts as the server does. */
+/** Counts words and sentences in learners' prose. Pure, so that the page and the server agree. */
 import { sentencesIn } from './sentence-ends.ts';
 
 const words = new Intl.Segmenter('en', { granularity: 'word' });
 
-/** White space as one space, and without what nobody sees: soft hyphens, zero-width and bidirectional controls. U+0000 as what an analysis keeps of it. */
+/**
+ * Collapses white space and removes invisible characters: soft hyphens, zero-width and bidirectional controls. U+0000
+ * becomes U+FFFD, as in a stored analysis.
+ */
 export const visible = (text: string): string =>
   text
     .toWellFormed()
@@ -13,14 +16,14 @@ export const visible = (text: string): string =>
     .trim();
 
 /**
- * Full stops and colons, but for those inside a number. Unicode joins words at them, so that “node.js” is one; Chromium’s tables do not,
- * and a page that counted by those would disagree with the server.
+ * Full stops and colons, except inside a number. Unicode joins words across them, so “node.js” is one word. Chromium’s
+ * tables don't, so a page that relied on them would disagree with the server.
  */
 const stops = /(?!(?<=\p{N}).\p{N})[.:\u2024\uFE13\uFE52\uFE55\uFF0E\uFF1A]/gu;
 
 /**
- * Words of what is seen, as Unicode segments them (UAX 29), split at full stops and colons; numbers included, punctuation and underscores
- * alone are none.
+ * Counts visible words as Unicode segments them (UAX 29), also splitting at full stops and colons. Numbers count, but
+ * bare punctuation and underscores don't.
  */
 export function countWords(text: string): number {
   let count = 0;
@@ -29,9 +32,12 @@ export function countWords(text: string): number {
   return count;
 }
 
-/** A line's bullet: in one line with the next it would look like a dash. */
+/** A bullet would look like a dash once its line is joined to the previous one. */
 const bullets = /^[ \t\u00A0]*[-–—*•] /gmu;
 
-/** Sentences, where in doubt one: sentence-ends.ts tells them apart. A line break alone ends none, and what holds no word is none. */
+/**
+ * Counts sentences as sentence-ends.ts splits them, which treats a doubtful case as one. A line break alone doesn't end
+ * a sentence, and text without a word isn't one.
+ */
 export const countSentences = (text: string): number =>
   sentencesIn(visible(text.replaceAll(bullets, ' '))).filter((sentence) => countWords(sentence) > 0).length;

@@ -14,12 +14,12 @@ it('is unfinished while a line is unmarked', () => {
   expect(assess(rubric(2), { l1: 'met', other: 'met' })).toEqual({ kind: 'unfinished', unmarked: ['l0'] });
 });
 
-it('accepts where nothing is missing and two of three lines are met', () => {
+it('accepts if no line is missing and two thirds are met', () => {
   expect(marked('met', 'met', 'partly')).toEqual({ kind: 'assessed', outcome: 'accepted' });
   expect(marked('met', 'met', 'met', 'met', 'partly', 'partly')).toEqual({ kind: 'assessed', outcome: 'accepted' });
 });
 
-it('returns where a line is missing, or fewer are met', () => {
+it('returns the text if a line is missing or too few are met', () => {
   expect(marked('met', 'met', 'missing')).toEqual({ kind: 'assessed', outcome: 'returned' });
   expect(marked('met', 'met', 'met', 'partly', 'partly', 'partly')).toEqual({ kind: 'assessed', outcome: 'returned' });
 });

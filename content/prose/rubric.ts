@@ -1,20 +1,22 @@
-/** What prose is judged by: lines to mark one by one. The lines are a key: nobody sees them before handing in. */
+/**
+ * A rubric is a list of lines that a reviewer marks one by one. It is a key, so writers see it only after submitting.
+ */
 import { z } from 'zod';
 
 export interface RubricLine {
-  /** Unique within the rubric, and kept in reviews for as long as there are any: never reused for something else. */
+  /** Unique within the rubric. Reviews store it permanently, so never reuse it. */
   id: string;
-  /** Markdown: what holds. */
+  /** Markdown: the statement that the text must make. */
   text: string;
-  /** What to look for in the text, to tell met from partly. */
+  /** Clues that distinguish “met” from “partly”. */
   lookFor: readonly string[];
 }
 
 export interface Rubric {
   lines: readonly RubricLine[];
-  /** Markdown: one way of saying it well; '' where the lines say it all. */
+  /** Markdown: a model answer, or '' if the lines say it all. */
   model: string;
-  /** What is often written and is wrong. */
+  /** Common wrong claims. */
   traps: readonly string[];
 }
 
@@ -30,15 +32,15 @@ export const markSchema = z.enum(['met', 'partly', 'missing']);
 export type Mark = z.infer<typeof markSchema>;
 
 export const marksSchema = z.record(z.string().max(100), markSchema);
-/** By the ids of lines. */
+/** By line id. */
 export type Marks = z.infer<typeof marksSchema>;
 
 export type Assessment =
   { kind: 'unfinished'; unmarked: string[] } | { kind: 'assessed'; outcome: 'accepted' | 'returned' };
 
 /**
- * What someone's marks of their own prose come to. Nobody stands beside them, so the rule is strict:
- * every line marked, none missing, and two of three met.
+ * Turns a writer's marks of their own prose into an outcome. No one supervises them, so the rule is strict: every line
+ * marked, none missing, and at least two thirds met.
  */
 export function assess({ lines }: Rubric, marks: Marks): Assessment {
   const given = lines.map(({ id }) => marks[id]);

@@ -1,21 +1,24 @@
 /**
- * Where sentences end in what learners write. A refusal stands in a learner's way while a reviewer sees what is let through, so that two
- * sentences are told from one only where no reader would doubt it. By patterns alone: Intl.Segmenter ends a sentence after “e.g.”, in the
- * middle of an address with a question mark, and at “!=”, and its tables differ between engines.
+ * Finds sentence ends in learners' prose. A wrong refusal blocks the learner, while a reviewer sees everything that
+ * passes, so it splits only if no reader would disagree. It uses patterns rather than Intl.Segmenter, which ends a
+ * sentence after “e.g.”, at a question mark inside a URL and at “!=”, and whose tables differ between engines.
  */
 
 const words = (list: string): ReadonlySet<string> => new Set(list.split(/\s+/));
 
-/** What they belong to follows them, so that no sentence ends here. */
+/** These abbreviations introduce something, so they never end a sentence. */
 const leading = words(`e.g eg i.e ie c.f cf vs viz approx ca incl esp resp dr prof mr mrs fig figs eq eqs vol
   aka ex ej z.b d.h vgl bzw ggf inkl insb p.ex`);
 
-/** They end a sentence as well as not: what follows tells. So do initials, and whatever has no vowel: “St.”, “Ltd.”, “pp.” */
+/**
+ * These may or may not end a sentence, depending on the next word. So may initials and words without a vowel: “St.”,
+ * “Ltd.”, “pp.”
+ */
 const either = words(
   'etc al inc co corp ed eds est dept univ proc conf symp trans comm req config def num ref usw min max no app chap sect alg',
 );
 
-/** With a capital they begin a sentence, as none of them is a name. */
+/** When capitalised, these begin a sentence, because none of them is a name. */
 const beginnings = words(`a an the this that these those there here it its he she they we you his her their our your my
   one no not nothing nobody none neither each every all any both either some most many few such other another more only even just also
   and or but nor so yet if when whenever while as since because after before until once unless although though
@@ -25,10 +28,10 @@ const beginnings = words(`a an the this that these those there here it its he sh
   node nodes process processes server servers client clients leader leaders follower followers candidate candidates replica replicas
   event events message messages request requests clock clocks counter counters term terms vote votes key keys`);
 
-/** An end, the marks that close around it, and the space without which “node.js” and “x != y” would have one; 。 needs none. */
+/** An end mark, any closing marks, and a space, which rules out “node.js” and “x != y”. The mark 。 needs no space. */
 const end = /(?<!\p{STerm})(?<mark>\p{STerm}+)(?<closing>["')\]*_]*)(?: +|(?<=[。．！？｡]["')\]*_]*))/gu;
 
-/** In one shape: what is code is a word, quotation marks are straight, and nothing stands between a word and its question mark. */
+/** Normalises the text: code becomes one word, quotation marks become straight, and a question mark joins its word. */
 const shaped = (text: string): string =>
   text
     .replaceAll(/`[^`]+`/g, 'code')
@@ -41,13 +44,16 @@ const shaped = (text: string): string =>
 
 const pair = /"[^"]+"|\([^()]+\)|\[[^[\]]+\]|(?<![\p{L}\p{N}])'(?! )(?:[^']|(?<=\p{L})'(?=\p{L}))+'(?![\p{L}\p{N}])/gu;
 
-/** What ends within quotation marks or brackets ends there, and not around them. Those around the whole text say nothing. */
+/**
+ * An end inside quotation marks or brackets doesn't end the surrounding sentence. Marks around the whole text are
+ * ignored.
+ */
 const outside = (text: string): string =>
   text
     .replace(/^"([^"]+)"$|^\(([^()]+)\)$/, '$1$2')
     .replaceAll(pair, (inside) => inside.replaceAll(/\p{STerm}(?![^\p{L}\p{N}]{0,9}$)/gu, ','));
 
-/** The text of each sentence, in one shape; `text` without line breaks. */
+/** Returns each sentence's normalised text. `text` must have no line breaks. */
 export function sentencesIn(text: string): string[] {
   const line = outside(shaped(text));
   const sentences: string[] = [];
@@ -62,16 +68,18 @@ export function sentencesIn(text: string): string[] {
   return [...sentences, line.slice(from)];
 }
 
-/** `before`: since the last end. `closed`: marks close behind the full stop, question mark or whatever `mark` is. */
+/**
+ * `before` is the text since the last end. `closed` means closing marks follow `mark`, the full stop or other end mark.
+ */
 function endsSentence(before: string, mark: string, closed: boolean, after: string): boolean {
   const next = /^(?<opening>[^\p{L}\p{N}]*)(?<word>\p{N}+|[\p{L}\p{M}]+)/u.exec(after)?.groups;
   if (next === undefined) return true;
   const { opening, word } = next as { opening: string; word: string };
   if (/^[,;:–—-]/u.test(opening) || /^\p{Ll}/u.test(word)) return false;
-  // “ON” and “FOR” are SQL's.
+  // “ON” and “FOR” are SQL keywords.
   const begins = opening === '' && /^\p{Lu}\P{Lu}*$/u.test(word) && beginnings.has(word.toLowerCase());
   if (/^\.{2,}$/.test(mark)) return begins;
-  // “Was I charged?” may be what somebody asks who is named next.
+  // “Was I charged?” may be followed by the name of the person who asks it.
   if (mark !== '.') return begins || !closed || !/[!?]$/.test(mark);
   switch (endingOf(before)) {
     case 'leading':
@@ -81,24 +89,24 @@ function endsSentence(before: string, mark: string, closed: boolean, after: stri
     case 'letter':
       return begins || /^\p{Lu}$/u.test(word);
     case 'word':
-      // “No. 5”, “Oct. 21”, “min. 3 nodes”: a number begins no sentence, but for that of a list.
+      // “No. 5”, “Oct. 21”, “min. 3 nodes”: only a list's number can begin a sentence.
       return !/^\p{N}/u.test(word) || /^\p{N}{1,2}[.)] /u.test(after);
   }
 }
 
-/** What the full stop after `before` stands behind. */
+/** Classifies the last word of `before`, which a full stop follows. */
 function endingOf(before: string): 'leading' | 'either' | 'letter' | 'word' {
   if (isListNumber(before)) return 'leading';
   const [, number, last = ''] = /(\p{N} ?)?(?<![\p{L}\p{N}.])(\p{L}[\p{L}.]*)$/u.exec(before.slice(-30)) ?? [];
   if (leading.has(last.toLowerCase())) return 'leading';
   if (either.has(last.toLowerCase()) || /^(?:\p{L}{1,2}\.)+\p{L}{1,2}$/u.test(last)) return 'either';
-  // “150 ms.” and “5 s.” end as words do.
+  // “150 ms.” and “5 s.” end a sentence like any word.
   if (number !== undefined) return 'word';
   if (/^\p{L}$/u.test(last)) return 'letter';
   return /^[B-DF-HJ-NP-TV-XZ]?[b-df-hj-np-tv-xz]+$/.test(last) ? 'either' : 'word';
 }
 
-/** “1.”, “a.” or “(2.” in front of it all, “1.” after a colon, and “2.” where a “1.” came before. */
+/** “1.”, “a.” or “(2.” at the very start, “1.” after a colon, and “2.” after an earlier “1.”. */
 function isListNumber(before: string): boolean {
   if (/^\W{0,3}(?:\p{N}{1,2}|\p{L}|[ivx]{1,4})$/u.test(before) || /: \(?[1ai]$/.test(before.slice(-4))) return true;
   const number = Number(/(?<= \(?)\d{1,2}$/.exec(before.slice(-4))?.[0] ?? 0);

@@ -1,6 +1,9 @@
-/** Reads the solutions that a kata shows after a pass. It asks no policy, so pages must use queries.ts. */
+/**
+ * Reads the solutions that a kata shows after a pass. It checks no policy, so pages must go through
+ * app/_server/solution.
+ */
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, parse } from 'node:path';
 import { z } from 'zod';
 import type { Kata } from '../kata.ts';
 import { type Language, languageOfFile } from '../../contract/languages.ts';
@@ -9,7 +12,7 @@ import { type Language, languageOfFile } from '../../contract/languages.ts';
 const listSchema = z.array(
   z.strictObject({
     /** In the kata's `solutions` folder. */
-    file: z.string().regex(/^[a-z0-9-]+\.(ts|js)$/),
+    file: z.string().regex(/^[a-z0-9-]+\.[a-z]+$/),
     title: z.string().min(1),
     /** A word or two. */
     style: z.string().min(1),
@@ -47,7 +50,7 @@ export async function readSolutions({ slug }: Pick<Kata, 'slug'>): Promise<KataS
         throw new Error(`${slug}/solutions.json: “${theirs.from}” must occur on exactly one line of ${file}`);
       return {
         ...words,
-        id: file.slice(0, -3),
+        id: parse(file).name,
         language: languageOfFile(file),
         source,
         marked: Array.from({ length: theirs.lines }, (_, offset) => first + offset),

@@ -54,7 +54,7 @@ describe('in the payments kata', () => {
     expect(formatted.source).toContain(`export const handlePayment = async () => {\n  ${answer}\n};`);
   });
 
-  test.each(files(`katas/${handlerLimit.kata}/solutions/*`))(
+  test.each(files(`katas/${'idempotent-payments'}/solutions/*`))(
     'formatting %s keeps the judge’s count, and formatting again changes nothing',
     async (file) => {
       const [source, language, name] = [read(file), languageOf(file), handlerLimit.function];

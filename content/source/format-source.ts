@@ -1,4 +1,7 @@
-/** Formats a solution in the starters' style, with the Prettier that the judge counts lines with. Runs in the editor's worker. */
+/**
+ * Formats a solution in the starters' style, with the Prettier that the judge counts lines with. Runs in the editor's
+ * worker.
+ */
 import { type Language } from '../../contract/languages.ts';
 import { countedWidth, countLines, findFunction, prettyPrint } from './line-count.ts';
 
@@ -14,8 +17,8 @@ export type Formatted =
 export const formatWidth = 80;
 
 /**
- * Never changes how many lines the judge counts for the function exported as `counted`. Wrapping at 80 columns alone could: Prettier
- * does not rejoin an object literal once it is split, so the judge would count the extra lines.
+ * Never changes how many lines the judge counts for the function exported as `counted`. Wrapping at 80 columns alone
+ * could: Prettier does not rejoin an object literal once it is split, so the judge would count the extra lines.
  */
 export async function formatSource(source: string, language: Language, counted: string | null): Promise<Formatted> {
   const at = (printWidth: number) =>

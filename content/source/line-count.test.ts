@@ -13,7 +13,7 @@ test('counts from the signature to the closing brace, in either language', async
   expect(await lines(source, 'javascript')).toBe(29);
 });
 
-test('counts what the formatter makes of it, not how it was written down', async () => {
+test('counts the formatted function, not the original layout', async () => {
   expect(await lines('export function handlePayment(a){a(1);a(2);a(3)}')).toBe(5);
   expect(await lines('export function handlePayment(\na\n)\n{\n\n\na(\n1\n)\n}')).toBe(3);
 });
@@ -37,7 +37,7 @@ test('exempts nothing from being formatted', async () => {
   expect(await lines(source)).toBe(7);
 });
 
-test('finds the function in whatever form it is exported', async () => {
+test('finds the function however it is exported', async () => {
   const body = '{\n  a(1);\n}';
   expect(await lines(`export const handlePayment = async (a) => ${body};`)).toBe(3);
   expect(await lines(`export const handlePayment: Handler = function (a) ${body};`)).toBe(3);
@@ -56,7 +56,7 @@ test('is not taken in by another function of that name', async () => {
   expect(await lines(`${inner}\nexport function handlePayment(a) {\n${statements(35)}\n}`)).toBe(37);
 });
 
-test('says so where there is no such function, and where nothing can be formatted', async () => {
+test('reports a missing function, and a source that cannot be formatted', async () => {
   expect(await lines('export const { handlePayment } = makeHandlers();')).toBe('absent');
   expect(await lines('const handlePayment = handlePayment; export { handlePayment };')).toBe('absent');
   expect(await lines('export function handlePayment( {')).toBe('unformattable');

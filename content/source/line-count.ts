@@ -1,7 +1,7 @@
 /**
- * How long a function is: formatted by the pinned Prettier at width 120, non-blank lines without comments, from its signature to its
- * closing brace. So neither one long line nor one line per token changes the count. The judge counts by it, and the editor while one
- * types: Prettier's standalone form runs in both.
+ * Measures a function's length: its non-blank lines without comments, from signature to closing brace, after the pinned
+ * Prettier has formatted it at width 120. So neither one long line nor one line per token changes the count. The judge
+ * and the editor both use it, because Prettier's standalone build runs in both.
  */
 import type { Options, Parser, Plugin } from 'prettier';
 import * as babel from 'prettier/plugins/babel';
@@ -12,7 +12,7 @@ import { type Language, type LanguageRecord, languageRecords } from '../../contr
 
 export type LineCount =
   | { kind: 'counted'; lines: number }
-  /** No such function can be found. */
+  /** The module exports no such function. */
   | { kind: 'absent' }
   /** The formatter refuses the source. */
   | { kind: 'unformattable'; message: string };
@@ -38,13 +38,15 @@ export const prettyPrint = (source: string, language: Language, style: Options):
 const parse = async (text: string, language: Language): Promise<Module> =>
   moduleOf(await parsers[languageRecords[language].parser].parse(text, optionsFor(language) as never));
 
-/** The offsets between which `countLines` counts; null if there is no such function. Rejects if the text does not parse. */
+/**
+ * The offsets between which `countLines` counts; null if there is no such function. Rejects if the text does not parse.
+ */
 export const findFunction = async (text: string, language: Language, exported: string): Promise<Span | null> =>
   spanOf((await parse(text, language)).body, exported);
 
-/** Counts the lines of the function that the module exports under a name, whatever form it is declared in. */
+/** Counts the lines of the function that the module exports under this name, however it is declared. */
 export async function countLines(source: string, language: Language, exported: string): Promise<LineCount> {
-  // Nothing is exempt from being formatted.
+  // A submission may not exempt any code from formatting.
   const withoutExemptions = source.replaceAll('prettier-ignore', 'prettier_ignore');
   let text: string;
   let module: Module;
@@ -83,13 +85,13 @@ function moduleOf(tree: unknown): Module {
 
 const positionsOf = (node: Node): Span => node.range ?? [node.start!, node.end!];
 
-/** Where the exported function lies; null where there is none to be found at the module's top level. */
+/** The exported function's span. Null if the module's top level doesn't define it. */
 function spanOf(body: readonly Node[], exported: string): Span | null {
   const local = localName(body, exported);
   return local === null ? null : spanOfBinding(body, local, new Set());
 }
 
-/** The name that the module itself has for an export. */
+/** An export's local name inside the module. */
 function localName(body: readonly Node[], exported: string): string | null {
   for (const statement of body) {
     if (statement.type !== 'ExportNamedDeclaration') continue;
@@ -105,14 +107,14 @@ const nameOf = (node: unknown): string | null => {
   return typeof name === 'string' ? name : typeof value === 'string' ? value : null;
 };
 
-/** The function declaration or the variable's declarator of that name, in one statement. */
+/** Finds the function declaration or variable declarator with this name in one statement. */
 function bindingIn(statement: Node, name: string): Node | null {
   if (statement.type === 'FunctionDeclaration') return nameOf(statement.id) === name ? statement : null;
   if (statement.type !== 'VariableDeclaration') return null;
   return (statement.declarations as Node[]).find(({ id }) => nameOf(id) === name) ?? null;
 }
 
-/** From the signature to the closing brace. A function that is made by another's call is all of that call. */
+/** From the signature to the closing brace. If a call produces the function, the span covers the whole call. */
 function spanOfBinding(body: readonly Node[], name: string, seen: Set<string>): Span | null {
   if (seen.has(name)) return null;
   seen.add(name);
@@ -138,7 +140,7 @@ function bare(node: Node | null): Node | null {
   return inner;
 }
 
-/** Lines that have anything in them besides white space and comments. */
+/** Counts lines that contain more than white space and comments. */
 function linesIn(text: string, [start, end]: Span, comments: readonly Node[]): number {
   const characters = [...text.slice(start, end).split('')];
   for (const comment of comments) {

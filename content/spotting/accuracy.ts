@@ -1,9 +1,9 @@
-/** How well each concept is spotted, from the answers alone. */
+/** Computes spotting accuracy per concept from a learner's answers. */
 import type { ConceptAccuracy } from '../concepts/accuracy.ts';
 import { conceptIds, type ConceptId } from '../concepts/concept-ids.ts';
 import { findVignette } from './vignettes.ts';
 
-/** One answer, as far as accuracy is concerned. */
+/** The parts of an answer that accuracy needs. */
 export interface PickedAnswer {
   vignette: string;
   picked: readonly string[];
@@ -12,8 +12,8 @@ export interface PickedAnswer {
 }
 
 /**
- * All fifteen, in the glossary's order, also those never asked. Of a vignette that shows two, each counts for itself. An answer that picks
- * more than it was asked for names nothing; one to a vignette that is no more counts nowhere.
+ * Returns all fifteen concepts in glossary order, including those never asked. If a vignette shows two, each counts
+ * separately. An answer with too many picks names no concept, and answers to a removed vignette are ignored.
  */
 export function accuracyByConcept(answers: readonly PickedAnswer[]): ConceptAccuracy[] {
   const tried = new Map<ConceptId, boolean[]>(conceptIds.map((id) => [id, []]));

@@ -1,20 +1,26 @@
 /**
- * The order in which vignettes are met for the first time. It is the same for everybody, mixes the concepts, keeps those that show the
- * same one well apart, and reaches every concept early.
+ * The order in which learners first meet the vignettes. It is the same for everyone, mixes the concepts, spaces out
+ * vignettes with the same concept, and reaches every concept early.
  */
 import { encodeText } from '../../contract/text/codec.ts';
 import type { ConceptId } from '../concepts/concept-ids.ts';
 import type { Vignette } from './vignette.ts';
 import { vignettes } from './vignettes.ts';
 
-/** So many others lie between two that show the same concept, as long as there are others left. */
+/** The minimum number of vignettes between two that show the same concept, while others remain. */
 const apartMin = 6;
-/** By so many a concept may be ahead of the one met least. Without any lead the last of each round would give itself away. */
+/**
+ * How far a concept may be ahead of the least seen one. Without a lead, the last vignette of each round would give
+ * itself away.
+ */
 const leadMax = 1;
 
 export const introduction: readonly string[] = introductionOf(vignettes);
 
-/** Ids of `all`: shuffled by a hash of the id alone, so that adding one hardly moves the others, then spread. */
+/**
+ * Returns the ids of `all`, shuffled and then spread out. The shuffle hashes only the id, so a new vignette hardly
+ * moves the others.
+ */
 export function introductionOf(all: readonly Vignette[]): string[] {
   const left = [...all].sort((a, b) => hash(a.id) - hash(b.id));
   const order: Vignette[] = [];

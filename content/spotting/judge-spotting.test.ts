@@ -31,7 +31,7 @@ describe('a vignette that shows one concept', () => {
     });
   });
 
-  test('is wrong when another is picked besides, and what was found is still called found', () => {
+  test('is wrong with an extra pick, but still credits the concepts it found', () => {
     expect(judgeSpotting(one, ['quorums', 'partitions'])).toMatchObject({ right: false, met: ['quorums'], missed: [] });
   });
 });
@@ -62,7 +62,7 @@ test('a pick that nobody foresaw is answered with what the story would have to c
   ]);
 });
 
-test('what was picked twice counts once, and what is no concept is wrong', () => {
+test('a repeated pick counts once, and an unknown id is wrong', () => {
   expect(judgeSpotting(one, ['quorums', 'quorums'])).toMatchObject({ right: true });
   const { right, wrong } = judgeSpotting(one, ['quorums', '__proto__', '<script>']);
   expect(right).toBe(false);

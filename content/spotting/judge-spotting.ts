@@ -4,15 +4,15 @@ import { conceptOf } from '../concepts/concepts.ts';
 import type { Vignette } from './vignette.ts';
 
 export interface SpottingVerdict {
-  /** Every concept found, and none besides. */
+  /** True if the answer names every concept shown and no others. */
   right: boolean;
   met: ConceptId[];
   missed: ConceptId[];
-  /** What was picked and is not shown, in the order picked, each with the reason. */
+  /** Picks that the story doesn't show, in the order picked, each with the reason. */
   wrong: { id: string; why: string }[];
 }
 
-/** `picked` are ids as they arrived: one that is no concept is wrong like any other, and one that is given twice counts once. */
+/** `picked` holds unchecked ids. An unknown id is simply wrong, and a repeated one counts once. */
 export function judgeSpotting(vignette: Vignette, picked: readonly string[]): SpottingVerdict {
   const picks = new Set(picked);
   const met = vignette.concepts.filter((id) => picks.has(id));
@@ -23,7 +23,7 @@ export function judgeSpotting(vignette: Vignette, picked: readonly string[]): Sp
   return { right: missed.length === 0 && wrong.length === 0, met, missed, wrong };
 }
 
-/** The author's reason where the author foresaw the pick, else what the story would need to contain. */
+/** The author's reason if the author foresaw this pick, otherwise what the story would need to contain. */
 function whyWrong(vignette: Vignette, id: string): string {
   if (!isConceptId(id)) return 'There is no such concept in the glossary.';
   const foreseen = vignette.tempting.find((tempting) => tempting.id === id);

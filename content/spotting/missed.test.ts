@@ -21,7 +21,10 @@ it('counts answers and learners, and says what a concept was taken for most ofte
 it('counts each concept of a story that shows two for itself', () => {
   const [named, left] = two.concepts as [string, string];
   const missed = missedConcepts([{ vignette: two.id, picked: [named], answers: 1, learners: ['a'] }]);
-  expect(missed.map(({ concept, missed }) => [concept, missed])).toEqual([[left, 1], [named, 0]]); // prettier-ignore
+  expect(missed.map(({ concept, missed }) => [concept, missed])).toEqual([
+    [left, 1],
+    [named, 0],
+  ]);
 });
 
 it('misses exactly what each learner’s own accuracy does not count as right', () => {
@@ -33,6 +36,5 @@ it('misses exactly what each learner’s own accuracy does not count as right', 
   for (const { concept, answers: asked, missed } of missedConcepts(
     answers.map((answer) => ({ ...answer, answers: 1, learners: ['a'] })),
   ))
-    // prettier-ignore
     expect(accuracy).toContainEqual(expect.objectContaining({ concept, asked, right: asked - missed }));
 });

@@ -1,20 +1,20 @@
-/** Which concepts a group misses in the drill, from all of their answers together. */
+/** Finds the concepts that a group misses in the drill, from all its answers. */
 import type { MissedConcept } from '../concepts/missed.ts';
 import { conceptIds, isConceptId, type ConceptId } from '../concepts/concept-ids.ts';
 import { findVignette } from './vignettes.ts';
 
-/** The same answer to the same vignette, given so many times by these learners. */
+/** One answer to one vignette, with how often it was given and by which learners. */
 export interface AlikeAnswers {
   vignette: string;
   picked: readonly string[];
   answers: number;
-  /** Ids of accounts, each once. */
+  /** Account ids, without duplicates. */
   learners: readonly string[];
 }
 
 /**
- * The most missed first, without those never asked. A miss is what accuracy.ts does not count as named: of a vignette that shows two
- * concepts each counts for itself, and an answer that picks more than it was asked for names none.
+ * Returns the most missed concepts first, leaving out those never asked. It counts as accuracy.ts does: a vignette's
+ * two concepts count separately, and an answer with too many picks names none.
  */
 export function missedConcepts(alike: readonly AlikeAnswers[]): MissedConcept[] {
   const counts = new Map<
@@ -37,7 +37,9 @@ export function missedConcepts(alike: readonly AlikeAnswers[]): MissedConcept[] 
   return conceptIds
     .flatMap((concept) => {
       const count = counts.get(concept);
-      return count ? [{ concept, answers: count.answers, missed: count.missed, learners: count.by.size, takenFor: mostOften(count.for) }] : []; // prettier-ignore
+      if (!count) return [];
+      const { answers, missed } = count;
+      return { concept, answers, missed, learners: count.by.size, takenFor: mostOften(count.for) };
     })
     .toSorted((one, other) => other.missed - one.missed);
 }

@@ -28,7 +28,7 @@ test('at the start everything is new, in the order of introduction', () => {
   expect(nextReturn([], start)).toBeUndefined();
 });
 
-test('what was got right is gone for days', () => {
+test('a story answered correctly stays away for days', () => {
   const answers = [answer(first, true)];
   expect(ids(answers, start)).toEqual(introduction.slice(1));
   expect(ids(answers, start + dayMs)).not.toContain(first);
@@ -54,7 +54,7 @@ test('a miss comes back until it is got right', () => {
   expect(ids([...answers, answer(first, true, 30)], start + 60 * minuteMs)).not.toContain(first);
 });
 
-test('what was missed before comes back sooner than what never was', () => {
+test('a story that was once missed comes back sooner than one that never was', () => {
   const returnOf = (answers: SpottingAnswer[]) => (nextReturn(answers, start) ?? Number.NaN) - start;
   const easy = returnOf([answer(first, true)]);
   const mended = returnOf([answer(first, false), answer(first, true, 10)]);
@@ -66,7 +66,7 @@ test('the longest overdue is asked first', () => {
   expect(ids(answers, start + dayMs).slice(0, 3)).toEqual([second, third, first]);
 });
 
-test('what fell due at the same moment comes in the order of introduction', () => {
+test('stories due at the same moment come in order of introduction', () => {
   const answers = [answer(third, false), answer(first, false), answer(second, false)];
   expect(ids(answers, start + dayMs).slice(0, 3)).toEqual([first, second, third]);
 });
@@ -77,7 +77,7 @@ test('nothing is asked when all is known and nothing is due', () => {
   expect(nextReturn(answers, start + 60 * minuteMs)).toBe(start + 2 * dayMs);
 });
 
-test('the same answers give the same list, in whatever order they are read from the records', () => {
+test('the same answers give the same list, in any order', () => {
   const answers = introduction.flatMap((id, index) => [
     answer(id, index % 3 === 0, index),
     answer(id, index % 2 === 0, 60 + index),
@@ -91,7 +91,7 @@ test('an answer to a vignette that is no more changes nothing', () => {
   expect(nextReturn([answer('withdrawn', false)], start)).toBeUndefined();
 });
 
-/** So many stories met for the first time, one a minute, all of them right. */
+/** Correct first answers to `count` stories, one a minute. */
 const met = (count: number) => introduction.slice(0, count).map((id, index) => answer(id, true, index));
 
 test('a day has eight new stories, and the ninth waits until the first is a day old', () => {
@@ -105,16 +105,16 @@ test('a day has eight new stories, and the ninth waits until the first is a day 
   expect(dailyVignettes(answers, start + dayMs)).toEqual([{ kind: 'new', id: introduction[newPerDay] }]);
 });
 
-test('what is to be repeated is asked however many new ones there were', () => {
+test('due stories are asked however many new ones there were', () => {
   const missed = met(newPerDay).map((one) => ({ ...one, right: false }));
   const later = start + 60 * minuteMs;
   expect(dailyVignettes(missed, later)).toHaveLength(newPerDay);
-  // A repetition is no new story, on whichever day.
+  // A repetition never counts as a new story, on any day.
   const repeated = [...missed, ...missed.map((one) => ({ ...one, answeredAt: start + dayMs }))];
   expect(newToday(repeated, start + 2 * dayMs)).toEqual({ left: newPerDay });
 });
 
-test('whoever went on with new ones has none left until as few as eight are from the last day', () => {
+test('a learner who took extra new stories gets no more until the last day’s count drops below the limit', () => {
   const answers = met(newPerDay + 3);
   const now = start + 60 * minuteMs;
   expect(newToday(answers, now)).toEqual({ left: 0, moreAt: start + 3 * minuteMs + dayMs });

@@ -1,9 +1,9 @@
-/** What the drill asks next, replayed from the answers given so far: no card is stored, and nothing is drawn by lot. */
+/** Chooses the drill's next stories by replaying the answers so far. It stores no cards and uses no randomness. */
 import { repetition, type Repetition } from '../standing/repetition.ts';
 import { introduction } from './introduction.ts';
 import { vignettes } from './vignettes.ts';
 
-/** One answer, as far as repetition is concerned. */
+/** The parts of an answer that repetition needs. */
 export interface SpottingAnswer {
   vignette: string;
   right: boolean;
@@ -12,19 +12,19 @@ export interface SpottingAnswer {
 }
 
 export type NextVignette =
-  | { kind: 'due'; id: string; dueAt: number } // Answered before, and to be asked again.
+  | { kind: 'due'; id: string; dueAt: number } // Answered before, and due again.
   | { kind: 'new'; id: string }; // Never answered.
 
 /**
- * So many stories are asked for the first time in any 24 hours, unless somebody wants more. Each comes back, most of them within days: who
- * meets all at once has all of them to repeat at once.
+ * The number of new stories in any 24 hours, unless the learner asks for more. Most stories come back within days, so a
+ * learner who saw them all at once would have to repeat them all at once.
  */
 export const newPerDay = 8;
 const dayMs = 24 * 3_600_000;
 
 /**
- * How many stories may still be asked for the first time at `now`, and from when on there will be more; `moreAt` undefined where the day's
- * number is not used up.
+ * How many new stories are left at `now`, and when there will be more. `moreAt` is undefined until the daily limit is
+ * used up.
  */
 export function newToday(answers: readonly SpottingAnswer[], now: number): { left: number; moreAt?: number } {
   const met = [...Map.groupBy(answers, ({ vignette }) => vignette).values()]
@@ -35,16 +35,16 @@ export function newToday(answers: readonly SpottingAnswer[], now: number): { lef
   return left > 0 ? { left } : { left, moreAt: met.at(-newPerDay)! + dayMs };
 }
 
-/** What of `nextVignettes` is asked by itself: all that is due, and of what is new the day's number. */
+/** The part of `nextVignettes` that the drill asks by default: every due story, and new ones up to the daily limit. */
 export function dailyVignettes(answers: readonly SpottingAnswer[], now: number): NextVignette[] {
   let { left } = newToday(answers, now);
   return nextVignettes(answers, now).filter(({ kind }) => kind === 'due' || left-- > 0);
 }
 
 /**
- * First what is due at `now` (ms since 1970), longest overdue first, then what was never asked, in the order of introduction. A miss is due
- * again after ten minutes; a vignette that was got right, after days, then weeks. Empty when there is nothing to do until `nextReturn`.
- * Answers to vignettes that are no more are left aside.
+ * Lists the stories due at `now` (ms since 1970), most overdue first, then the unasked ones in order of introduction. A
+ * miss is due again after ten minutes, and a right answer after days, then weeks. Empty if there is nothing to do until
+ * `nextReturn`. Ignores answers to removed vignettes.
  */
 export function nextVignettes(answers: readonly SpottingAnswer[], now: number): NextVignette[] {
   const due: Extract<NextVignette, { kind: 'due' }>[] = [];
@@ -52,13 +52,13 @@ export function nextVignettes(answers: readonly SpottingAnswer[], now: number): 
     if (plan.kind === 'scheduled' && plan.due) due.push({ kind: 'due', id, dueAt: plan.dueAt });
   const answered = new Set(answers.map(({ vignette }) => vignette));
   return [
-    // Sorting is stable: what is due at the same moment stays in the order of introduction.
+    // Sorting is stable, so stories due at the same moment stay in order of introduction.
     ...due.sort((a, b) => a.dueAt - b.dueAt),
     ...introduction.filter((id) => !answered.has(id)).map((id) => ({ kind: 'new' as const, id })),
   ];
 }
 
-/** When the next vignette that is not due at `now` will be, ms since 1970; undefined when none waits. */
+/** When the next vignette falls due after `now`, in ms since 1970. Undefined if none is waiting. */
 export function nextReturn(answers: readonly SpottingAnswer[], now: number): number | undefined {
   const waiting = [...plans(answers, now).values()].flatMap((plan) =>
     plan.kind === 'scheduled' && !plan.due ? [plan.dueAt] : [],
@@ -82,7 +82,7 @@ function plans(answers: readonly SpottingAnswer[], now: number): Map<string, Rep
           rating: right ? 'good' : 'again',
         })),
         now,
-        'within-a-sitting',
+        'by-minute',
       ),
     ]),
   );

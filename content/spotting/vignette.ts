@@ -1,4 +1,7 @@
-/** One invented outage of the spotting drill, together with its answer: the server's alone until it has been answered. */
+/**
+ * One invented outage for the spotting drill, with its answer. The answer stays on the server until the learner has
+ * given theirs.
+ */
 import type { ConceptId } from '../concepts/concept-ids.ts';
 
 export interface Vignette {
@@ -6,9 +9,9 @@ export interface Vignette {
   id: string;
   /** 60 to 120 words, without the concept's name or its buzzwords. */
   text: string;
-  /** What it shows. Two only where the story cannot be told with either alone. */
+  /** The concepts it shows. Give two only if the story can't be told with either alone. */
   concepts: readonly [ConceptId] | readonly [ConceptId, ConceptId];
-  /** Answers that suggest themselves, each with the reason why it is not this one. */
+  /** Tempting answers, each with the reason it is wrong. */
   tempting: readonly { id: ConceptId; why: string }[];
   /** Why the right answer is right. */
   why: string;

@@ -1,11 +1,11 @@
-/** What holds for every vignette: what may be asked of its author without reading it. */
+/** Checks every vignette against the rules that a test can enforce without understanding the story. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { conceptIds, type ConceptId } from '../concepts/concept-ids.ts';
 import { findVignette, vignetteFor, vignettes } from './vignettes.ts';
 
-/** Words that would give the concept away: its name and what the trade calls it. */
+/** Words that would give the concept away: its name and its jargon. */
 const givesAway: Readonly<Record<ConceptId, RegExp>> = {
   fallacies: /\b(fallac\w*|reliab\w*|latency|bandwidth|topolog\w*|administrators?|homogen\w*|secure)\b/i,
   'failure-models':
@@ -90,7 +90,7 @@ describe.each(vignettes)('$id', ({ id, text, concepts, tempting, why }) => {
   });
 });
 
-test('a vignette that is none is not found, and not asked', () => {
+test('an unknown vignette is neither found nor asked', () => {
   for (const id of ['', 'nothing', '__proto__', 'constructor']) {
     expect(findVignette(id)).toBeUndefined();
     expect(() => vignetteFor(id)).toThrow(RangeError);

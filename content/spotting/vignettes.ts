@@ -1,4 +1,7 @@
-/** All vignettes, and what of one may be shown before it is answered. Server only: whoever imports this holds every answer. */
+/**
+ * All vignettes, and the part of each that may be shown before it is answered. Server only: importing this imports
+ * every answer.
+ */
 import type { Vignette } from './vignette.ts';
 import { blastRadiusVignettes } from './vignettes/blast-radius.ts';
 import { consensusVignettes } from './vignettes/consensus.ts';
@@ -16,7 +19,7 @@ import { replicationVignettes } from './vignettes/replication.ts';
 import { timingModelVignettes } from './vignettes/timing-models.ts';
 import { vectorClockVignettes } from './vignettes/vector-clocks.ts';
 
-/** By the concept they mainly show, in the glossary's order: not an order to ask them in. */
+/** Grouped by main concept, in glossary order. Don't ask them in this order. */
 export const vignettes: readonly Vignette[] = [
   ...fallacyVignettes,
   ...failureModelVignettes,
@@ -37,10 +40,10 @@ export const vignettes: readonly Vignette[] = [
 
 const byId = new Map(vignettes.map((vignette) => [vignette.id, vignette]));
 
-/** With its answer; undefined for an id that is none. */
+/** Includes the answer. Undefined for an unknown id. */
 export const findVignette = (id: string): Vignette | undefined => byId.get(id);
 
-/** What a page shows and a browser may hold before the answer is in. */
+/** The part of a vignette that a browser may receive before the learner answers. */
 export interface VignetteQuestion {
   id: string;
   text: string;
@@ -48,7 +51,7 @@ export interface VignetteQuestion {
   picks: 1 | 2;
 }
 
-/** The question alone; throws a RangeError for an id that is none. */
+/** Returns only the question. Throws a RangeError for an unknown id. */
 export function vignetteFor(id: string): VignetteQuestion {
   const vignette = findVignette(id);
   if (!vignette) throw new RangeError(`there is no vignette ${JSON.stringify(id)}`);

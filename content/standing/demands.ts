@@ -30,18 +30,18 @@ export function progressTowards(requirement: Requirement, records: Records, kata
   }
 }
 
-const counted = <T extends Evidence>(evidence: readonly T[]): T[] =>
+const thatCount = <T extends Evidence>(evidence: readonly T[]): T[] =>
   evidence.filter(({ counting }) => counting.kind === 'counts');
 
 function onePass(records: Records, kata: string): Progress {
   const evidence = attemptsOf(records, kata);
   const missing = () => 'Pass it once within the time limit.';
-  return { have: Math.min(counted(evidence).length, 1), need: 1, evidence, missing };
+  return { have: Math.min(thatCount(evidence).length, 1), need: 1, evidence, missing };
 }
 
 function twoPasses(records: Records, kata: string): Progress {
   const evidence = attemptsOf(records, kata);
-  const passes = counted(evidence);
+  const passes = thatCount(evidence);
   const remembered = passes.some(({ attempt }) => attempt.mode === 'from-memory');
   const missing = () => {
     if (passes.length === 0) return 'Pass it in two timed attempts, one of them from memory.';
@@ -53,8 +53,8 @@ function twoPasses(records: Records, kata: string): Progress {
 /** The pass and the argument count as two parts, and must come from the same attempt. */
 function passWithArgument(records: Records, kata: string): Progress {
   const evidence = attemptsWithArgument(records, kata);
-  const passed = counted(attemptsOf(records, kata));
-  const parts = counted(evidence).length > 0 ? 2 : passed.length > 0 ? 1 : 0;
+  const passed = thatCount(attemptsOf(records, kata));
+  const parts = thatCount(evidence).length > 0 ? 2 : passed.length > 0 ? 1 : 0;
   const missing = () => {
     if (parts === 0) return 'Pass it within the time limit and submit your argument in the same attempt.';
     return passed.some(({ attempt }) => attempt.end === null)
@@ -66,7 +66,7 @@ function passWithArgument(records: Records, kata: string): Progress {
 
 function twoAnalyses(records: Records, kata: string): Progress {
   const evidence = analysesOf(records, kata);
-  const accepted = counted(evidence).length;
+  const accepted = thatCount(evidence).length;
   const missing = () => {
     const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
     if (accepted + waiting === 0) return 'Analyse two different incidents, each in a timed attempt.';
@@ -84,5 +84,5 @@ function explanations(records: Records, slugs: readonly string[], katas: readonl
     const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
     return `Explain ${new Intl.ListFormat('en-GB').format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
   };
-  return { have: counted(evidence).length, need: slugs.length, evidence, missing };
+  return { have: thatCount(evidence).length, need: slugs.length, evidence, missing };
 }

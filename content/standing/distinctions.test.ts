@@ -37,9 +37,9 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
 describe('a bonus', () => {
   const bonus = ['partition-majority-elects'];
   it('is earned by the first pass in time in which it held', () => {
-    const sitting = attempt('raft-election', 'timed');
-    const withBonus = submission(sitting, { at: into(sitting, 30), bonus });
-    expect(distinction('raft-partition', submission(sitting), withBonus).state).toEqual({
+    const started = attempt('raft-election', 'timed');
+    const withBonus = submission(started, { at: into(started, 30), bonus });
+    expect(distinction('raft-partition', submission(started), withBonus).state).toEqual({
       kind: 'earned',
       submission: withBonus,
     });

@@ -1,4 +1,4 @@
-/** What lies beyond the standard: earned under the same rule, that only what is passed against the clock and in time counts. Pure. */
+/** Distinctions go beyond the standard, under the same rule: only passes within a time limit count. Pure. */
 import { languageRecords } from '../../contract/languages.ts';
 import { analysesOf, attemptsOf } from './evidence.ts';
 import type { Kata } from '../kata.ts';
@@ -21,7 +21,7 @@ const bonusesOf = (records: readonly StandingRecord[], { slug, distinctions = []
     return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
   });
 
-/** Of each attempt's passes that count, all: a bonus may come with a later one of the same attempt. */
+/** Every pass that counts, not just each attempt's first: a later pass in the same attempt may earn the bonus. */
 const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRecord[] =>
   records
     .filter((record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata)
@@ -32,7 +32,10 @@ const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRec
 const canBeFluent = (katas: readonly Kata[]): boolean =>
   katas.every(({ languages }) => new Set(languages.map((language) => languageRecords[language].family)).size !== 1);
 
-/** Every required kata at least twice, those in code in two languages (TypeScript and JavaScript are one) or against two coordination services or stores. */
+/**
+ * Needs every required kata twice, and each coding kata in two languages. TypeScript and JavaScript count as one. Two
+ * coordination services or stores will also qualify, once katas offer them.
+ */
 function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
     (languages.length > 0 ? attemptsOf(records, slug) : analysesOf(records, slug)).filter(

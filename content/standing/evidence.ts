@@ -1,4 +1,6 @@
-/** From a learner's records to evidence: which of them count for a requirement, and why the others do not. Pure. */
+/**
+ * Turns a learner's records into evidence: which records count towards a requirement, and why the others don't. Pure.
+ */
 import { arrivedInTime } from '../../contract/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord, WritingRecord } from './standing-record.ts';
@@ -16,13 +18,13 @@ const counts: Counting = { kind: 'counts' };
 const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });
 
 /**
- * A given-up attempt affects nothing: not the standing, the counts, the best time or the next repetition. Practice is never given up,
- * although it ends as `abandoned` whenever the learner starts the clock.
+ * A given-up attempt affects nothing: not the standing, the counts, the best time or the next repetition. Practice is
+ * never given up, although it ends as `abandoned` whenever the learner starts the clock.
  */
 export const isGivenUp = ({ mode, end }: Pick<AttemptRecord, 'mode' | 'end'>): boolean =>
   mode !== 'practice' && end === 'abandoned';
 
-/** What is asked of an attempt before anything in it counts; null where it may. */
+/** Why work submitted in this attempt at `at` can't count. Null if it can. */
 function barOf(attempt: AttemptRecord, at: Date): WhyNot | null {
   if (attempt.mode === 'practice') return 'practice';
   if (isGivenUp(attempt)) return 'given-up';
@@ -49,7 +51,7 @@ function countingOfSubmission({ attempt, at, outcome }: SubmissionRecord): Count
   }
 }
 
-/** One piece of evidence per attempt of the kata in which something was handed in: two passes in one attempt are one. */
+/** One piece of evidence per attempt of the kata that has a submission. Two passes in one attempt count once. */
 export function attemptsOf(records: readonly StandingRecord[], kata: string): AttemptEvidence[] {
   const submissions = records.filter(
     (record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata,
@@ -57,7 +59,7 @@ export function attemptsOf(records: readonly StandingRecord[], kata: string): At
   return sorted(
     [...Map.groupBy(submissions, ({ attempt }) => attempt.id).values()].map((handedIn) => {
       const inOrder = handedIn.toSorted(byTime);
-      // Whether passes count is decided by their attempt and their time alone: none counts where the first does not.
+      // Only the attempt and the time decide whether a pass counts, so if the first doesn't, no later one does.
       const submission = inOrder.find(({ outcome }) => outcome === 'passed') ?? inOrder.at(-1)!;
       const counting = countingOfSubmission(submission);
       return { kind: 'attempt', counting, attempt: submission.attempt, submission, argument: null };
@@ -65,7 +67,7 @@ export function attemptsOf(records: readonly StandingRecord[], kata: string): At
   );
 }
 
-/** `attemptsOf`, where a pass counts only with an argument that was handed in within the same attempt's time. */
+/** Like `attemptsOf`, but a pass counts only if the same attempt submitted an argument in time. */
 export function attemptsWithArgument(records: readonly StandingRecord[], kata: string): AttemptEvidence[] {
   const written = records.filter(
     (record): record is WritingRecord => record.kind === 'argument' && record.kata === kata,
@@ -93,15 +95,15 @@ function countingOfArgument(attempt: AttemptRecord, argument: WritingRecord | nu
 }
 
 /**
- * One piece of evidence per sitting over an incident. What was first handed in as a whole decides whether it was in time: a revision after
- * a return belongs to the same sitting and may come whenever it is ready.
+ * One piece of evidence per attempt on an incident. The first complete version decides whether it was in time. A
+ * revision of returned work belongs to the same attempt and has no deadline.
  */
 export function analysesOf(records: readonly StandingRecord[], kata: string): AnalysisEvidence[] {
   const written = records.filter(
     (record): record is WritingRecord & { attempt: AttemptRecord; incident: string } =>
       record.kind === 'analysis' && record.kata === kata && record.attempt !== null && record.incident !== null,
   );
-  const sittings = [...Map.groupBy(written, ({ attempt, incident }) => `${attempt.id} ${incident}`).values()].map(
+  const perAttempt = [...Map.groupBy(written, ({ attempt, incident }) => `${attempt.id} ${incident}`).values()].map(
     (handedIn): AnalysisEvidence => {
       const inOrder = handedIn.toSorted(byTime);
       const first = inOrder.find(({ review }) => review.kind !== 'incomplete') ?? inOrder[0]!;
@@ -120,7 +122,7 @@ export function analysesOf(records: readonly StandingRecord[], kata: string): An
   );
   const seen = new Set<string>();
   return sorted(
-    sorted(sittings).map((evidence) => {
+    sorted(perAttempt).map((evidence) => {
       if (evidence.counting.kind === 'does-not-count') return evidence;
       if (seen.has(evidence.incident)) return { ...evidence, counting: not('same-incident') };
       seen.add(evidence.incident);
@@ -129,7 +131,7 @@ export function analysesOf(records: readonly StandingRecord[], kata: string): An
   );
 }
 
-/** One piece of evidence per kata, written about or not, in the order of `katas`. */
+/** One piece of evidence per kata, even if nothing was written, in the order of `katas`. */
 export const explanationsOf = (records: readonly StandingRecord[], katas: readonly string[]): ExplanationEvidence[] =>
   katas.map((kata) => {
     const written = records
@@ -140,13 +142,13 @@ export const explanationsOf = (records: readonly StandingRecord[], katas: readon
     return { kind: 'explanation', counting: countingOf(writing.review), kata, writing };
   });
 
-/** What was accepted once stays accepted, whatever is handed in afterwards; else the latest speaks. */
+/** An accepted version stays accepted despite later submissions. Otherwise the latest version decides. */
 const best = <T extends WritingRecord>(inOrder: readonly T[]): T =>
   inOrder.find(({ review }) => review.kind === 'accepted') ?? inOrder.at(-1)!;
 
 const rank: Record<Counting['kind'], number> = { counts: 0, waits: 1, 'does-not-count': 2 };
 
-/** What counts first, the fastest of it at the top; then what waits; then the rest. Newest first among equals. */
+/** Counted evidence first, fastest at the top, then evidence awaiting review, then the rest. Ties go to the newest. */
 const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: readonly T[]): T[] =>
   evidence.toSorted(
     (a, b) =>

@@ -17,8 +17,8 @@ import {
 const next = (...records: StandingRecord[]) => standingOf(records, allOpen).next;
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 const paid = () => {
-  const sitting = attempt('idempotent-payments', 'timed');
-  return [submission(sitting), argument(sitting)];
+  const started = attempt('idempotent-payments', 'timed');
+  return [submission(started), argument(started)];
 };
 const analysed = (incident: string, review = accepted) =>
   analysis(attempt('outage-postmortem', 'timed', { incident }), { review });
@@ -37,11 +37,11 @@ it('begins with the first kata, against the clock', () => {
   });
 });
 
-it('goes on to what nothing is there of, before the first is repeated from memory', () => {
+it('moves on to an untouched requirement before repeating the first kata from memory', () => {
   expect(next(pass('logical-clocks'))).toMatchObject({ kata: 'raft-election', act: 'Open kata, 60 min' });
 });
 
-it('says so where it is the only requirement with nothing accepted or waiting', () => {
+it('says so if it is the only requirement with nothing accepted or waiting', () => {
   const step = next(...clocksMet, ...paid(), analysed('a'), ...explained('logical-clocks', 'idempotent-payments'));
   expect(step).toMatchObject({ kata: 'raft-election' });
   expect(step.text).toBe(
@@ -58,7 +58,7 @@ it('asks for the repetition from memory once everything has been begun', () => {
   });
 });
 
-it('asks for a timed attempt where the one from memory is there already', () => {
+it('asks for a timed attempt if the pass from memory is done', () => {
   const begun = [pass('logical-clocks', 'from-memory'), pass('raft-election'), ...paid(), analysed('a'), analysed('b')];
   expect(next(...begun, ...everySentence).href).toBe('/katas/logical-clocks?start=timed');
 });
@@ -68,13 +68,13 @@ it('asks for a sentence about a kata as soon as its requirement is met', () => {
   expect(next(...clocksMet, explanation('logical-clocks'))).toMatchObject({ kind: 'begin', kata: 'raft-election' });
 });
 
-it('sends whoever has passed and not argued back to the running attempt', () => {
+it('sends a learner with a pass but no argument back to the running attempt', () => {
   const running = attempt('idempotent-payments', 'timed', { end: null, endedAt: null });
   expect(next(submission(running))).toMatchObject({ kind: 'resume', href: '/katas/idempotent-payments' });
   expect(next(submission({ ...running, end: 'expired' }))).toMatchObject({ kind: 'begin', kata: 'logical-clocks' });
 });
 
-it('puts what waits for one’s own assessment first, and then what came back', () => {
+it('puts self-assessment first, then returned work', () => {
   const own = analysed('a', { kind: 'waiting', for: 'writer' });
   const back = explanation('raft-election', { review: returned });
   expect(next(own, back)).toMatchObject({ kind: 'assess', href: `/writings/${own.id}` });
@@ -110,12 +110,12 @@ it('names the sentence so that it cannot be mistaken for the kata', () => {
 });
 
 it('asks a learner without a cohort to assess their argument, but never holds back their record for it', () => {
-  const sitting = attempt('idempotent-payments', 'timed');
-  const own = argument(sitting, { review: { kind: 'waiting', for: 'writer' } });
-  expect(next(submission(sitting), own)).toMatchObject({ kind: 'assess', href: `/writings/${own.id}` });
-  expect(next(submission(sitting), { ...own, review: selfAssessed }).kind).toBe('explain');
+  const started = attempt('idempotent-payments', 'timed');
+  const own = argument(started, { review: { kind: 'waiting', for: 'writer' } });
+  expect(next(submission(started), own)).toMatchObject({ kind: 'assess', href: `/writings/${own.id}` });
+  expect(next(submission(started), { ...own, review: selfAssessed }).kind).toBe('explain');
   const rest = [...clocksMet, pass('raft-election'), analysed('a'), analysed('b'), ...everySentence];
-  expect(next(...rest, submission(sitting), own).kind).toBe('complete');
+  expect(next(...rest, submission(started), own).kind).toBe('complete');
 });
 
 it('offers one step per requirement after a pass, starting with the sentence about that kata', () => {

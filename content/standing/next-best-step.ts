@@ -1,4 +1,4 @@
-/** What brings a standing on most: pure, from where each requirement stands. */
+/** Chooses the step that advances a standing most. Pure. */
 import { findExplanationTask } from '../prose/explanations.ts';
 import type { Kata } from '../kata.ts';
 import { countInWords } from './count-in-words.ts';
@@ -19,9 +19,10 @@ export const nextBestStep = (
 ): NextBestStep => nextSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
 
 /**
- * At most one step per requirement, best first. Nearly finished work comes first: an argument to add to a running attempt, a
- * self-assessment, a returned text, a sentence about a kata while it is fresh. Untouched requirements follow, then partly met ones.
- * Repeating a kata comes last, because from memory means little on the day of the first pass.
+ * At most one step per requirement, best first. Nearly finished work comes first: an argument to add to a running
+ * attempt, a self-assessment, a returned text, a sentence about a kata while it is fresh. Untouched requirements
+ * follow, then partly met ones. Repeating a kata comes last, because from memory means little on the day of the first
+ * pass.
  */
 export function nextSteps(
   requirements: readonly RequirementStanding[],
@@ -143,7 +144,7 @@ function explain(
   };
 }
 
-/** Null where all that is missing waits, or is not open yet. */
+/** Null if all the missing work awaits review, or if the kata isn't open yet. */
 function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: boolean): NextBestStep | null {
   const { requirement, missing, evidence } = standing;
   const isOpen = (slug: string) => katas.some((kata) => kata.slug === slug && kata.status === 'open');
@@ -162,7 +163,7 @@ function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: 
   return { ...about, act: `${act}, ${kata.limitMinutes} min`, href };
 }
 
-/** From memory where that is what is missing: after a first pass, of which none was. */
+/** From memory if the requirement needs that, and the learner has passed but never from memory. */
 function modeOf({ requirement, evidence }: RequirementStanding): Exclude<AttemptMode, 'practice'> {
   const passes = evidence.filter(({ counting }) => counting.kind === 'counts');
   const remembered = passes.some((one) => one.kind === 'attempt' && one.attempt.mode === 'from-memory');

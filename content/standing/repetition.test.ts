@@ -11,7 +11,7 @@ const dayMs = 86_400_000;
 const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);
 
-/** Results so many days after Monday. */
+/** Builds results from pairs of days after Monday and ratings. */
 const results = (...tries: [number, RepetitionRating][]): RepetitionResult[] =>
   tries.map(([day, rating]) => ({ at: monday + day * dayMs, rating }));
 /** Days to wait after these results. */
@@ -22,7 +22,7 @@ const days = (...tries: [number, RepetitionRating][]): number => {
 };
 
 describe('repetition', () => {
-  test('what was never tried is never due', () => {
+  test('an untried item is never due', () => {
     expect(repetition([], monday)).toEqual({ kind: 'never' });
   });
 
@@ -30,7 +30,7 @@ describe('repetition', () => {
     expect([days([0, 'again']), days([0, 'hard']), days([0, 'good']), days([0, 'easy'])]).toEqual([1, 2, 3, 8]);
   });
 
-  test('what goes well on its day comes back after ever longer waits', () => {
+  test('an item passed on its due day comes back after ever longer waits', () => {
     const waits: number[] = [];
     const tries: RepetitionResult[] = [];
     for (let at = monday, round = 0; round < 5; round++) {
@@ -80,8 +80,8 @@ describe('repetition', () => {
     expect(repetition(tries, monday)).toMatchObject({ intervalDays: 180 });
   });
 
-  test('within a sitting a miss comes back after ten minutes, and by days once it was right', () => {
-    const missed = repetition([{ at: monday, rating: 'again' }], monday + 10 * minuteMs, 'within-a-sitting');
+  test('at the pace of minutes, a miss comes back after ten minutes, and by days once it was right', () => {
+    const missed = repetition([{ at: monday, rating: 'again' }], monday + 10 * minuteMs, 'by-minute');
     expect(missed).toMatchObject({ dueAt: monday + 10 * minuteMs, due: true });
     const mended = repetition(
       [
@@ -89,12 +89,12 @@ describe('repetition', () => {
         { at: monday + 10 * minuteMs, rating: 'good' },
       ],
       monday,
-      'within-a-sitting',
+      'by-minute',
     );
     expect(mended.kind === 'scheduled' && mended.intervalDays).toBeGreaterThanOrEqual(1);
   });
 
-  test('a moment that is none is refused', () => {
+  test('an invalid time is rejected', () => {
     expect(() => repetition([{ at: Number.NaN, rating: 'good' }], monday)).toThrow(RangeError);
     expect(() => repetition(results([0, 'good']), Number.POSITIVE_INFINITY)).toThrow(RangeError);
   });
@@ -105,21 +105,21 @@ describe('the rating of an attempt', () => {
   const rated = (outcome: Partial<AttemptOutcome>) =>
     ratingOf({ passed: true, usedMs: 15 * minuteMs, limitMs, overtime: false, mode: 'timed', ...outcome });
 
-  test('what did not pass is to be done again, however quick it was', () => {
+  test('a failed attempt is rated “again”, however quick it was', () => {
     expect(rated({ passed: false, usedMs: 1 })).toBe('again');
     expect(rated({ passed: false, overtime: true, mode: 'practice' })).toBe('again');
   });
 
-  test('what passed late was hard', () => {
+  test('a late pass is rated “hard”', () => {
     expect(rated({ overtime: true })).toBe('hard');
     expect(rated({ usedMs: limitMs + 1, mode: 'practice' })).toBe('hard');
   });
 
-  test('what passed on the last millisecond was good', () => {
+  test('a pass on the last millisecond is rated “good”', () => {
     expect(rated({ usedMs: limitMs })).toBe('good');
   });
 
-  test('half the limit is where easy begins, from memory too', () => {
+  test('a pass within half the limit is rated “easy”, from memory too', () => {
     expect(rated({ usedMs: limitMs / 2 + 1 })).toBe('good');
     expect(rated({ usedMs: limitMs / 2 })).toBe('easy');
     expect(rated({ usedMs: limitMs / 2, mode: 'from-memory' })).toBe('easy');

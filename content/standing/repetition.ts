@@ -1,7 +1,7 @@
 /**
- * When to repeat something, as a pure function of what happened: no card is stored, the schedule is replayed from the results alone, so a
- * regraded verdict or a corrected record changes it without any bookkeeping. The memory model is FSRS 6 (open-spaced-repetition) with its
- * published weights, nine in ten to be remembered when due, and no random fuzz: the same results always give the same day.
+ * Schedules repetitions as a pure function of past results. It stores no cards, so a regraded verdict or a corrected
+ * record changes the schedule without any bookkeeping. The memory model is FSRS 6 (open-spaced-repetition) with its
+ * published weights, 90% retention and no random fuzz, so the same results always give the same day.
  */
 import { createEmptyCard, fsrs, Rating, type FSRS, type Grade } from 'ts-fsrs';
 
@@ -14,10 +14,10 @@ export interface RepetitionResult {
 }
 
 /**
- * How soon a miss comes back. `by-day`, for what takes an hour: tomorrow at the earliest. `within-a-sitting`, for what takes a minute: ten
- * minutes later, and by days once it was right.
+ * How soon a miss comes back. `by-day` suits work that takes an hour: tomorrow at the earliest. `by-minute` suits work
+ * that takes a minute: after ten minutes, then by days once the answer was right.
  */
-export type RepetitionPace = 'by-day' | 'within-a-sitting';
+export type RepetitionPace = 'by-day' | 'by-minute';
 
 export type Repetition =
   | { kind: 'never' } // Not tried yet: nothing to repeat.
@@ -26,19 +26,19 @@ export type Repetition =
       /** ms since 1970. */
       dueAt: number;
       due: boolean;
-      /** From the last result to `dueAt`; a fraction of a day where a miss comes back within the sitting. */
+      /** From the last result to `dueAt`. It is a fraction of a day if a miss comes back within minutes. */
       intervalDays: number;
       reviews: number;
     };
 
 const dayMs = 86_400_000;
-/** Half a year: a technique that has not been used for longer is worth an hour, whatever the model says. */
+/** Half a year: a technique left unused for longer is worth an hour, even if the model disagrees. */
 const intervalDaysMax = 180;
 
 const common = { request_retention: 0.9, maximum_interval: intervalDaysMax, enable_fuzz: false };
 const schedulers: Readonly<Record<RepetitionPace, FSRS>> = {
   'by-day': fsrs({ ...common, enable_short_term: false }),
-  'within-a-sitting': fsrs({
+  'by-minute': fsrs({
     ...common,
     enable_short_term: true,
     learning_steps: ['10m'],
@@ -53,8 +53,8 @@ const grades: Readonly<Record<RepetitionRating, Grade>> = {
 };
 
 /**
- * Replays `results`, given in any order, and says when the next try is due and whether it is due at `now` (both ms since 1970). Throws a
- * RangeError for a moment that is not a finite number.
+ * Replays `results`, given in any order, and says when the next try is due and whether it is due at `now` (both ms
+ * since 1970). Throws a RangeError for a moment that is not a finite number.
  */
 export function repetition(
   results: readonly RepetitionResult[],
@@ -80,23 +80,23 @@ export function repetition(
   };
 }
 
-/** What is known of a finished attempt. */
+/** A finished attempt's outcome. */
 export interface AttemptOutcome {
   /** Some submission of the attempt passed. */
   passed: boolean;
   /** From the start to the first submission that passed, or to the end of the attempt. */
   usedMs: number;
-  /** What the learner had, granted minutes included. */
+  /** The learner's time limit, including extra time. */
   limitMs: number;
   /** It passed, but after the deadline. */
   overtime: boolean;
   mode: 'practice' | 'timed' | 'from-memory';
-  /** Recorded and shown beside the result, and no part of the rating: who is afraid of a hint learns less. */
+  /** Recorded and shown beside the result, but not rated: a learner who fears hints learns less. */
   hintsUsed?: number;
 }
 
 /**
- * An attempt's rating, from outcome and time alone:
+ * An attempt's rating, from its outcome and time:
  *
  * | outcome                                            | rating  |
  * |----------------------------------------------------|---------|
@@ -105,7 +105,8 @@ export interface AttemptOutcome {
  * | passed within the limit                            | `good`  |
  * | passed within half the limit, against the clock    | `easy`  |
  *
- * Practice has no clock that could be lost to, so it is `good` at best. An attempt that our own failure ended has no outcome: leave it out.
+ * Practice has no time limit, so it is `good` at best. An attempt that our own failure ended has no
+ * outcome: leave it out.
  */
 export function ratingOf({ passed, usedMs, limitMs, overtime, mode }: AttemptOutcome): RepetitionRating {
   if (!passed) return 'again';

@@ -1,4 +1,4 @@
-/** The completion standard, sentence by sentence as docs/learning.md states it; each sentence heads the cases that check it. */
+/** Tests the completion standard as docs/learning.md states it. Each sentence heads the cases that check it. */
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '../../contract/attempt.ts';
 import { standard, standingOf } from './standard.ts';
@@ -51,19 +51,19 @@ describe('“Only passes in `timed` or `from-memory` attempts within the limit c
   });
   it('up to the last millisecond of the 3 s of grace, and no longer', () => {
     expect(graceMs).toBe(3000);
-    const sitting = attempt(raft, 'timed');
-    expect(countings(2, submission(sitting, { at: afterDeadline(sitting, 0) }))).toEqual(['counts']);
-    expect(countings(2, submission(sitting, { at: afterDeadline(sitting, graceMs) }))).toEqual(['counts']);
-    expect(countings(2, submission(sitting, { at: afterDeadline(sitting, graceMs + 1) }))).toEqual(['overtime']);
+    const started = attempt(raft, 'timed');
+    expect(countings(2, submission(started, { at: afterDeadline(started, 0) }))).toEqual(['counts']);
+    expect(countings(2, submission(started, { at: afterDeadline(started, graceMs) }))).toEqual(['counts']);
+    expect(countings(2, submission(started, { at: afterDeadline(started, graceMs + 1) }))).toEqual(['overtime']);
   });
   it('with granted minutes the limit is later', () => {
-    const sitting = attempt(raft, 'timed');
-    const granted = { ...sitting, deadlineAt: afterDeadline(sitting, 600_000) };
-    expect(countings(2, submission(granted, { at: afterDeadline(sitting, 599_999) }))).toEqual(['counts']);
+    const started = attempt(raft, 'timed');
+    const granted = { ...started, deadlineAt: afterDeadline(started, 600_000) };
+    expect(countings(2, submission(granted, { at: afterDeadline(started, 599_999) }))).toEqual(['counts']);
   });
   it('the last draft, handed in at the deadline, counts', () => {
-    const sitting = attempt(raft, 'timed', { end: 'expired' });
-    expect(countings(2, submission(sitting, { at: afterDeadline(sitting, 0) }))).toEqual(['counts']);
+    const started = attempt(raft, 'timed', { end: 'expired' });
+    expect(countings(2, submission(started, { at: afterDeadline(started, 0) }))).toEqual(['counts']);
   });
   it('only passes count', () => {
     for (const outcome of ['failed', 'crashed', 'exhausted', 'rejected'] as const)
@@ -81,7 +81,7 @@ describe('“`practice` and overtime passes are kept and shown, not counted”',
     expect(state(2, passed(raft, 'practice'))).toBe('open, 0 of 1');
     expect(countings(2, passed(raft, 'practice'))).toEqual(['practice']);
   });
-  it('what counts comes first, the fastest at the top; the rest newest first, with the reason', () => {
+  it('counted evidence comes first, fastest at the top, then the rest, newest first and with a reason', () => {
     const [slow, quick] = [attempt(raft, 'timed'), attempt(raft, 'timed')];
     const late = attempt(raft, 'timed');
     const evidence = requirement(
@@ -105,19 +105,19 @@ describe('“`practice` and overtime passes are kept and shown, not counted”',
     expect(countings(2, submission(attempt(raft, 'timed', { end: 'abandoned' })))).toEqual(['given-up']);
   });
   it('a pass in time is not undone by what follows it in the same attempt', () => {
-    const sitting = attempt(raft, 'timed');
-    const later = { at: into(sitting, 30), outcome: 'failed' as const };
-    expect(countings(2, submission(sitting), submission(sitting, later))).toEqual(['counts']);
+    const started = attempt(raft, 'timed');
+    const later = { at: into(started, 30), outcome: 'failed' as const };
+    expect(countings(2, submission(started), submission(started, later))).toEqual(['counts']);
   });
   it('a pass in overtime does not replace one in time', () => {
-    const sitting = attempt(raft, 'timed', { end: 'expired' });
-    const late = submission(sitting, { at: afterDeadline(sitting, 60_000) });
-    expect(countings(2, late, submission(sitting))).toEqual(['counts']);
+    const started = attempt(raft, 'timed', { end: 'expired' });
+    const late = submission(started, { at: afterDeadline(started, 60_000) });
+    expect(countings(2, late, submission(started))).toEqual(['counts']);
   });
 });
 
-describe('“An internal error never ends an attempt”: what our judge could not judge says nothing about the learner', () => {
-  it('is told apart from a fail', () => {
+describe('“An internal error never ends an attempt”: the judge’s own failure says nothing about the learner', () => {
+  it('is distinguished from a fail', () => {
     expect(countings(2, submission(attempt(raft, 'timed'), { outcome: 'internal-error' }))).toEqual(['our-fault']);
   });
 });
@@ -142,12 +142,12 @@ describe('“1. `logical-clocks` passed in two attempts, at least one of them `f
     expect(requirement(1, once).missing).toBe('Pass it in one more attempt, timed or from memory.');
   });
   it('two passes in one attempt are one', () => {
-    const sitting = attempt(clocks, 'from-memory');
-    expect(state(1, submission(sitting), submission(sitting, { at: into(sitting, 12) }))).toBe('partly, 1 of 2');
+    const started = attempt(clocks, 'from-memory');
+    expect(state(1, submission(started), submission(started, { at: into(started, 12) }))).toBe('partly, 1 of 2');
   });
   it('neither practice nor overtime from memory stands in for the second', () => {
-    const sitting = attempt(clocks, 'from-memory');
-    const late = submission(sitting, { at: afterDeadline(sitting, graceMs + 1) });
+    const started = attempt(clocks, 'from-memory');
+    const late = submission(started, { at: afterDeadline(started, graceMs + 1) });
     expect(state(1, passed(clocks), passed(clocks, 'practice'), late)).toBe('partly, 1 of 2');
   });
 });
@@ -166,68 +166,68 @@ describe('“2. `raft-election` passed once: no schedule saw two leaders in a te
 });
 
 describe('“3. `idempotent-payments` passed within its 30 minutes with four failure modes that hold and an argument handed in”', () => {
-  const sitting = attempt(payments, 'timed');
+  const started = attempt(payments, 'timed');
   it('is met by a pass, which four failure modes that hold are part of, and an argument in the same attempt', () => {
-    expect(state(3, submission(sitting), argument(sitting))).toBe('met, 2 of 2');
-    expect(state(3, argument(sitting, { at: into(sitting, 2) }), submission(sitting))).toBe('met, 2 of 2');
+    expect(state(3, submission(started), argument(started))).toBe('met, 2 of 2');
+    expect(state(3, argument(started, { at: into(started, 2) }), submission(started))).toBe('met, 2 of 2');
   });
-  it('asks for an argument that is handed in, and not for more: it may still be read, or come back', () => {
+  it('needs only a submitted argument, which may still await review or be returned', () => {
     for (const review of [waiting, returned, accepted, selfAssessed])
-      expect(state(3, submission(sitting), argument(sitting, { review }))).toBe('met, 2 of 2');
+      expect(state(3, submission(started), argument(started, { review }))).toBe('met, 2 of 2');
   });
   it('is half there with the pass alone', () => {
-    expect(state(3, submission(sitting))).toBe('partly, 1 of 2');
-    expect(countings(3, submission(sitting))).toEqual(['no-argument']);
+    expect(state(3, submission(started))).toBe('partly, 1 of 2');
+    expect(countings(3, submission(started))).toEqual(['no-argument']);
   });
   it('is not there with the argument alone', () => {
-    expect(state(3, argument(sitting))).toBe('open, 0 of 2');
-    expect(state(3, argument(sitting), submission(sitting, { outcome: 'failed' }))).toBe('open, 0 of 2');
+    expect(state(3, argument(started))).toBe('open, 0 of 2');
+    expect(state(3, argument(started), submission(started, { outcome: 'failed' }))).toBe('open, 0 of 2');
   });
   it('an argument of another attempt does not count', () => {
     const other = attempt(payments, 'timed');
-    expect(countings(3, submission(sitting), argument(other))).toEqual(['no-argument']);
+    expect(countings(3, submission(started), argument(other))).toEqual(['no-argument']);
     const failed = submission(other, { outcome: 'failed' });
-    expect(state(3, submission(sitting), failed, argument(other))).toBe('partly, 1 of 2');
+    expect(state(3, submission(started), failed, argument(other))).toBe('partly, 1 of 2');
   });
   it('an argument one millisecond too late does not count', () => {
-    const at = (ms: number) => argument(sitting, { at: afterDeadline(sitting, graceMs + ms) });
-    expect(countings(3, submission(sitting), at(0))).toEqual(['counts']);
-    expect(countings(3, submission(sitting), at(1))).toEqual(['argument-in-overtime']);
+    const at = (ms: number) => argument(started, { at: afterDeadline(started, graceMs + ms) });
+    expect(countings(3, submission(started), at(0))).toEqual(['counts']);
+    expect(countings(3, submission(started), at(1))).toEqual(['argument-in-overtime']);
   });
   it('“50 words or more”: one of 49 does not count, and does not take the place of a longer one before it', () => {
-    expect(countings(3, submission(sitting), argument(sitting, { words: 49 }))).toEqual(['argument-too-short']);
-    expect(countings(3, submission(sitting), argument(sitting, { words: 50 }))).toEqual(['counts']);
-    const shorter = argument(sitting, { words: 3, at: into(sitting, 25) });
-    expect(countings(3, submission(sitting), argument(sitting, { words: 50 }), shorter)).toEqual(['counts']);
+    expect(countings(3, submission(started), argument(started, { words: 49 }))).toEqual(['argument-too-short']);
+    expect(countings(3, submission(started), argument(started, { words: 50 }))).toEqual(['counts']);
+    const shorter = argument(started, { words: 3, at: into(started, 25) });
+    expect(countings(3, submission(started), argument(started, { words: 50 }), shorter)).toEqual(['counts']);
   });
   it('an argument in overtime does not take the place of the one that was in time', () => {
-    const late = argument(sitting, { at: afterDeadline(sitting, 60_000) });
-    expect(countings(3, submission(sitting), argument(sitting), late)).toEqual(['counts']);
+    const late = argument(started, { at: afterDeadline(started, 60_000) });
+    expect(countings(3, submission(started), argument(started), late)).toEqual(['counts']);
   });
-  it('a pass in overtime does not count, whatever was argued in time', () => {
-    const late = submission(sitting, { at: afterDeadline(sitting, graceMs + 1) });
-    expect(countings(3, late, argument(sitting))).toEqual(['overtime']);
+  it('a pass in overtime does not count, even with an argument in time', () => {
+    const late = submission(started, { at: afterDeadline(started, graceMs + 1) });
+    expect(countings(3, late, argument(started))).toEqual(['overtime']);
   });
 });
 
 describe('“4. Two postmortem analyses of different incidents accepted”', () => {
-  const sitting = (incident: string, mode: 'timed' | 'practice' = 'timed') => attempt(postmortem, mode, { incident });
-  const one = analysis(sitting('gitlab-2017-01-31'), { review: accepted });
-  const two = analysis(sitting('github-2018-10-21'), { review: accepted });
+  const started = (incident: string, mode: 'timed' | 'practice' = 'timed') => attempt(postmortem, mode, { incident });
+  const one = analysis(started('gitlab-2017-01-31'), { review: accepted });
+  const two = analysis(started('github-2018-10-21'), { review: accepted });
   it('is met by two that are accepted', () => {
     expect(state(4, one, two)).toBe('met, 2 of 2');
   });
   it('the same incident twice is one', () => {
-    const again = analysis(sitting('gitlab-2017-01-31'), { review: accepted });
+    const again = analysis(started('gitlab-2017-01-31'), { review: accepted });
     expect(state(4, one, again)).toBe('partly, 1 of 2');
     expect(countings(4, one, again)).toEqual(['counts', 'same-incident']);
     expect(state(4, one, again, two)).toBe('met, 2 of 2');
   });
-  it('the same incident twice is one also where the second waits: nothing that could count does', () => {
-    const again = analysis(sitting('gitlab-2017-01-31'), { review: waiting });
+  it('a second analysis of the same incident does not count as waiting, because it could never count', () => {
+    const again = analysis(started('gitlab-2017-01-31'), { review: waiting });
     expect(state(4, one, again)).toBe('partly, 1 of 2');
     expect(countings(4, one, again)).toEqual(['counts', 'same-incident']);
-    const both = [analysis(sitting('gitlab-2017-01-31')), analysis(sitting('gitlab-2017-01-31'))];
+    const both = [analysis(started('gitlab-2017-01-31')), analysis(started('gitlab-2017-01-31'))];
     expect(countings(4, ...both)).toEqual(['waits', 'same-incident']);
     expect(requirement(4, ...both).missing).toBe('Analyse a different incident in a timed attempt.');
   });
@@ -240,8 +240,8 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     expect(requirement(4, one, own).missing).toBe('One analysis is awaiting self-assessment.');
     expect(requirement(4, unread).missing).toBe('Analyse a different incident in a timed attempt.');
   });
-  it('one that came back does not count until its revision is accepted, which belongs to the same sitting', () => {
-    const first = analysis(sitting('github-2018-10-21'), { review: returned });
+  it('one that came back does not count until its revision is accepted, which belongs to the same attempt', () => {
+    const first = analysis(started('github-2018-10-21'), { review: returned });
     expect(state(4, one, first)).toBe('partly, 1 of 2');
     expect(countings(4, one, first)).toEqual(['counts', 'returned']);
     const revised = analysis(first.attempt!, { at: afterDeadline(first.attempt!, 86_400_000), review: waiting });
@@ -250,22 +250,22 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     const shown = requirement(4, first, { ...revised, review: accepted }).evidence[0];
     expect(shown).toMatchObject({ writing: { id: revised.id }, usedMs: first.usedMs });
   });
-  it('what was accepted once stays accepted, whatever is handed in afterwards', () => {
+  it('an accepted analysis stays accepted despite later submissions', () => {
     const later = analysis(two.attempt!, { at: afterDeadline(two.attempt!, 1000), review: returned });
     expect(state(4, one, two, later)).toBe('met, 2 of 2');
   });
-  it('one that its deadline took away unfinished does not count, and nobody waits for its review', () => {
-    const unfinished = analysis(sitting('github-2018-10-21'), { review: { kind: 'incomplete' } });
+  it('one that was incomplete at its deadline neither counts nor awaits review', () => {
+    const unfinished = analysis(started('github-2018-10-21'), { review: { kind: 'incomplete' } });
     expect(state(4, one, unfinished)).toBe('partly, 1 of 2');
     expect(countings(4, one, unfinished)).toEqual(['counts', 'incomplete']);
     const whole = analysis(unfinished.attempt!, { at: afterDeadline(unfinished.attempt!, 60_000), review: accepted });
     expect(countings(4, one, unfinished, whole)).toEqual(['counts', 'overtime']);
   });
   it('one that was first handed in after its time, or in practice, does not count', () => {
-    const late = sitting('github-2018-10-21');
+    const late = started('github-2018-10-21');
     const overtime = analysis(late, { at: afterDeadline(late, graceMs + 1), review: accepted });
     expect(countings(4, overtime)).toEqual(['overtime']);
-    expect(countings(4, analysis(sitting('roblox-2021-10-28', 'practice'), { review: accepted }))).toEqual([
+    expect(countings(4, analysis(started('roblox-2021-10-28', 'practice'), { review: accepted }))).toEqual([
       'practice',
     ]);
   });
@@ -311,14 +311,14 @@ it('“Every requirement links to its evidence”: each piece names the record b
   ]);
 });
 
-it('counts what is met and what waits', () => {
+it('counts met requirements and waiting prose', () => {
   const standing = standingOf([passed(raft), explanation(clocks!), explanation(raft!)], allOpen);
   expect([standing.met, standing.waiting]).toEqual([1, 2]);
 });
 
-it('is the same whatever the order of the records', () => {
-  const sitting = attempt(payments, 'timed');
-  const records = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(sitting), argument(sitting)];
+it('does not depend on the order of the records', () => {
+  const started = attempt(payments, 'timed');
+  const records = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(started), argument(started)];
   expect(standingOf(records.toReversed(), allOpen)).toEqual(standingOf(records, allOpen));
 });
 

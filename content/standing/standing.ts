@@ -1,8 +1,8 @@
-/** A learner against the completion standard, as `standingOf` (standard.ts) says it. */
+/** A learner's standing against the completion standard, as `standingOf` (standard.ts) returns it. */
 import type { Requirement } from './requirement.ts';
 import type { AttemptRecord, ReviewState, SubmissionRecord, WritingRecord } from './standing-record.ts';
 
-/** Why something that was done is shown and not counted. */
+/** Why a piece of work is shown but not counted. */
 export type WhyNot =
   | 'practice'
   | 'overtime'
@@ -20,25 +20,25 @@ export type WhyNot =
 
 export type Counting = { kind: 'counts' } | { kind: 'waits' } | { kind: 'does-not-count'; why: WhyNot };
 
-/** An attempt of a code kata, shown by one of its submissions: the first that passed, else the last one. */
+/** An attempt of a coding kata, represented by its first passing submission, or else its last. */
 export interface AttemptEvidence {
   kind: 'attempt';
   counting: Counting;
   attempt: AttemptRecord;
   submission: SubmissionRecord;
-  /** Handed in with it, where the requirement asks for one. */
+  /** The argument submitted with it, if the requirement asks for one. */
   argument: WritingRecord | null;
 }
 
-/** A sitting over an incident, with all that was handed in for it. */
+/** An attempt on an incident, covering every version submitted for it. */
 export interface AnalysisEvidence {
   kind: 'analysis';
   counting: Counting;
   attempt: AttemptRecord;
   incident: string;
-  /** What to look at: the accepted one, else the latest. */
+  /** The version to show: the accepted one, or else the latest. */
   writing: WritingRecord;
-  /** From the start to when it was first handed in. */
+  /** From the start of the attempt to its first submission. */
   usedMs: number;
 }
 
@@ -46,42 +46,42 @@ export interface ExplanationEvidence {
   kind: 'explanation';
   counting: Counting;
   kata: string;
-  /** The accepted one, else the latest; null where none was written. */
+  /** The accepted version, or else the latest. Null if none was written. */
   writing: WritingRecord | null;
 }
 
 export type Evidence = AttemptEvidence | AnalysisEvidence | ExplanationEvidence;
 
-/** `in-review`: not met, and something that would count waits for a reader. `partly`: some of it counts. */
+/** `in-review`: not met, but work that would count awaits review. `partly`: some work counts. */
 export type RequirementState = 'met' | 'in-review' | 'partly' | 'open';
 
 export interface RequirementStanding {
   requirement: Requirement;
   state: RequirementState;
-  /** How much of it is there: `have` of `need` passes, analyses, explanations. */
+  /** Progress, as `have` of `need` passes, analyses or explanations. */
   have: number;
   need: number;
-  /** All that counts, best first; then what waits; then what does not count, newest first. */
+  /** Counted evidence, best first, then evidence awaiting review, then the rest, newest first. */
   evidence: readonly Evidence[];
-  /** One sentence; null where nothing is. */
+  /** One sentence on the work that is left. Null once the requirement is met. */
   missing: string | null;
 }
 
 export interface Distinction {
   id: string;
   title: string;
-  /** What it takes, or what is missing yet. */
+  /** How to earn it, or the progress so far. */
   text: string;
   /** The submission that earned it; fluency has no single one. */
   state: { kind: 'earned'; submission: SubmissionRecord | null } | { kind: 'open' };
 }
 
-/** What brings a standing on most, with the words and the link of its button. A link never starts a clock. */
+/** The step that advances a standing most, with its button's label and link. A link never starts the clock. */
 export interface NextBestStep {
   kind: 'begin' | 'resume' | 'assess' | 'revise' | 'explain' | 'wait' | 'complete';
-  /** Null where it concerns no single one. */
+  /** Null if the step concerns no single kata. */
   kata: string | null;
-  /** What it is about. */
+  /** The step's heading. */
   title: string;
   text: string;
   act: string;
@@ -115,7 +115,7 @@ export function countingOf(review: ReviewState): Counting {
 export const awaitsWriter = ({ review }: WritingRecord): boolean =>
   review.kind === 'waiting' && review.for === 'writer';
 
-/** What the waiting prose among `evidence` waits for. */
+/** Whether the waiting prose in `evidence` needs an instructor or only its writer. */
 export const awaited = (evidence: readonly Evidence[]): 'review' | 'self-assessment' =>
   evidence.some((one) => one.kind !== 'attempt' && one.counting.kind === 'waits' && !awaitsWriter(one.writing!))
     ? 'review'

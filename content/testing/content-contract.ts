@@ -1,6 +1,7 @@
 /**
- * The content contract: what must lie in a kata's folder, and that the judge agrees with what each solution and each mutant says about
- * itself. Through the real judge, sandbox included. Each kata has a test file that calls this, so that they are tried side by side.
+ * The content contract checks that a kata's folder has the required files, and that the real judge, sandbox included,
+ * passes each solution and kills each mutant. Each kata calls this from its own test file, so that katas run in
+ * parallel.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,23 +37,23 @@ const outcomeOf = (verdict: Verdict): string =>
       ? `crashed: ${verdict.error}`
       : verdict.kind;
 
-/** Of the required rules. */
+/** Covers only required rules. */
 const idsOf = (verdict: Verdict, outcome: RuleResult['outcome']): string[] =>
   (rulesOf(verdict) ?? []).filter((rule) => !rule.bonus && rule.outcome === outcome).map(({ id }) => id);
 
 type ExpectTypical = (sample: Trace) => void;
 
-/** Declares the tests of one kata of the catalogue. `expectTypical` checks the sample of every solution's pass. */
+/** Declares the tests for one catalogued kata. `expectTypical` checks the sample of every solution's pass. */
 export async function testContentOf(slug: string, expectTypical?: ExpectTypical): Promise<void> {
   const kata = catalogue.find((one) => one.slug === slug);
   if (!kata) throw new Error(`${slug} is not listed in content/catalogue.ts`);
   if (kata.status === 'coming') return test.todo('meets the content contract once it is open');
-  test('has a contract where what is handed in is code', async () => {
+  test('has a contract if it accepts code', async () => {
     const { api } = await readKataTexts(slug);
     expect(api.includes('export declare')).toBe(kata.languages.length > 0);
   });
   testTextsOf(kata);
-  // Prose is judged by people: there is no suite to hold its content to.
+  // People judge prose, so there is no suite to test.
   if (kata.languages.length > 0) await testJudgedContentOf(kata, expectTypical);
 }
 
@@ -64,7 +65,7 @@ function testTextsOf({ slug }: Kata): void {
     expect(hints.length).toBeLessThanOrEqual(7);
   });
 
-  test('says nothing in its prompt or hints of how the suite finds what it finds', async () => {
+  test('does not reveal in its prompt or hints how the suite works', async () => {
     const { prompt, hints } = await readKataTexts(slug);
     for (const text of [prompt, ...hints]) expect(text).not.toMatch(/mutant|schedule|scenario|directed|seed/i);
   });
@@ -73,7 +74,7 @@ function testTextsOf({ slug }: Kata): void {
 async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): Promise<void> {
   const { slug } = kata;
   let judge: Judge;
-  /** With a sandbox process of its own, which has judged other things before: nothing of that may show. */
+  /** Has its own sandbox process, with a different history of jobs. That history must not affect a verdict. */
   let elsewhere: Judge;
   const trouble: string[] = [];
   beforeAll(async () => {
@@ -91,8 +92,8 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   let jobsDealt = 0;
   const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
   /**
-   * Judges with the seed that a submission gets when it is handed in, and with those given, in both processes by turns. `compared`: with the
-   * first seed in both of them, for the same bytes.
+   * Judges with the submission's default seed and with `seeds`, alternating between the two processes. If `compared`,
+   * both processes judge the default seed and must return the same bytes.
    */
   const judgeWith = async (file: string, source: string, seeds: readonly number[], compared: boolean) => {
     const request = { kata: slug, language: languageOfFile(file), source };
@@ -155,7 +156,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
 
   // Several at a time, so that neither process waits for the other.
   test.concurrent.each(solutions)(
-    'passes solutions/%s, whatever the seed, with the same bytes in another process',
+    'passes solutions/%s, with any seed, with the same bytes in another process',
     timeout,
     async (file) => {
       const verdicts = await judgeWith(file, textOf(slug, 'solutions', file), [2, 7301], true);
@@ -172,10 +173,10 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   );
 
   test.concurrent.each(mutants)(
-    'kills $file for the invariant it names, in at most twice the shortest known, whatever the seed, and shows it legibly',
+    'kills $file for the invariant it names, in at most twice the shortest known, with any seed, and shows it legibly',
     timeout,
     async ({ file, source, invariant: named }) => {
-      // What a process carries over from one judging to the next would show in any mutant: one in ten is compared.
+      // State leaking from one job to the next would show in any mutant, so comparing one in ten is enough.
       const compared = mutants.findIndex((mutant) => mutant.file === file) % 10 === 0;
       const verdicts = await judgeWith(file, source, [7301], compared);
       expect(verdicts).toHaveLength(2);

@@ -25,6 +25,9 @@ export async function readExample(slug: string): Promise<Example> {
   };
 }
 
-/** Imports a reference solution. The path is computed because solutions only type-check in the editor's setup, not in the project's. */
+/**
+ * Imports a reference solution. The path is computed because solutions only type-check in the editor's setup, not in
+ * the project's.
+ */
 export const importSolution = async <Exports>(slug: string, file: string): Promise<Exports> =>
   (await import(join(import.meta.dirname, '../katas', slug, 'solutions', file))) as Exports;

@@ -9,7 +9,10 @@ const sources = ['app', 'content', 'contract', 'grader', 'ops', 'prisma', 'recor
 const configs = ['package.json', 'prisma.config.ts', 'tsconfig.json', 'vitest.config.ts'];
 const ignored = ['node_modules', 'content/generated', 'prisma/generated'];
 
-/** The sandbox process cannot read its packages through links: see `sandboxCode` in grader/sandbox/confine/code-paths.ts. */
+/**
+ * The sandbox process cannot read its packages through links: see `sandboxCode` in
+ * grader/sandbox/confine/code-paths.ts.
+ */
 const sandboxPackages = ['acorn', 'acorn-walk', 'isolated-vm', 'node-gyp-build'];
 
 /** The real bootstrap may install packages, which must never happen to the shared node_modules. */
@@ -41,7 +44,10 @@ export function hashFiles(copy: string, folder = copy): Record<string, string> {
   return hashes;
 }
 
-/** Runs the `sh` blocks and applies the `diff` blocks, in order. Returns what the commands printed, and throws if one fails. */
+/**
+ * Runs the `sh` blocks and applies the `diff` blocks, in order. Returns what the commands printed, and throws if one
+ * fails.
+ */
 export function follow(markdown: string, copy: string): string {
   let printed = '';
   for (const [, language, block] of markdown.matchAll(/^```(sh|diff)\n(.*?)^```$/gms)) {

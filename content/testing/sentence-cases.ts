@@ -1,4 +1,7 @@
-/** What people write about the katas, by how many sentences a reader finds in it. For tests, in Node and in a browser: both count alike. */
+/**
+ * Texts about the katas, grouped by how many sentences a reader finds in them. Tests check that Node and a browser
+ * count alike.
+ */
 const one = [
   // Abbreviations before a name, a number or a formula, in the middle, first and last.
   'A key is kept in a database, e.g. PostgreSQL, before the charge is made.',

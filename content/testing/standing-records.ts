@@ -1,4 +1,4 @@
-/** Records for tests of the standing: an attempt of each kind, and what may be handed in within it. */
+/** Builds records for tests of the standing: attempts, and the work submitted in them. */
 import { catalogue } from '../catalogue.ts';
 import type {
   AttemptMode,
@@ -14,12 +14,12 @@ const monday = Date.UTC(2026, 10, 23, 9);
 let made = 0;
 const nextId = () => `record-${++made}`;
 
-/** The catalogue with everything open, whatever is only coming today. */
+/** The catalogue with every kata open, including those that are still coming. */
 export const allOpen = catalogue.map((kata) => ({ ...kata, status: 'open' as const }));
 
 const limitMinutesOf = (kata: string): number => catalogue.find(({ slug }) => slug === kata)!.limitMinutes;
 
-/** Ended by the learner unless told otherwise; number `made` so far, so later ones are newer. */
+/** Ended by the learner unless `more` says otherwise. Later calls get higher numbers and later dates. */
 export function attempt(kata: string, mode: AttemptMode, more: Partial<AttemptRecord> = {}): AttemptRecord {
   const startedAt = new Date(monday + made * 24 * 60 * minuteMs);
   const deadline = new Date(startedAt.getTime() + limitMinutesOf(kata) * minuteMs);

@@ -14,7 +14,10 @@ const shared: ts.CompilerOptions = {
 
 const globals = 'declare const console: { log(...values: unknown[]): void };';
 
-/** One line per problem: "file(line): message". Starters and TypeScript are checked; in JavaScript, only what its JSDoc says. */
+/**
+ * Returns one line per problem: "file(line): message". TypeScript is fully checked, and JavaScript only against its
+ * JSDoc.
+ */
 export function typeProblems(slug: string, contract: string, files: readonly (readonly [string, string])[]): string[] {
   const isJavaScript = ([name]: readonly [string, string]) => name.endsWith('.js');
   const typed = files.filter((file) => !isJavaScript(file));
@@ -26,7 +29,10 @@ export function typeProblems(slug: string, contract: string, files: readonly (re
   ];
 }
 
-/** Each file is a module and sees none of the others, so one program does for all: reading the standard library takes the longest. */
+/**
+ * Each file is an isolated module, so one program can check them all. That saves time, because reading the standard
+ * library is the slowest part.
+ */
 function check(
   slug: string,
   contract: string,

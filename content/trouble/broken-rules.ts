@@ -1,17 +1,20 @@
-/** Which rules a learner broke at a kata, and whether they still do: the one definition behind every page that counts it. */
+/**
+ * Finds the rules that a learner broke in a kata, and whether they still break them. Every page that counts broken
+ * rules uses this definition.
+ */
 import { violationsShown } from '../../contract/violations-shown.ts';
 import type { Try } from './stuck.ts';
 
 export interface RuleBroken {
-  /** Its id. */
+  /** The rule's id. */
   rule: string;
   /** How many submissions broke it. */
   tries: number;
-  /** The latest submission that tells keeps it. */
+  /** The rule holds in the latest submission that is conclusive about it. */
   mended: boolean;
 }
 
-/** In the order in which they were first broken. `tries`: of one learner and kata, oldest first. */
+/** Returns rules in the order they were first broken. `tries` are one learner's tries of one kata, oldest first. */
 export function brokenRulesOf(tries: readonly Try[]): RuleBroken[] {
   const counts = new Map<string, number>();
   for (const { rules } of tries) for (const rule of rules) counts.set(rule, (counts.get(rule) ?? 0) + 1);
@@ -21,11 +24,14 @@ export function brokenRulesOf(tries: readonly Try[]): RuleBroken[] {
   });
 }
 
-/** Whether rules that it does not name hold. A crash tells nothing of them, nor does a verdict that has no room for more. */
+/**
+ * Whether the rules that a try doesn't name hold. A crash is inconclusive, and so is a verdict with no room for more
+ * violations.
+ */
 const keepsOthers = ({ outcome, rules }: Try): boolean =>
   outcome === 'passed' || (outcome === 'failed' && rules.length < violationsShown);
 
-/** The middle one, or the mean of the two in the middle; null of none. */
+/** The middle figure, or the mean of the middle two. Null for an empty list. */
 export function medianOf(figures: readonly number[]): number | null {
   if (figures.length === 0) return null;
   const inOrder = figures.toSorted((one, other) => one - other);

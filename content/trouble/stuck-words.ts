@@ -1,4 +1,5 @@
-/** A reason for which somebody is stuck, in words: the mark beside the name, and the sentence that explains it. */
+/** Words the reason a learner is stuck: a mark beside their name, and a sentence that explains it. */
+import { counted } from '../../contract/text/counted.ts';
 import { findKata } from '../catalogue.ts';
 import { stuckThresholds, type Stuck, type Try } from './stuck.ts';
 
@@ -12,7 +13,9 @@ export interface StuckWords {
   why: string;
 }
 
-/** How a try ended that names no rule: after "5 tries," and after "each of the last 5 tries". */
+/**
+ * How a try ended if it names no rule. The first wording follows "5 tries," and the second "each of the last 5 tries".
+ */
 const endings: Record<Try['outcome'], [mark: string, why: string]> = {
   failed: ['failed each time', 'failed'],
   crashed: ['threw each time', 'threw an error'],
@@ -59,7 +62,7 @@ export function stuckWords(stuck: Stuck): StuckWords {
   }
 }
 
-/** What makes somebody stuck, for a tooltip: one line for each threshold. */
+/** The signs of being stuck, for a tooltip: one line per threshold. */
 export const stuckRules: readonly string[] = [
   `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
   `${stuckThresholds.failedTries} tries in a row fail`,
@@ -71,7 +74,7 @@ export const stuckRules: readonly string[] = [
 
 function spanOf(ms: number): string {
   const days = Math.floor(ms / dayMs);
-  if (days > 0) return days === 1 ? '1 day' : `${days} days`;
+  if (days > 0) return counted(days, 'day');
   const hours = Math.floor(ms / (60 * minuteMs));
   return hours > 0 ? `${hours} h` : `${Math.floor(ms / minuteMs)} min`;
 }

@@ -24,12 +24,12 @@ const open = (over: object = {}) => ({
   ...over,
 });
 
-/** What the marks say, the first being the one that a row shows. */
+/** The marks' texts. A row shows the first. */
 const marksOf = (work: Partial<LearnerWork>): string[] =>
   stuckOn({ left: true, katas: [], open: [], seenAt: ago(1), ...work }, now).map((stuck) => stuckWords(stuck).mark);
 
 describe('a learner is stuck', () => {
-  it('when the last tries all break one rule, whatever else they break', () => {
+  it('when the last tries all break one rule, even if they break others too', () => {
     const tries = [failed(40, 'x'), failed(30, 'a', 'b'), failed(20, 'b'), failed(10, 'c', 'b'), failed(5, 'b', 'c')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, same rule']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
@@ -82,7 +82,7 @@ describe('a learner is not stuck', () => {
     expect(marksOf({ katas: [raft([])], seenAt: null })).toEqual([]);
   });
 
-  it('on what is done, however it went, or with nothing left to do', () => {
+  it('on a finished kata, however it went, or with nothing left to do', () => {
     const tries = [10, 9, 8, 7].map((days) => failed(days * day, 'a'));
     expect(marksOf({ katas: [raft(tries, true)] })).toEqual([]);
     expect(marksOf({ left: false, seenAt: ago(9 * day) })).toEqual([]);

@@ -1,4 +1,7 @@
-/** Who needs an instructor, and why: a plain function of what a learner did. Every threshold stands here, and the pages show them. */
+/**
+ * Decides from a learner's work whether they need an instructor, and why. Pure. Every threshold is defined here, and
+ * the pages show them.
+ */
 import { findKata } from '../catalogue.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
@@ -8,33 +11,33 @@ const dayMs = 24 * 60 * minuteMs;
 export const stuckThresholds = {
   /** Judged submissions in a row that break the same rule or end the same way. */
   sameRuleTries: 4,
-  /** Judged submissions in a row that fail, whatever the rule. */
+  /** Judged submissions in a row that fail on any rule. */
   failedTries: 6,
-  /** Without a keystroke saved after a failed submission, while its attempt is open. */
+  /** Time without a saved keystroke after a failed submission, while its attempt is open. */
   silentInAttemptMs: 10 * minuteMs,
-  /** Without any work after a failed submission, once its attempt is over. */
+  /** Time without any work after a failed submission, once its attempt is over. */
   silentAfterFailureMs: 2 * dayMs,
-  /** Without any work, with something of the standard left to do. */
+  /** Time without any work, while part of the standard is left to do. */
   idleMs: 7 * dayMs,
-  /** Left of an attempt in which nothing has passed yet. */
+  /** Time left in an attempt that has no pass yet. */
   timeLeftMs: 5 * minuteMs,
 } as const;
 
-/** A judged submission. Our own failures are none of the learner's, and are left out before. */
+/** A judged submission. Callers leave out internal errors, which aren't the learner's fault. */
 export interface Try {
   outcome: Exclude<Verdict['kind'], 'internal-error'>;
   /** Ids of the rules it broke, worst first. */
   rules: readonly string[];
 }
 
-/** What a learner did at a kata. */
+/** A learner's work on one kata. */
 export interface KataWork {
   kata: string;
-  /** Nothing of it is left for the learner to do: its requirement is met, or waits for a reader. */
+  /** The learner has nothing left to do: its requirement is met or awaits review. */
   done: boolean;
-  /** Oldest first; none where the kata is prose. */
+  /** Oldest first. Empty for a prose kata. */
   tries: readonly Try[];
-  /** When the last one was handed in, and the last one that passed. */
+  /** The time of the last try, and below it the time of the last pass. */
   triedAt: Date | null;
   passedAt: Date | null;
 }
@@ -45,29 +48,32 @@ export interface OpenAttempt {
   startedAt: Date;
   /** Null in practice. */
   deadlineAt: Date | null;
-  /** When its draft was last saved, or something was handed in; null before that. */
+  /** The time of its last saved draft or submission. Null before the first. */
   workedAt: Date | null;
 }
 
 export interface LearnerWork {
-  /** Something of the standard is left for them to do; what waits for a reader is not. */
+  /** They still have work to do for the standard. Work that awaits review doesn't count. */
   left: boolean;
   katas: readonly KataWork[];
   open: readonly OpenAttempt[];
-  /** When anything of theirs last reached the server; null for somebody who has not begun. */
+  /** When their work last reached the server. Null if they haven't started. */
   seenAt: Date | null;
 }
 
 export type Stuck =
   | { kind: 'time'; kata: string; leftMs: number }
-  /** `rule`: the one that every one of the last tries broke; null where each ended in the same way without one, as `outcome` says. */
+  /**
+   * `rule` is the one that all the last tries broke. It is null if they broke no rule but all ended with the same
+   * `outcome`.
+   */
   | { kind: 'same-rule'; kata: string; tries: number; rule: string | null; outcome: Try['outcome'] }
   | { kind: 'failures'; kata: string; tries: number; rules: number }
   | { kind: 'silent-after-failure'; kata: string; silentMs: number }
-  /** `kata`: what they tried last, of what is left; null where they tried nothing of it. */
+  /** `kata` is the unfinished kata that they tried last. Null if they have tried none. */
   | { kind: 'idle'; kata: string | null; silentMs: number };
 
-/** Every reason for which this learner needs somebody now, the most urgent first; `[]` for somebody who gets on. */
+/** Returns every reason this learner needs help now, most urgent first. Empty if they are making progress. */
 export function stuckOn({ left, katas, open, seenAt }: LearnerWork, now: Date): Stuck[] {
   const undone = katas.filter(({ done }) => !done);
   // A learner who has not begun is not stuck, and one with nothing left to do may rest.
@@ -79,14 +85,14 @@ export function stuckOn({ left, katas, open, seenAt }: LearnerWork, now: Date): 
 }
 
 function runningOut({ kata, startedAt, deadlineAt }: OpenAttempt, katas: readonly KataWork[], now: Date): Stuck[] {
-  // Prose does not pass: it is handed in at the end, by the deadline if need be.
+  // Prose can't pass early: it is submitted at the end, by the deadline if necessary.
   if (deadlineAt === null || findKata(kata)?.languages.length === 0) return [];
   const leftMs = deadlineAt.getTime() - now.getTime();
   const passed = katas.some((work) => work.kata === kata && work.passedAt !== null && work.passedAt >= startedAt);
   return leftMs > 0 && leftMs <= stuckThresholds.timeLeftMs && !passed ? [{ kind: 'time', kata, leftMs }] : [];
 }
 
-/** The last tries, back to the last one that passed. */
+/** The tries since the last pass. */
 const failedSince = (tries: readonly Try[]): readonly Try[] =>
   tries.slice(tries.findLastIndex(({ outcome }) => outcome === 'passed') + 1);
 
@@ -101,18 +107,21 @@ function failingAlike({ kata, tries }: KataWork): Stuck[] {
   return failed.length >= stuckThresholds.failedTries ? [{ kind: 'failures', kata, tries: failed.length, rules }] : [];
 }
 
-/** Of the rules that the last try broke, the one that has been broken in the most tries without a break; the worst of equals. */
+/**
+ * Picks, among the rules that the last try broke, the one with the longest unbroken run of failures. Ties go to the
+ * worst rule.
+ */
 function ruleBrokenLongest(failed: readonly Try[], last: Try): { rule: string | null; tries: number } {
   const alike = last.rules.map((rule) => ({ rule, tries: countBack(failed, ({ rules }) => rules.includes(rule)) }));
   if (alike.length > 0) return alike.reduce((most, one) => (one.tries > most.tries ? one : most));
   return { rule: null, tries: countBack(failed, ({ outcome }) => outcome === last.outcome) };
 }
 
-/** How many at the end of the list are of a kind. */
+/** Counts the consecutive matching tries at the end of the list. */
 const countBack = (tries: readonly Try[], isOne: (one: Try) => boolean): number =>
   tries.length - 1 - tries.findLastIndex((one) => !isOne(one));
 
-/** At most one silence is told: the one that says most about what to do. */
+/** Reports at most one silence: the one that best tells the instructor what to do. */
 function silence(undone: readonly KataWork[], open: readonly OpenAttempt[], seenAt: Date, now: Date): Stuck[] {
   const failures = undone
     .flatMap(({ kata, tries, triedAt }) => (triedAt && failedSince(tries).length > 0 ? [{ kata, at: triedAt }] : []))

@@ -1,4 +1,6 @@
-/** How prose is handed in: by the end of a sitting, by a deadline, or again after a return. Rows are only ever added. */
+/**
+ * Submits prose: at the end of an attempt, at a deadline, or again after a review returned it. It only ever adds rows.
+ */
 import type { Prisma } from '../../prisma/generated/client.ts';
 import { parseText, encodeWriting } from './texts.ts';
 import type { WritingKind } from './texts.ts';
@@ -8,23 +10,26 @@ export type WritingHandIn = {
   kind: WritingKind;
   kata: string;
   incident: string | null;
-  /** Null for an explanation alone. */
+  /** Null only for an explanation. */
   attemptId: string | null;
   by: 'learner' | 'deadline';
-  /** Anything: what a draft or a browser holds. */
+  /** Unchecked input from a draft or a browser. */
   prose: unknown;
   at: Date;
 };
 
 export type WritingHandedIn =
   | { kind: 'accepted'; id: string; complete: boolean }
-  /** Its structure does not hold: nothing was handed in, and the writer goes on. Never where the deadline hands in. */
+  /**
+   * It failed the structural checks, so nothing was submitted and the writer continues. Never returned if the deadline
+   * submits.
+   */
   | { kind: 'incomplete'; lacks: string[] }
   | { kind: 'refused'; message: string };
 
 /**
- * Writes the row as part of `transaction`. What a learner hands in must be complete; what a deadline takes away is kept as it is,
- * marked incomplete where it is.
+ * Writes the row as part of `transaction`. A learner's submission must be complete. A deadline's submission is kept as
+ * it is, and marked incomplete if necessary.
  */
 export async function handInWriting(
   transaction: Prisma.TransactionClient,

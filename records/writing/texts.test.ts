@@ -2,10 +2,13 @@ import { expect, test } from 'vitest';
 import { checkSentence } from '../../content/prose/explanations.ts';
 import { parseText } from './texts.ts';
 
-/** Nobody sees the zero-width space and the soft hyphen; U+0000, which an analysis keeps as U+FFFD, parts a word in every kind. */
+/**
+ * The zero-width space and the soft hyphen are invisible. U+0000, which an analysis stores as U+FFFD, splits a word in
+ * every kind of writing.
+ */
 const hiding = 'A leader needs a ma\u200Bjority of its clus\u0000ter in ev\u00ADery term.';
 
-test('the words on record are those that its writer was shown, whatever an explanation hides', () => {
+test('an explanation’s stored word count is the one its writer saw, despite invisible characters', () => {
   const shown = checkSentence(hiding);
   expect(shown).toEqual({ kind: 'ready', words: 12 });
   expect(parseText('explanation', { sentence: hiding })).toMatchObject({ words: 12, complete: true });

@@ -1,5 +1,5 @@
-/** What is written in each kind of writing, as it is kept: UTF-8 of JSON. */
-import { argumentSchema, checkArgument } from '../../content/prose/argument.ts';
+/** The text of each kind of writing, and its stored form: JSON in UTF-8. */
+import { argumentLeastWords, argumentSchema, checkArgument } from '../../content/prose/argument.ts';
 import { checkSentence, explanationLimit } from '../../content/prose/explanations.ts';
 import { analysisSchema, checkAnalysis, wordsPerAnswer } from '../../content/katas/outage-postmortem/structure.ts';
 import type { Analysis } from '../../content/katas/outage-postmortem/structure.ts';
@@ -22,7 +22,10 @@ export type Parsed =
   | { kind: 'parsed'; text: WritingText; words: number; complete: boolean; lacks: string[] }
   | { kind: 'refused'; message: string };
 
-/** Reads what came from a browser or a draft. The report plays no part: whether a quotation stands in it is for the reviewer to judge. */
+/**
+ * Parses and checks input from a browser or a draft. It ignores the publisher's report: the reviewer decides whether a
+ * quotation occurs in it.
+ */
 export function parseText(kind: WritingKind, given: unknown): Parsed {
   switch (kind) {
     case 'analysis': {
@@ -39,7 +42,9 @@ export function parseText(kind: WritingKind, given: unknown): Parsed {
       if (!parsed.success) return refused(parsed.error);
       const check = checkArgument(parsed.data);
       const complete = check.kind === 'ready';
-      const lacks = complete ? [] : [`An argument needs at least 50 words. Yours has ${check.words}.`];
+      const lacks = complete
+        ? []
+        : [`An argument needs at least ${argumentLeastWords} words. Yours has ${check.words}.`];
       return { kind: 'parsed', text: { kind, ...parsed.data }, words: check.words, complete, lacks };
     }
     case 'explanation': {
@@ -58,13 +63,13 @@ const refused = (error: z.ZodError): Parsed => ({
   message: error.issues[0]?.message ?? 'Couldn’t read this text.',
 });
 
-/** As it is written into the record. */
+/** Encodes the text as the database stores it, without its kind. */
 export function encodeWriting(text: WritingText): Uint8Array<ArrayBuffer> {
   const { kind: _kind, ...rest } = text;
   return encodeText(JSON.stringify(text.kind === 'analysis' ? text.analysis : rest));
 }
 
-/** Reads the record back; throws for bytes that `encodeWriting` never wrote. */
+/** Decodes a stored text. Throws for bytes that `encodeWriting` didn't write. */
 export function decodeWriting(kind: WritingKind, bytes: Uint8Array): WritingText {
   const given: unknown = JSON.parse(decodeText(bytes));
   switch (kind) {

@@ -10,7 +10,7 @@ import { Drill } from './_drill/drill.tsx';
 export const metadata: Metadata = { title: 'Spotting' };
 
 interface SpottingPageProps {
-  /** `more`: on with new stories, beyond the day's. */
+  /** `more` asks for new stories beyond the daily limit. */
   searchParams: Promise<{ more?: string | string[] }>;
 }
 

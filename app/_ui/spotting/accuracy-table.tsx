@@ -1,4 +1,4 @@
-/** How well each concept was spotted: a quiet table, in the glossary's order. */
+/** Spotting accuracy per concept, in the glossary's order. */
 import Link from 'next/link';
 import { conceptOf } from '../../../content/concepts/concepts.ts';
 import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
@@ -6,7 +6,7 @@ import type { ConceptAccuracy } from '../../../content/concepts/accuracy.ts';
 
 interface AccuracyTableProps {
   accuracy: readonly ConceptAccuracy[];
-  /** Not while a question is open: the glossary is hidden then. */
+  /** False while a question is open, because the glossary is hidden then. */
   linked: boolean;
 }
 

@@ -1,4 +1,5 @@
-/** Time used over the attempts of one kata, at the size of a word. The label says the same to whoever cannot see it. */
+/** A sparkline of the time used in each attempt of one kata. Its label gives screen readers the same facts. */
+import { counted } from '../../../contract/text/counted.ts';
 import { clockText } from '../attempt/countdown.ts';
 import { chart, chartAttemptsMax, layoutChart, type ChartAttempt } from './chart-layout.ts';
 
@@ -44,7 +45,7 @@ export function Mark({ x, y, passed, fromMemory }: { x: number; y: number; passe
 /** "Two attempts of 20:00 at most: 19:12 not passed, 14:02 passed from memory." */
 export function chartText(attempts: readonly ChartAttempt[], limitMs: number): string {
   const shown = attempts.slice(-chartAttemptsMax);
-  const count = `${attempts.length} ${attempts.length === 1 ? 'attempt' : 'attempts'}`;
+  const count = counted(attempts.length, 'attempt');
   const which = attempts.length > shown.length ? `The last ${shown.length} of ${count}` : count;
   const each = shown.map(
     ({ usedMs, passed, fromMemory }) =>
@@ -53,7 +54,7 @@ export function chartText(attempts: readonly ChartAttempt[], limitMs: number): s
   return `${which}, limit ${clockText(limitMs)}: ${each.join(', ')}.`;
 }
 
-/** What the marks mean, once below all charts. */
+/** Explains the marks, once below all the charts. */
 export function ChartLegend() {
   return (
     <p className="mt-3 flex flex-wrap items-center gap-x-4 gap-y-1 text-12 text-ink-3" aria-hidden="true">

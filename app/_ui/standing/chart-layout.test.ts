@@ -9,7 +9,7 @@ test('nothing done has nothing to show', () => {
   expect(layoutChart([], limitMs)).toEqual({ marks: [], limitY: chart.limitY, label: null });
 });
 
-test('the limit is where an attempt that took all of it stands, and no time at all lies on the axis', () => {
+test('an attempt that used all its time lies on the limit, and one that used none on the axis', () => {
   const [whole, none] = layoutChart(used(20, 0), limitMs).marks;
   expect([whole!.y, none!.y]).toEqual([chart.limitY, chart.axisY]);
 });
@@ -28,7 +28,7 @@ test('overtime stands above the limit and within the drawing, however long it to
   expect(mark!.y).toBeGreaterThan(4);
 });
 
-test('of many the newest are shown, apart from each other', () => {
+test('a long history shows only the newest attempts, without overlap', () => {
   const { marks } = layoutChart(used(...Array.from({ length: 30 }, (_, i) => i % 20)), limitMs);
   expect(marks).toHaveLength(chartAttemptsMax);
   expect(marks.at(-1)).toMatchObject({ id: '29', x: 120 });

@@ -1,9 +1,9 @@
-/** Where the marks of the small chart over attempts stand: time used against the limit, oldest on the left. Pure; px. */
+/** Positions the marks of the attempts chart in px: time used against the limit, oldest on the left. Pure. */
 
-/** An attempt against the clock. */
+/** A timed attempt. */
 export interface ChartAttempt {
   id: string;
-  /** To the first pass, or to the last submission where none passed. */
+  /** Time to the first pass, or to the last submission if none passed. */
   usedMs: number;
   passed: boolean;
   fromMemory: boolean;
@@ -12,22 +12,22 @@ export interface ChartAttempt {
 export interface ChartLayout {
   marks: readonly (ChartAttempt & { x: number; y: number })[];
   limitY: number;
-  /** The newest one's time, clear of the limit's own label; null where there is no mark. */
+  /** The position of the newest attempt's time, clear of the limit's label. Null if there are no marks. */
   label: { x: number; y: number } | null;
 }
 
 export const chart = { width: 172, height: 60, left: 6, right: 136, axisY: 54, limitY: 10.4 } as const;
-/** More would touch each other. */
+/** More marks would touch each other. */
 export const chartAttemptsMax = 8;
 
 const firstX = 14;
 const lastX = 120;
 const stepMax = 35.3;
-/** Overtime stands above the limit, as far up as there is room. */
+/** Overtime is drawn above the limit, up to this height. */
 const topY = 5;
 const labelTopY = 25;
 
-/** The last `chartAttemptsMax` of `attempts`, which are in order, oldest first. */
+/** Lays out the last `chartAttemptsMax` of `attempts`, which must be oldest first. */
 export function layoutChart(attempts: readonly ChartAttempt[], limitMs: number): ChartLayout {
   const shown = attempts.slice(-chartAttemptsMax);
   const step = shown.length > 1 ? Math.min(stepMax, (lastX - firstX) / (shown.length - 1)) : 0;

@@ -15,12 +15,12 @@ test('an acceptance says whose it is', () => {
   expect(said({ kind: 'accepted', at, by: writer })).toBe('Self-assessed as accepted reviewed');
 });
 
-test('what waits says for whom, and since when', () => {
+test('waiting prose says who must review it, and since when', () => {
   expect(said({ kind: 'waiting', for: 'instructor' })).toBe('Awaiting review since submitted');
   expect(said({ kind: 'waiting', for: 'writer' })).toBe('Awaiting self-assessment since submitted');
 });
 
-test('only what does not count has a reason', () => {
+test('only uncounted evidence has a reason', () => {
   expect(reasonWords({ counting: { kind: 'counts' } })).toBeNull();
   expect(reasonWords({ counting: { kind: 'waits' } })).toBeNull();
   expect(reasonWords({ counting: { kind: 'does-not-count', why: 'overtime' } })).toBe('in overtime, not counted');

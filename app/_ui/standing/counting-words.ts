@@ -1,4 +1,4 @@
-/** Why something counts or does not, in a few words. Pure. */
+/** Says in a few words why evidence counts or doesn't. Pure. */
 import type { Evidence, WhyNot } from '../../../content/standing/standing.ts';
 import type { ReviewState } from '../../../content/standing/standing-record.ts';
 
@@ -18,20 +18,23 @@ const reasons: Record<WhyNot, string> = {
   'not-written': 'Not written yet',
 };
 
-/** Null where it counts or waits. */
+/** Null if it counts or awaits review. */
 export const reasonWords = ({ counting }: Pick<Evidence, 'counting'>): string | null =>
   counting.kind === 'does-not-count' ? reasons[counting.why] : null;
 
 export interface ReviewWords {
-  /** Before the day. */
+  /** The text before the date. */
   before: string;
-  /** Null where there is none to say. */
+  /** Null if there is no date to show. */
   at: Date | null;
-  /** After the day. */
+  /** The text after the date. */
   after: string;
 }
 
-/** "Accepted 14 Nov by A. Okonkwo", in its three parts: the day is written on the reader's own clock. `handedInAt`: since when it waits. */
+/**
+ * "Accepted 14 Nov by A. Okonkwo", in three parts, so that the date can be shown in the reader's time zone.
+ * `handedInAt` is the date to show while it awaits review.
+ */
 export function reviewWords(review: ReviewState, handedInAt: Date): ReviewWords {
   switch (review.kind) {
     case 'incomplete':

@@ -1,11 +1,11 @@
-/** The standard's next step, where a piece of work ends. */
+/** The standard's next step, shown at the end of a piece of work. */
 import Link from 'next/link';
 import type { NextBestStep } from '../../../content/standing/standing.ts';
 import { buttonClass } from '../button.tsx';
 
 interface NextStepNoteProps {
   step: NextBestStep;
-  /** Whether it is the filled button of its screen. */
+  /** Whether it is the screen's filled button. */
   primary: boolean;
   className: string;
 }

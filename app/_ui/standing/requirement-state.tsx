@@ -1,7 +1,10 @@
-/** A requirement's state as a glyph and a word: full, half, a node within the node, empty. The same signs as in the ring. */
+/**
+ * A requirement's state as a word and a glyph: full, half, a node within a node, or empty. The ring uses the same
+ * glyphs.
+ */
 import type { RequirementStanding, RequirementState } from '../../../content/standing/standing.ts';
 
-/** Its node at `x`, `y`, in units of the drawing around it. */
+/** Draws the node at `x`, `y`, in the enclosing SVG's units. */
 export function RequirementNode({
   state,
   x,
@@ -50,7 +53,7 @@ export function RequirementStatus({ standing, className = '' }: { standing: Requ
   );
 }
 
-/** "Met", "3 of 4", "In review", "To assess" where the writer is the reader, "Not met". */
+/** "Met", "3 of 4", "In review", "Not met", or "To assess" if the writer must assess it. */
 export function requirementWord({ state, have, need, evidence }: RequirementStanding): string {
   switch (state) {
     case 'met':

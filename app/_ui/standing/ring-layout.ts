@@ -1,4 +1,4 @@
-/** Where the ring's nodes, arcs and numbers stand. Pure; all in px of its own square, clockwise from the top. */
+/** Positions the ring's nodes, arcs and numbers in px within its square, clockwise from the top. Pure. */
 
 export interface Point {
   x: number;
@@ -6,14 +6,14 @@ export interface Point {
 }
 
 export interface RingLayout {
-  nodes: readonly { at: Point; /** Baseline and middle of its number. */ number: Point }[];
+  nodes: readonly { at: Point; /** The number's baseline and horizontal centre. */ number: Point }[];
   /** From each node to the next one, as an SVG path. */
   arcs: readonly string[];
   nodeRadius: number;
   strokeWidth: number;
 }
 
-/** `large` carries numbers outside of its nodes, `small` none. */
+/** `large` shows numbers outside its nodes, and `small` shows none. */
 export type RingSize = 'large' | 'small';
 
 export const ringSizes: Record<RingSize, number> = { large: 236, small: 92 };

@@ -1,6 +1,6 @@
 import type { Rubric, Rubrics } from '../../prose/rubric.ts';
 
-/** The idempotency-key-header draft of the IETF, and the Amazon Builders’ Library on making retries safe. */
+/** The IETF's idempotency-key-header draft, and the Amazon Builders’ Library on making retries safe. */
 const explanation: Rubric = {
   lines: [
     {

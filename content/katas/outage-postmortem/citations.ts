@@ -1,10 +1,10 @@
 /**
- * Concepts that an answer cites: `[[failure-detectors]]` in its text. Read by the page while one writes, and by whoever shows or counts an
- * analysis later. Pure.
+ * Finds the concepts that an answer cites, written as `[[failure-detectors]]`. The page uses it while the learner
+ * writes, and so does code that later shows or counts an analysis. Pure.
  */
 import { conceptIds, isConceptId, type ConceptId } from '../../concepts/concept-ids.ts';
 
-/** What stands between the brackets has the shape of an id; whether it is one is asked afterwards. */
+/** Matches anything shaped like an id. Callers then check that it is one. */
 const citation = /\[\[([a-z-]{1,40})\]\]/g;
 
 export const citationOf = (id: ConceptId): string => `[[${id}]]`;
@@ -14,7 +14,7 @@ export const conceptNumber = (id: ConceptId): number => conceptIds.indexOf(id) +
 
 export type Piece = { kind: 'text'; text: string } | { kind: 'citation'; concept: ConceptId };
 
-/** The text in its pieces, in order. Brackets around what is no concept are text. */
+/** Splits the text into pieces, in order. Brackets around an unknown id stay plain text. */
 export function piecesOf(text: string): Piece[] {
   const pieces: Piece[] = [];
   let from = 0;
@@ -29,7 +29,7 @@ export function piecesOf(text: string): Piece[] {
   return pieces;
 }
 
-/** What remains for reading and counting: a citation is not a word of the author's. */
+/** Removes citations before reading or counting, because they aren't the author's words. */
 export const withoutCitations = (text: string): string =>
   piecesOf(text)
     .map((piece) => (piece.kind === 'text' ? piece.text : ' '))

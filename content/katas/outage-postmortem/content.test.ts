@@ -28,7 +28,7 @@ test('every file of an incident and of a key is in its list, once, and in the sa
   expect(filesIn('keys')).toEqual([...slugs.map((slug) => `${slug}.ts`), 'keys.ts'].sort());
 });
 
-test('a slug that is none has neither incident nor key, whatever it looks like', () => {
+test('an unknown slug has neither an incident nor a key', () => {
   for (const slug of ['', 'github', '../keys/keys', 'constructor', '__proto__']) {
     expect(findIncident(slug)).toBeUndefined();
     expect(keyOf(slug)).toBeUndefined();
@@ -48,7 +48,7 @@ test('the module’s own outages are among them', () => {
     expect(findIncident(slug)?.slug).toBe(slug);
 });
 
-test('loose names are explained where people use them', () => {
+test('informal names in common use are explained', () => {
   const labels = (slug: string) => (findIncident(slug)?.labels ?? []).join(' ');
   expect(labels('aws-2021-12-07')).toContain('another year');
   for (const slug of ['cloudflare-2023-10-30', 'cloudflare-2023-11-02'])
@@ -65,7 +65,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
   test('is well-formed, and so is its key', () => {
     expect(incidentSchema.parse(incident)).toEqual(incident);
     expect(keySchema.parse(key)).toEqual(key);
-    // The day is in the slug: a wrong one would send readers to another outage.
+    // The slug contains the date, and a wrong one would send readers to another outage.
     const day = /\d{4}(-\d\d)*$/.exec(slug)?.[0];
     expect(slug === 'etcd-2022-04' || incident.began === day).toBe(true);
   });
@@ -83,12 +83,12 @@ describe.each(incidents)('$slug', (incident: Incident) => {
 
   test('names what was read, its publisher’s page first', () => {
     expect(sources[0]?.url).toBe(url);
-    // Of a report that was only begun, the rest is somebody’s retelling; and what was retold is told as such.
+    // If we read only the start of a report, the rest comes from a retelling, and the key must say so.
     if (publishers.every(({ read }) => read === 'opening')) expect(retold).toBe(true);
     if (retold) expect(JSON.stringify(key)).toMatch(/reportedly/i);
   });
 
-  test('shows lines of the publisher’s alone, of a length that may be quoted', () => {
+  test('quotes only the publisher, at a permitted length', () => {
     expect(key.quotes.length > 0).toBe(publishers.length > 0);
     const tags = new Set(publishers.map(({ copy }) => (copy === 'publisher' ? 'P' : 'A')));
     for (const { text, tag } of key.quotes) {
@@ -108,7 +108,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
     }
     for (const { answer } of key.questions) {
       expect(answer).toMatch(/^\S[\s\S]*\.$/);
-      // A no needs its reason, ours too.
+      // A “no” needs a reason, even in our own key.
       expect(countWords(answer)).toBeGreaterThanOrEqual(leastWordsPerAnswer);
     }
     expect(new Set(key.concepts).size).toBe(key.concepts.length);

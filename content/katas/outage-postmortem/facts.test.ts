@@ -1,4 +1,7 @@
-/** Facts that are easy to get wrong from a retelling or a quick reading. Check the incident’s `sources` before changing one. */
+/**
+ * Facts that are easy to get wrong from a retelling or a quick reading. Check the incident’s `sources` before changing
+ * one.
+ */
 import { expect, test } from 'vitest';
 import { findIncident } from './incidents/incidents.ts';
 import { keyOf } from './keys/keys.ts';
@@ -18,7 +21,7 @@ const rubricOf = (slug: string): string =>
       .join(' '),
   );
 
-test('the DynamoDB summary tells apart the end of the last period, of the event and of Redshift’s recovery', () => {
+test('the DynamoDB summary distinguishes the end of the last period, of the event and of Redshift’s recovery', () => {
   const summary = summaryOf('aws-dynamodb-2025-10-19');
   expect(summary).toContain('periods ended at 2:09 PM on 20 October');
   expect(summary).toContain('end of the event at 2:20 PM');

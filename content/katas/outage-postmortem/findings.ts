@@ -1,23 +1,29 @@
-/** What a check of an analysis may find: each finding says what was looked at, how it stands, and what to do, in a sentence for the author. */
+/**
+ * The findings from checking an analysis. Each names the check and its state, and tells the author what to do in one
+ * sentence.
+ */
 import { counted } from '../../../contract/text/counted.ts';
 import { isConceptId } from '../../concepts/concept-ids.ts';
 import { standsIn } from './quotation.ts';
 
-/** Over all six answers; the quotation in its own field does not count. */
+/** For all six answers together. The quotation field doesn't count. */
 export const totalWords = { least: 400, most: 1200 } as const;
 
 /**
- * For one answer. “No” with its reason takes two short sentences, about twenty words; a bare verdict takes fewer than ten. Six answers of
- * this length are 120 words, so the total still asks for more wherever there is something to say.
+ * “No” with a reason takes two short sentences, about twenty words, while a bare verdict takes fewer than ten. Six such
+ * answers make only 120 words, so the total still demands more on the questions that matter.
  */
 export const leastWordsPerAnswer = 20;
 
-/** Four words tell a line of a report from a common phrase; sixty are about the longest sentence that one would call a line. */
+/**
+ * Four words distinguish a report's line from a common phrase. Sixty is about the longest sentence that still counts as
+ * a line.
+ */
 export const quotationWords = { least: 4, most: 60 } as const;
 
 /**
- * `blocks`: with this finding the analysis is not handed in. Only what its author can mend blocks: a quotation that is not found may be
- * right, as the stored report may be wrong, and is for the reviewer to look at.
+ * `blocks` means the finding prevents submission. Only problems that the author can fix block: a quotation that isn't
+ * found is left to the reviewer, because the stored report may be wrong.
  */
 export type Finding = { blocks: boolean; message: string } & (
   | { check: 'size'; state: 'too-long'; field: string; size: number; limit: number }
@@ -26,7 +32,7 @@ export type Finding = { blocks: boolean; message: string } & (
       check: 'answers';
       state: 'held' | 'missing';
       answered: number;
-      /** Numbers of questions, from 1. */ open: number[];
+      /** Question numbers, from 1. */ open: number[];
     }
   | { check: 'words'; state: 'held' | 'too-few' | 'too-many'; words: number }
   | { check: 'quotation'; state: 'held' | 'missing' | 'too-short' | 'too-long'; words: number }
@@ -37,7 +43,7 @@ export type Finding = { blocks: boolean; message: string } & (
 const figure = new Intl.NumberFormat('en');
 const listed = new Intl.ListFormat('en', { type: 'conjunction' });
 
-/** What is said of a field that is longer than it may be; `unit` in the plural. */
+/** The finding for a field that is too long. `unit` is plural. */
 export const tooLong = (field: string, size: number, limit: number, unit = 'characters'): string =>
   `${field} has ${figure.format(size)} ${unit}; the limit is ${figure.format(limit)}.`;
 
@@ -46,7 +52,7 @@ export const incidentFinding = (incident: string): Finding =>
     ? { check: 'incident', state: 'missing', blocks: true, message: 'Choose an incident.' }
     : { check: 'incident', state: 'held', blocks: false, message: 'Incident chosen.' };
 
-/** `words`: of each answer. */
+/** `words` holds each answer's word count. */
 export function answersFinding(words: readonly number[]): Finding {
   const open = words.flatMap((count, index) => (count < leastWordsPerAnswer ? [index + 1] : []));
   const answered = words.length - open.length;
@@ -58,7 +64,7 @@ export function answersFinding(words: readonly number[]): Finding {
   return { ...about, state: 'missing', blocks: true, message };
 }
 
-/** `words`: of all answers. */
+/** `words` is the total for all answers. */
 export function wordsFinding(words: number): Finding {
   const { least, most } = totalWords;
   const soFar = `${counted(words, 'word')} (${least} to ${figure.format(most)} required)`;
@@ -70,7 +76,7 @@ export function wordsFinding(words: number): Finding {
   return { ...about, state: 'held', blocks: false, message: `${soFar}.` };
 }
 
-/** `words`: of the quotation. */
+/** `words` is the quotation's word count. */
 export function quotationFinding(words: number): Finding {
   const { least, most } = quotationWords;
   const about = { check: 'quotation', words } as const;
@@ -83,7 +89,7 @@ export function quotationFinding(words: number): Finding {
   return { ...about, state: 'held', blocks: false, message: 'Quotation added.' };
 }
 
-/** How a quotation stands to the report. `not-checked`: the operator has imported none. */
+/** Whether a quotation occurs in the report. `not-checked` means the operator hasn't imported the report. */
 export type Verbatim = 'held' | 'not-found' | 'not-checked';
 
 const verbatimMessages: Record<Verbatim, string> = {
@@ -100,7 +106,7 @@ export const verbatimFinding = (state: Verbatim): Finding => ({
   message: verbatimMessages[state],
 });
 
-/** `publisherText`: undefined or blank where the operator has imported none. */
+/** `publisherText` is undefined or blank if the operator hasn't imported the report. */
 export function compareQuotation(quotation: string, publisherText: string | undefined): Verbatim {
   if (publisherText === undefined || publisherText.trim() === '') return 'not-checked';
   return standsIn(quotation, publisherText) ? 'held' : 'not-found';
@@ -110,8 +116,10 @@ export function conceptsFinding(ids: readonly string[]): Finding {
   const known = ids.filter(isConceptId);
   const about = { check: 'concepts', cited: new Set(known).size } as const;
   const strangers = ids.length - known.length;
-  if (strangers > 0)
-    return { ...about, state: 'unknown', blocks: true, message: `Not in the glossary: ${counted(strangers, 'cited concept')}.` }; // prettier-ignore
+  if (strangers > 0) {
+    const message = `Not in the glossary: ${counted(strangers, 'cited concept')}.`;
+    return { ...about, state: 'unknown', blocks: true, message };
+  }
   if (about.cited === 0)
     return { ...about, state: 'missing', blocks: true, message: 'Cite at least one of the fifteen concepts.' };
   return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts cited.` };

@@ -1,6 +1,6 @@
 /**
- * The shape of a reference key: what a reviewer holds beside an analysis, and what its author sees after handing in. The keys
- * themselves lie in `keys/` and are the judge’s secret until then; their shape is none.
+ * The shape of a reference key. A reviewer sees the key beside an analysis, and the author sees it after submitting.
+ * The keys in `keys/` are secret until then, but their shape is public.
  */
 import { z } from 'zod';
 import { conceptIds } from '../../concepts/concept-ids.ts';
@@ -10,7 +10,7 @@ const keyQuestionSchema = z.strictObject({
   answer: z.string().min(1),
   /** Rubric lines, each to be marked met, partly or missed. */
   lookFor: z.array(z.string().min(1)).min(1).max(4),
-  /** Other answers that stand if they are argued. */
+  /** Other answers that are acceptable if argued. */
   acceptable: z.array(z.string().min(1)).optional(),
 });
 
@@ -30,11 +30,11 @@ export const keySchema = z.strictObject({
     keyQuestionSchema,
     keyQuestionSchema,
   ]),
-  /** Tempting and wrong, with the reason where it is short. */
+  /** Tempting but wrong claims, with the reason if it is short. */
   traps: z.array(z.string().min(1)).min(1),
   /**
-   * Lines that serve, word for word. P: read on the publisher’s own page or in its own repository; A: in an archived copy of it.
-   * A line that we know only as somebody else quotes it is not here.
+   * Useful lines, word for word. P: read on the publisher’s own page or in its repository. A: read in an archived copy.
+   * Lines that we know only second-hand are left out.
    */
   quotes: z.array(z.strictObject({ text: z.string(), tag: z.enum(['P', 'A']), illustrates: z.string().min(1) })),
   /** What a good answer to the last question cites. */

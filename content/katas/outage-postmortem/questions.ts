@@ -1,12 +1,12 @@
-/** The six questions of every analysis, with what helps to answer them well and says nothing of any answer. */
+/** The six questions of every analysis, with guidance that reveals no answers. */
 
 export interface Question {
-  /** Kept in reviews: never reused for another question. */
+  /** Reviews store it, so never reuse it for another question. */
   id: 'fallacy' | 'failure-model' | 'time' | 'detector' | 'consensus' | 'prevention';
   question: string;
   /** Markdown: what a good answer does, and what to quote. */
   guidance: string;
-  /** What a good answer tends to take. Advice: only the total and the least are checked. */
+  /** A good answer's typical length. It is only advice: the checks cover just the total and the minimum. */
   words: { from: number; to: number };
 }
 

@@ -26,16 +26,16 @@ describe('a line that stands in the report', () => {
     expect(standsIn(quotation, report)).toBe(true);
   });
 
-  test('is found where the report is composed otherwise', () => {
+  test('is found if the report composes its characters differently', () => {
     expect(standsIn('the caf\u00E9 was closed', 'Then the cafe\u0301 was closed.')).toBe(true);
   });
 
-  test('is found where taking the report from its page broke its lines around a link', () => {
+  test('is found if importing the report broke its lines around a link', () => {
     const taken = 'On 21 September, as part of\na known and planned change\n, a record (\nnew\n) came.';
     expect(standsIn('as part of a known and planned change, a record (new) came', taken)).toBe(true);
   });
 
-  test('is found at a later place than where it first begins inside a word', () => {
+  test('is found later in the text if its first match begins inside a word', () => {
     expect(standsIn('all failed', 'small failed, and all failed')).toBe(true);
   });
 });
@@ -43,14 +43,34 @@ describe('a line that stands in the report', () => {
 describe('a line as it is typed or copied', () => {
   const page = 'Then the proxy did not read the file again, and stopped.';
   test.each([
-    '…did not read the file again.', '“did not read the file,”', '„did not read the file“.', '‹ did not read › !', "''did not read''",
-    '(did not read)', '[…] did not read [...]', '「did not read」。', '**did not read**', 'did not read —', 'did not read;', 'did not read.[2]',
-    '• Then the proxy', '•Then the proxy', '\uF0B7\tThen the proxy', '- Then the proxy', '– Then the proxy', '* Then the proxy',
-    '1. Then the proxy', '12) Then the proxy', '(a) Then the proxy', '> - “Then the proxy”',
-    '→ Then the proxy', '✓ Then the proxy', '✔️ Then the proxy',
+    '…did not read the file again.',
+    '“did not read the file,”',
+    '„did not read the file“.',
+    '‹ did not read › !',
+    "''did not read''",
+    '(did not read)',
+    '[…] did not read [...]',
+    '「did not read」。',
+    '**did not read**',
+    'did not read —',
+    'did not read;',
+    'did not read.[2]',
+    '• Then the proxy',
+    '•Then the proxy',
+    '\uF0B7\tThen the proxy',
+    '- Then the proxy',
+    '– Then the proxy',
+    '* Then the proxy',
+    '1. Then the proxy',
+    '12) Then the proxy',
+    '(a) Then the proxy',
+    '> - “Then the proxy”',
+    '→ Then the proxy',
+    '✓ Then the proxy',
+    '✔️ Then the proxy',
   ])('is found despite the marks around it: %s', (quotation) => {
     expect(standsIn(quotation, page)).toBe(true);
-  }); // prettier-ignore
+  });
 
   test.each([
     ['at 98% of it', 'at 98 % of it'],
@@ -100,10 +120,14 @@ describe('a line as it is typed or copied', () => {
   });
 
   test('is found for every run of words copied straight from a report', () => {
-    const words = 'At 10:32 (UTC), node1 — the “old” one[3] — held 1,204 rows: 98.5 %.\n1. Run `a_b *` vs. v2.1; -5 °C… ½ of it¹ was ﬁne'.split(' ');
-    const runs = words.flatMap((_, from) => words.slice(from + 3).map((__, more) => words.slice(from, from + 4 + more).join(' ')));
+    const text =
+      'At 10:32 (UTC), node1 — the “old” one[3] — held 1,204 rows: 98.5 %.\n1. Run `a_b *` vs. v2.1; -5 °C… ½ of it¹ was ﬁne';
+    const words = text.split(' ');
+    const runs = words.flatMap((_, from) =>
+      words.slice(from + 3).map((__, more) => words.slice(from, from + 4 + more).join(' ')),
+    );
     expect(runs.filter((run) => !standsIn(run, words.join(' ')))).toEqual([]);
-  }); // prettier-ignore
+  });
 });
 
 describe('a line that does not stand in the report', () => {
@@ -141,6 +165,7 @@ test('a line and a text of nothing but marks take about as long as plain ones', 
     return user + system;
   };
   const plain = processorTimeOf('x '.repeat(500), 'word '.repeat(40_000));
-  // Ten times at most; were a pattern to look at each mark again from every other one, it would be thousands.
+  // Expect at most ten times as long. A pattern that rescanned the run from every mark would take thousands of times as
+  // long.
   expect(processorTimeOf(`x${'. '.repeat(500)}`, '- . '.repeat(50_000))).toBeLessThan(200 * plain);
 });

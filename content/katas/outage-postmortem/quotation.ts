@@ -1,10 +1,11 @@
 /**
- * Whether a line stands in a text word for word. The comparison ignores what differs between a page, a copy of it and a keyboard: the shapes
- * of characters, and the marks that layout adds. Case, wording and the punctuation inside the line count.
+ * Checks whether a line occurs in a text word for word. The comparison ignores differences between a page, a copy of it
+ * and a keyboard: character variants, and the marks that layout adds. Case, wording and punctuation inside the line
+ * must match.
  */
 
 const bullet = String.raw`[•◦▪▫■□●○‣⁃∙·▸►➤\uF0A7\uF0B7]`;
-/** The space tells a list's dash or number from "-5" and "1.5". */
+/** The space distinguishes a list's dash or number from "-5" and "1.5". */
 const listMark = String.raw`(?:${bullet}|(?:[\p{Pd}*+]|[-=]>|[→⇒➔✓✔✅☐☑]|#{1,6}|\(?(?:\d{1,2}|[a-z]|[ivx]{2,4})[.)])\s)`;
 const wrapping = String.raw`\s\p{Quotation_Mark}\x60´′″*_()[\].…`;
 const opening = new RegExp(`^(?:${listMark}|[${wrapping}>])+`, 'u');
@@ -15,15 +16,30 @@ const closing = new RegExp(`(?<!${closingMark})${closingMark}+$`, 'u');
 const withoutInvisibles = (text: string): string =>
   text.toWellFormed().replaceAll(/\u00AD\r?\n|[\p{Cf}\p{Variation_Selector}]|(?!\s)\p{Cc}/gu, '');
 
-/** Removes the marks that the writer put around a quotation: quotation marks, a bullet, an ellipsis, closing punctuation. */
+/**
+ * Removes the marks that the writer put around a quotation: quotation marks, a bullet, an ellipsis, closing
+ * punctuation.
+ */
 export const bareQuotation = (quotation: string): string =>
   withoutInvisibles(quotation).replace(opening, '').replace(closing, '');
 
 const typedAs: Readonly<Record<string, string>> = {
-  '×': 'x', '→': '->', '←': '<-', '⇒': '=>', '≤': '<=', '≥': '>=', '≠': '!=', '≈': '~', '∼': '~', '±': '+/-', '⁄': '/', œ: 'oe', æ: 'ae',
-}; // prettier-ignore
+  '×': 'x',
+  '→': '->',
+  '←': '<-',
+  '⇒': '=>',
+  '≤': '<=',
+  '≥': '>=',
+  '≠': '!=',
+  '≈': '~',
+  '∼': '~',
+  '±': '+/-',
+  '⁄': '/',
+  œ: 'oe',
+  æ: 'ae',
+};
 
-/** One shape for each character. A run of white space becomes one space, or one line break if it had any. */
+/** Normalises each character. A run of white space becomes one space, or one line break if it contained any. */
 const folded = (text: string): string =>
   withoutInvisibles(text)
     // Before NFKC, which would turn a footnote mark into a plain digit and ´ into a space with an accent.
@@ -39,7 +55,7 @@ const folded = (text: string): string =>
 const footnoteMark = /\[\^?\d{1,3}\]|[†‡]|(?<=\p{Ll}{3}|\p{L}[.,;)'])\d{1,2}(?![\p{L}\p{N}]|[.,]\d)/uy;
 const punctuation = String.raw`[-'\x60.,:;!?()[\]%‰°/<>=~\p{Sc}]`;
 
-/** What one side may have and the other lack, in the order in which to try them. */
+/** Marks that only one side may have, in the order to try them. */
 const layoutMarks: readonly RegExp[] = [
   // A word hyphenated at a line's end. A one-line field turns the break into a space.
   /(?<=\p{L})-\s(?=\p{L})/uy,
@@ -59,7 +75,10 @@ function lengthAt(mark: RegExp, text: string, at: number): number {
 /** A line break counts as a space, and a backtick can stand for an apostrophe. */
 const compared = (character = ''): string => (character === '\n' ? ' ' : character === '`' ? "'" : character);
 
-/** Reads `line` and `source` side by side from `start`, stepping over layout marks. Returns where the line ends, or null if they differ. */
+/**
+ * Reads `line` and `source` side by side from `start`, stepping over layout marks. Returns where the line ends, or null
+ * if they differ.
+ */
 function endOfMatch(line: string, source: string, start: number): number | null {
   let [inLine, inSource] = [0, start];
   while (inLine < line.length) {
@@ -82,7 +101,10 @@ function endOfMatch(line: string, source: string, start: number): number | null 
 /** Between two letters or digits, or at the separator inside a number. */
 const insideWord = /(?<=[\p{L}\p{N}])[\p{L}\p{N}]|(?<=\d)[.,]\d|(?<=\d[.,])\d/uy;
 
-/** True if `quotation` stands in `text` without a gap, and neither begins nor ends inside a word. False for a blank quotation. */
+/**
+ * True if `quotation` occurs in `text` without a gap, and neither begins nor ends inside a word. False for a blank
+ * quotation.
+ */
 export function standsIn(quotation: string, text: string): boolean {
   const line = bareQuotation(folded(quotation).replace(/\[\^?\d{1,3}\][\s\p{P}]{0,4}$/u, ''));
   if (line === '') return false;

@@ -21,7 +21,7 @@ describe('a complete analysis', () => {
     expect(blocking(analysis)).toEqual([]);
   });
 
-  test('is told how each check stands, in the order of the page', () => {
+  test('gets a finding for each check, in the page’s order', () => {
     expect(messages(good)).toEqual([
       'Incident chosen.',
       'All six questions are answered.',
@@ -32,7 +32,7 @@ describe('a complete analysis', () => {
     ]);
   });
 
-  test('is found, or not, in the publisher’s text where that is at hand, and may be handed in either way', () => {
+  test('is looked up in the publisher’s text if there is one, and may be submitted either way', () => {
     const verbatim = (text: string | undefined) =>
       checkAnalysis(good, { publisherText: text }).find(({ check }) => check === 'verbatim');
     expect(verbatim(`They were ${good.quotation} for most calls.`)).toMatchObject({ state: 'held', blocks: false });
@@ -43,9 +43,10 @@ describe('a complete analysis', () => {
 });
 
 describe('an analysis with', () => {
-  test.each(structuralFailings)('$failing is not handed in, and is told so', (sample) => {
+  test.each(structuralFailings)('$failing blocks submission, with a message', (sample) => {
     const { finding, overlay = {}, answers = {}, everyAnswer } = sample;
-    const replaced = everyAnswer === undefined ? answers : Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, everyAnswer])); // prettier-ignore
+    const replaced =
+      everyAnswer === undefined ? answers : Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, everyAnswer]));
     const found = blocking({ ...good, ...overlay, answers: withAnswers(replaced) });
     expect(found).toEqual([expect.objectContaining(finding)]);
     expect(found[0]!.message).toMatch(/^[A-Z0-9].*\.$/);
@@ -60,12 +61,17 @@ describe('words', () => {
     [totalWords.most + 1, 'too-many', '1,201 words (400 to 1,200 required): 1 too many.'],
   ])('in all: %i are %s', (total, state, message) => {
     const rest = words(total - 5 * leastWordsPerAnswer);
-    const answers = withAnswers(Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, at === 5 ? rest : words(leastWordsPerAnswer)]))); // prettier-ignore
-    expect(checkAnalysis({ ...good, answers })).toContainEqual(expect.objectContaining({ check: 'words', state, message, words: total })); // prettier-ignore
+    const answers = withAnswers(
+      Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, at === 5 ? rest : words(leastWordsPerAnswer)])),
+    );
+    expect(checkAnalysis({ ...good, answers })).toContainEqual(
+      expect.objectContaining({ check: 'words', state, message, words: total }),
+    );
   });
 
   test('of an answer: twenty are enough, nineteen are not', () => {
-    const open = (count: number) => checkAnalysis({ ...good, answers: withAnswers({ 0: words(count), 3: words(count) }) })[1]; // prettier-ignore
+    const open = (count: number) =>
+      checkAnalysis({ ...good, answers: withAnswers({ 0: words(count), 3: words(count) }) })[1];
     expect(open(20)).toMatchObject({ state: 'held', answered: 6, open: [] });
     expect(open(19)).toMatchObject({
       state: 'missing',
@@ -75,7 +81,7 @@ describe('words', () => {
     });
   });
 
-  test('are words only, and not made by punctuation or by what nobody sees', () => {
+  test('count only words, not punctuation or invisible characters', () => {
     const counts = (text: string) => wordsPerAnswer({ answers: withAnswers({ 0: text }) })[0];
     expect(counts('It stopped, at 22:52 — “for 43 s”. …')).toBe(8);
     expect(counts('# - * > | `` ~~ __ ![]() 🙂')).toBe(0);
@@ -152,9 +158,11 @@ describe('hostile input', () => {
     expect(parsed.quotation).toBe('x\uFFFD');
   });
 
-  test('the check itself bears what no schema has seen', () => {
+  test('the check copes with input that bypassed the schema', () => {
     const text = '\uD800\u0000\u202E'.repeat(100);
-    expect(() => checkAnalysis({ ...good, incident: text.slice(0, 50), answers: withSecond(text), quotation: text })).not.toThrow(); // prettier-ignore
+    expect(() =>
+      checkAnalysis({ ...good, incident: text.slice(0, 50), answers: withSecond(text), quotation: text }),
+    ).not.toThrow();
   });
 
   test.each([
@@ -169,6 +177,8 @@ describe('hostile input', () => {
 
   test('an id of Object’s own is no concept', () => {
     for (const id of ['__proto__', 'constructor', 'toString', '0'])
-      expect(blocking({ ...good, concepts: [id] })).toEqual([expect.objectContaining({ check: 'concepts', state: 'unknown' })]); // prettier-ignore
+      expect(blocking({ ...good, concepts: [id] })).toEqual([
+        expect.objectContaining({ check: 'concepts', state: 'unknown' }),
+      ]);
   });
 });

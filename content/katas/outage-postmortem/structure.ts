@@ -1,6 +1,7 @@
 /**
- * An analysis as its author writes it, and what it must have before a person reads it. Pure: the page asks with every pause in typing, the
- * server asks again when it is handed in, and both say the same. Form alone is judged here; whether an answer is right is for a review.
+ * An analysis's shape, and the checks it must pass before a person reads it. Pure, so the page (at each pause in
+ * typing) and the server (on submission) always agree. It checks only form: a review decides whether an answer is
+ * right.
  */
 import { z } from 'zod';
 import { countWords } from '../../prose/prose.ts';
@@ -17,12 +18,16 @@ import {
   type Finding,
 } from './findings.ts';
 
-/** The most that a field may hold, in UTF-16 code units. Twelve hundred words of English are some 8,000: nobody who writes meets these. */
+/**
+ * Each field's limit, in UTF-16 code units. Twelve hundred English words take about 8,000, so real writing never
+ * reaches these.
+ */
 export const fieldLimits = { incident: 100, answer: 10_000, quotation: 1_000, concept: 100, concepts: 50 } as const;
 
 /**
- * PostgreSQL refuses U+0000, and neither it nor JSON carries half a surrogate pair. Either becomes U+FFFD, so that whoever typed it sees
- * that something stood there. All else, markup and bidirectional controls included, is kept: it is text, and never run.
+ * PostgreSQL rejects U+0000, and neither it nor JSON can carry a lone surrogate. Both become U+FFFD, so the writer sees
+ * that something was there. Everything else is kept, including markup and bidirectional controls, because the text is
+ * never run.
  */
 const storable = (text: string): string => text.toWellFormed().replaceAll('\u0000', '\uFFFD');
 
@@ -34,28 +39,28 @@ const bounded = (field: string, limit: number) =>
 
 const answer = bounded('This answer', fieldLimits.answer);
 
-/** Whatever has the shape and a bearable size: drafts are incomplete. Whether it may be handed in is for `checkAnalysis` to say. */
+/** Checks only shape and size, because drafts are incomplete. `checkAnalysis` decides whether it may be submitted. */
 export const analysisSchema = z.strictObject({
-  /** A slug; '' where none is chosen yet. */
+  /** A slug, or '' until the learner chooses an incident. */
   incident: bounded('The incident’s name', fieldLimits.incident),
   /** Markdown, in the order of the questions. */
   answers: z.tuple([answer, answer, answer, answer, answer, answer]),
   /** One line of the publisher’s text, word for word. */
   quotation: bounded('The quotation', fieldLimits.quotation),
-  /** Ids of the glossary. */
+  /** Concept ids from the glossary. */
   concepts: z
     .array(bounded('The name of a concept', fieldLimits.concept))
     .max(fieldLimits.concepts, { error: 'You can only cite the fifteen concepts in the glossary.' }),
 });
 export type Analysis = z.infer<typeof analysisSchema>;
 
-/** Of each answer; citations are none. */
+/** Counts each answer's words, excluding citations. */
 export const wordsPerAnswer = ({ answers }: Pick<Analysis, 'answers'>): number[] =>
   answers.map((text) => countWords(withoutCitations(text)));
 
 /**
- * The findings, in the order in which the page lists them. Where a field is longer than it may be, only that is found: what nobody would
- * read is not counted either. `publisherText` is what the operator has imported of the report, if anything.
+ * Returns the findings in the page's order. If a field is too long, it reports only that and skips the counting.
+ * `publisherText` is the report, if the operator has imported it.
  */
 export function checkAnalysis(analysis: Analysis, { publisherText }: { publisherText?: string } = {}): Finding[] {
   const oversized = sizeFindings(analysis);

@@ -4,7 +4,7 @@ import { dateWords } from './date-words.ts';
 const due = { atMs: 0, wall: '2027-03-13T23:59', zone: 'America/New_York', cohort: 'Spring' };
 const today = '2027-03-01T08:00';
 
-it('says a date by the reader’s clock, and by the cohort’s where that shows something else', () => {
+it('gives a date in the reader’s time zone, and in the cohort’s if that differs', () => {
   const inTaipei = { wall: '2027-03-14T12:59', today };
   expect(dateWords(due, inTaipei)).toEqual({ when: 'Sun 14 Mar, 12:59', there: 'Sat 23:59 in New York' });
   const inHonolulu = { wall: '2027-03-13T18:59', today };
@@ -14,9 +14,13 @@ it('says a date by the reader’s clock, and by the cohort’s where that shows 
 
 it('says today, tomorrow and yesterday', () => {
   const on = (day: string) => dateWords(due, { wall: due.wall, today: `${day}T00:30` }).when;
-  expect(['2027-03-12', '2027-03-13', '2027-03-14'].map(on)).toEqual(['tomorrow, 23:59', 'today, 23:59', 'yesterday, 23:59']); // prettier-ignore
+  expect(['2027-03-12', '2027-03-13', '2027-03-14'].map(on)).toEqual([
+    'tomorrow, 23:59',
+    'today, 23:59',
+    'yesterday, 23:59',
+  ]);
 });
 
-it('says where it is 23:59 while the reader’s clock is not known', () => {
+it('names the cohort’s time zone until the reader’s is known', () => {
   expect(dateWords(due, null)).toEqual({ when: 'Sat 13 Mar, 23:59 in New York', there: null });
 });

@@ -1,15 +1,15 @@
-/** A cohort's date in the words of somebody who may live by another clock. Pure. */
+/** Words a cohort's date for a reader who may be in another time zone. Pure. */
 import type { DateAt } from '../../../_server/assignment/next-date.ts';
 import { nearDayWords, timeOf, wallWords, weekdayOf } from '../../../../records/cohort/wall-time.ts';
 import { placeOf } from '../../../_server/assignment/zones.ts';
 
 export interface DateWords {
   when: string;
-  /** The same moment on the cohort's clock; null where that shows the same, or stands in `when`. */
+  /** The same moment in the cohort's time zone. Null if it reads the same, or if `when` already shows it. */
   there: string | null;
 }
 
-/** `own`: what the reader's clock shows at that moment, and now; null while nobody knows. */
+/** `own` holds the reader's wall clock at that moment and now. It is null until their time zone is known. */
 export function dateWords({ wall, zone }: DateAt, own: { wall: string; today: string } | null): DateWords {
   if (own === null) return { when: `${wallWords(wall, wall)} ${placeOf(zone)}`, there: null };
   const when = `${nearDayWords(own.wall, own.today)}, ${timeOf(own.wall)}`;

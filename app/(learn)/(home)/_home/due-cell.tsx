@@ -1,4 +1,4 @@
-/** When a kata is to be repeated, and how; or what stands in the way of knowing. */
+/** When and how to repeat a kata, or why that isn't known yet. */
 import { Clock, Hourglass } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
@@ -13,7 +13,7 @@ interface DueCellProps {
   kata: Kata;
   summary: KataSummary;
   now: Date;
-  /** A cohort's date stands below: "due" means that alone. */
+  /** A cohort's date is shown below, so only that date may be called "due". */
   dated: boolean;
 }
 

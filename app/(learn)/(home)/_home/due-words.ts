@@ -1,11 +1,16 @@
+import { counted } from '../../../../contract/text/counted.ts';
+
 const dayMs = 86_400_000;
 
-/** "In 6 days", "Due today", "Due 3 days ago", in days of 24 hours: the server does not know where the reader's day begins. */
+/**
+ * "In 6 days", "Due today", "Due 3 days ago". Counts 24-hour days, because the server doesn't know the reader's time
+ * zone.
+ */
 export function dueWords(dueAt: number, now: number): string {
   if (dueAt > now) {
     const days = Math.ceil((dueAt - now) / dayMs);
-    return days === 1 ? 'In 1 day' : `In ${days} days`;
+    return `In ${counted(days, 'day')}`;
   }
   const days = Math.floor((now - dueAt) / dayMs);
-  return days === 0 ? 'Due today' : `Due ${days === 1 ? '1 day' : `${days} days`} ago`;
+  return days === 0 ? 'Due today' : `Due ${counted(days, 'day')} ago`;
 }

@@ -1,5 +1,5 @@
 'use client';
-/** For an operator who runs the site to learn alone: the list of first steps goes for good, in this browser. */
+/** Hides the first steps for good in this browser, for an operator who runs the site to learn alone. */
 import { useRouter } from 'next/navigation';
 import { Button } from '../../../_ui/button.tsx';
 import { stepsCookie } from './installation-steps.ts';

@@ -1,4 +1,4 @@
-/** The two columns of home. */
+/** The home page's two columns. */
 import type { ReactNode } from 'react';
 
 export function HomeFrame({ aside, children }: { aside: ReactNode; children: ReactNode }) {

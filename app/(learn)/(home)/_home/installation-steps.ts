@@ -1,22 +1,27 @@
-/** What comes first on a new installation, for its operator. */
+/** The operator's first steps on a new installation. */
 import { incidents } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import type { InstallationSteps } from '../../../_server/installation/first-steps.ts';
 import type { Step } from '../../../_ui/checklist.tsx';
 
-/** `hidden` once the operator wants to see them no more. */
+/** Set to `hidden` once the operator dismisses the steps. */
 export const stepsCookie = 'first-steps';
 
 export const listInstallationSteps = ({ cohort, hasInstructors, reports, isOpen, url }: InstallationSteps): Step[] => [
   {
     done: cohort !== null,
     title: 'Create a cohort',
-    note: cohort === null ? 'For a class, a team or a reading group. You’ll be its first instructor.' : 'See the cohort’s page for next steps.', // prettier-ignore
+    note:
+      cohort === null
+        ? 'For a class, a team or a reading group. You’ll be its first instructor.'
+        : 'See the cohort’s page for next steps.',
     action: { label: 'Create cohort', href: '/cohorts' },
   },
   {
     done: hasInstructors,
     title: 'Appoint instructors',
-    note: hasInstructors ? 'Another instructor has been appointed.' : 'They need an account first. Appoint them on the cohort’s page, under Instructors.', // prettier-ignore
+    note: hasInstructors
+      ? 'Another instructor has been appointed.'
+      : 'They need an account first. Appoint them on the cohort’s page, under Instructors.',
     action: cohort === null ? null : { label: 'Open cohort', href: `/cohorts/${cohort}` },
   },
   {

@@ -1,5 +1,5 @@
 'use client';
-/** When a cohort opens a kata or has it due, on the reader's own clock, and on the cohort's where that shows something else. */
+/** A kata's opening or due date in the reader's time zone, and in the cohort's if that differs. */
 import { CalendarClock, Clock } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import type { DateAt, NextDate } from '../../../_server/assignment/next-date.ts';
@@ -11,12 +11,17 @@ import { dateWords } from './date-words.ts';
 
 const never = () => () => undefined;
 
-/** `mixed`: the learner has dates of several cohorts, and is told whose this is. */
+/** `mixed`: the learner has dates from several cohorts, so this one names its cohort. */
 export function KataDate({ date, mixed }: { date: NextDate; mixed: boolean }) {
   const { kind, atMs, due, cohort } = date;
-  // The server cannot know the reader's clock: until the page is awake, the cohort's stands alone.
-  const awake = useSyncExternalStore(never, () => true, () => false); // prettier-ignore
-  const wordsOf = (one: DateAt) => dateWords(one, awake ? { wall: ownWall(one.atMs), today: ownWall(Date.now()) } : null); // prettier-ignore
+  // The server doesn't know the reader's time zone, so only the cohort's time shows until the page hydrates.
+  const awake = useSyncExternalStore(
+    never,
+    () => true,
+    () => false,
+  );
+  const wordsOf = (one: DateAt) =>
+    dateWords(one, awake ? { wall: ownWall(one.atMs), today: ownWall(Date.now()) } : null);
   const { when, there } = wordsOf(date);
   const verb = { opens: 'Opens', due: 'Due', late: 'was due' }[kind];
   return (

@@ -1,4 +1,6 @@
-/** One kata in the ledger: what it is, how it stands, when again, the way in. A kata that is only coming is not a link. */
+/**
+ * One kata's row: its title, the learner's progress, the next repetition and links to start. A coming kata has no link.
+ */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
@@ -19,7 +21,7 @@ interface KataRowProps {
   number: number;
   summary: KataSummary;
   now: Date;
-  /** A cohort's date, below all of it. */
+  /** A cohort's date, shown below the row. */
   children?: ReactNode;
 }
 
@@ -71,7 +73,7 @@ export function KataRow({ kata, number, summary, now, children }: KataRowProps) 
   );
 }
 
-/** No link starts a clock: each opens the kata with that mode chosen, and the start is one more press. */
+/** No link starts the clock. Each opens the kata with that mode selected, and starting takes one more press. */
 function Ways({ kata, summary }: { kata: Kata; summary: KataSummary }) {
   const { act, start } = wayOf(kata, summary);
   const page = `/katas/${kata.slug}`;

@@ -17,7 +17,7 @@ const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 const daysAfter = ({ startedAt }: AttemptRecord, days: number) => new Date(startedAt.getTime() + days * dayMs);
 
-/** With the attempts that the records belong to, and more that have none. */
+/** Includes the records' own attempts, plus any extra attempts without records. */
 const summary = (records: StandingRecord[], now = new Date(), attempts: AttemptRecord[] = [], kata = clocks) =>
   summariseKata(
     kata,
@@ -82,7 +82,7 @@ describe('the chart', () => {
     ]);
     expect(summary(records).attempts).toBe(3);
   });
-  it('shows nothing that is not judged yet, nor what we could not judge', () => {
+  it('shows neither pending jobs nor internal errors', () => {
     for (const outcome of ['queued', 'running', 'internal-error'] as const)
       expect(summary([submission(attempt('logical-clocks', 'timed'), { outcome })]).chart).toEqual([]);
   });
@@ -90,16 +90,16 @@ describe('the chart', () => {
 
 describe('when to repeat', () => {
   it('is due some days after a pass, and from memory then', () => {
-    const sitting = attempt('logical-clocks', 'timed');
-    const { again, mode } = summary([submission(sitting)], daysAfter(sitting, 1));
+    const started = attempt('logical-clocks', 'timed');
+    const { again, mode } = summary([submission(started)], daysAfter(started, 1));
     expect(again).toMatchObject({ kind: 'scheduled', due: false });
     expect(mode).toBe('from-memory');
-    expect(summary([submission(sitting)], daysAfter(sitting, 20)).again).toMatchObject({ due: true });
+    expect(summary([submission(started)], daysAfter(started, 20)).again).toMatchObject({ due: true });
   });
   it('comes back the sooner the worse it went', () => {
     const dueAt = (...more: Parameters<typeof submission>[1][]) => {
-      const sitting = attempt('logical-clocks', 'timed');
-      const { again } = summary(more.map((one) => submission(sitting, one)));
+      const started = attempt('logical-clocks', 'timed');
+      const { again } = summary(more.map((one) => submission(started, one)));
       return again.kind === 'scheduled' ? again.intervalDays : null;
     };
     const [quick, slow, failed] = [
@@ -126,16 +126,16 @@ it('an attempt against the clock is running until its time is over', () => {
   expect(summary([], into(practice, 1), [practice]).running).toBeNull();
 });
 
-it('suggests the other language where every pass was in one', () => {
+it('suggests the other language if every pass used the same one', () => {
   const pass = (language: 'typescript' | 'javascript') => submission(attempt('logical-clocks', 'timed'), { language });
   expect(summary([]).otherLanguage).toBeNull();
   expect(summary([pass('typescript'), pass('typescript')]).otherLanguage).toBe('javascript');
   expect(summary([pass('typescript'), pass('javascript')]).otherLanguage).toBeNull();
 });
 
-it('of prose, what was accepted has passed, what came back has not, and what waits is said to wait', () => {
-  const sitting = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
-  const [one, two, three] = [sitting('a'), sitting('b'), sitting('c')];
+it('counts accepted prose as passed and returned prose as not, and reports prose that awaits review', () => {
+  const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
+  const [one, two, three] = [started('a'), started('b'), started('c')];
   const records = [analysis(one, { review: accepted }), analysis(two, { review: returned }), analysis(three)];
   const said = summary(records, new Date(), [], postmortem);
   expect(said).toMatchObject({

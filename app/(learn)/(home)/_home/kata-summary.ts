@@ -1,4 +1,4 @@
-/** One kata in a learner's record, computed from the attempts alone: how often, how fast, and when again. Pure. */
+/** Summarises a learner's attempts of one kata: how many, how fast, and when to repeat it. Pure. */
 import { analysesOf, attemptsOf, isGivenUp } from '../../../../content/standing/evidence.ts';
 import type { Kata } from '../../../../content/kata.ts';
 import {
@@ -14,27 +14,27 @@ import { type Language } from '../../../../contract/languages.ts';
 import type { ChartAttempt } from '../../../_ui/standing/chart-layout.ts';
 
 export interface KataSummary {
-  /** Against the clock, or with something handed in. Like every field, it ignores given-up attempts. */
+  /** Counts attempts that were timed or have a submission. Like every field, it ignores given-up attempts. */
   attempts: number;
-  /** Those of them that passed, whether that counts or not; of prose those accepted. */
+  /** How many of them passed, whether or not the pass counts. For prose, how many were accepted. */
   passed: number;
-  /** Time to the first pass, of passes that count; null where there is none. */
+  /** The shortest time to a first pass that counts. Null if there is none. */
   bestMs: number | null;
-  /** Those against the clock in which something was judged, oldest first. */
+  /** Timed attempts with a judged submission, oldest first. */
   chart: readonly ChartAttempt[];
-  /** Open and against the clock. */
+  /** The open timed attempt, if any. */
   running: AttemptRecord | null;
-  /** Prose that waits for its reader, since when. */
+  /** When the prose that awaits review was submitted. */
   waitingSince: Date | null;
   lastAt: Date | null;
   again: Repetition;
-  /** How to repeat it: from memory, once it has been passed against the clock. */
+  /** The mode for repeating it: from memory, once the learner has passed it within the time limit. */
   mode: 'timed' | 'from-memory';
-  /** The one to repeat it in, where every pass was in the other one. */
+  /** The language to repeat it in, if every pass used the same other language. */
   otherLanguage: Language | null;
 }
 
-type Sitting = AttemptEvidence | AnalysisEvidence;
+type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
 
 export function summariseKata(
   kata: Kata,
@@ -44,74 +44,71 @@ export function summariseKata(
   const prose = kata.languages.length === 0;
   const own = read.attempts.filter((attempt) => attempt.kata === kata.slug && !isGivenUp(attempt));
   const records = read.records.filter(({ attempt }) => attempt === null || !isGivenUp(attempt));
-  const sittings: Sitting[] = (prose ? analysesOf(records, kata.slug) : attemptsOf(records, kata.slug)).toSorted(
-    (a, b) => a.attempt.number - b.attempt.number,
-  );
-  const counting = sittings.filter((sitting) => sitting.counting.kind === 'counts');
-  const waiting = sittings.find((sitting) => sitting.counting.kind === 'waits');
-  const handedIn = new Set(sittings.map(({ attempt }) => attempt.id));
+  const evidence: AttemptOrAnalysis[] = (
+    prose ? analysesOf(records, kata.slug) : attemptsOf(records, kata.slug)
+  ).toSorted((a, b) => a.attempt.number - b.attempt.number);
+  const counting = evidence.filter((one) => one.counting.kind === 'counts');
+  const waiting = evidence.find((one) => one.counting.kind === 'waits');
+  const handedIn = new Set(evidence.map(({ attempt }) => attempt.id));
   const lastAt = Math.max(...records.filter((record) => record.kata === kata.slug).map(({ at }) => at.getTime()));
   return {
     attempts: own.filter(({ id, mode }) => mode !== 'practice' || handedIn.has(id)).length,
-    passed: sittings.filter(hasPassed).length,
+    passed: evidence.filter(hasPassed).length,
     bestMs: counting.length > 0 ? Math.min(...counting.map(usedMsOf)) : null,
-    chart: sittings.filter(isJudged).filter(isAgainstClock).map(chartAttempt),
+    chart: evidence.filter(isJudged).filter(isAgainstClock).map(chartAttempt),
     running: own.find((attempt) => isOpen(attempt, now)) ?? null,
     waitingSince: waiting?.kind === 'analysis' ? waiting.writing.at : null,
     lastAt: Number.isFinite(lastAt) ? new Date(lastAt) : null,
     again: repetition(
-      sittings.flatMap((sitting) => resultOf(sitting, kata)),
+      evidence.flatMap((one) => resultOf(one, kata)),
       now.getTime(),
     ),
     mode: counting.length > 0 && !prose ? 'from-memory' : 'timed',
-    otherLanguage: otherLanguage(kata, sittings),
+    otherLanguage: otherLanguage(kata, evidence),
   };
 }
 
 const isOpen = (attempt: AttemptRecord, now: Date): boolean =>
   attempt.mode !== 'practice' && attempt.end === null && arrivedInTime(attempt.deadlineAt, now);
 
-const isAgainstClock = ({ attempt }: Sitting): boolean => attempt.mode !== 'practice';
+const isAgainstClock = ({ attempt }: AttemptOrAnalysis): boolean => attempt.mode !== 'practice';
 
-const usedMsOf = (sitting: Sitting): number =>
-  sitting.kind === 'attempt' ? sitting.submission.usedMs : sitting.usedMs;
+const usedMsOf = (one: AttemptOrAnalysis): number => (one.kind === 'attempt' ? one.submission.usedMs : one.usedMs);
 
-const hasPassed = (sitting: Sitting): boolean =>
-  sitting.kind === 'attempt' ? sitting.submission.outcome === 'passed' : sitting.writing.review.kind === 'accepted';
+const hasPassed = (one: AttemptOrAnalysis): boolean =>
+  one.kind === 'attempt' ? one.submission.outcome === 'passed' : one.writing.review.kind === 'accepted';
 
-/** What we could not judge, or have not yet, says nothing. */
-function isJudged(sitting: Sitting): boolean {
-  if (sitting.kind === 'analysis') return ['accepted', 'returned'].includes(sitting.writing.review.kind);
-  return !['queued', 'running', 'internal-error'].includes(sitting.submission.outcome);
+/** Pending jobs and internal errors say nothing about the learner. */
+function isJudged(one: AttemptOrAnalysis): boolean {
+  if (one.kind === 'analysis') return ['accepted', 'returned'].includes(one.writing.review.kind);
+  return !['queued', 'running', 'internal-error'].includes(one.submission.outcome);
 }
 
-const chartAttempt = (sitting: Sitting): ChartAttempt => ({
-  id: sitting.attempt.id,
-  usedMs: usedMsOf(sitting),
-  passed: hasPassed(sitting),
-  fromMemory: sitting.attempt.mode === 'from-memory',
+const chartAttempt = (one: AttemptOrAnalysis): ChartAttempt => ({
+  id: one.attempt.id,
+  usedMs: usedMsOf(one),
+  passed: hasPassed(one),
+  fromMemory: one.attempt.mode === 'from-memory',
 });
 
-/** What an attempt says about when to repeat: nothing before it is judged, while it may still pass, or if it was broken off. */
-function resultOf(sitting: Sitting, kata: Kata): RepetitionResult[] {
-  const { attempt } = sitting;
-  const passed = hasPassed(sitting);
-  if (!isJudged(sitting) || (!passed && (attempt.end === null || attempt.end === 'abandoned'))) return [];
-  const record = sitting.kind === 'attempt' ? sitting.submission : sitting.writing;
+/** An attempt's input to the repetition schedule. Empty if it isn't judged yet, may still pass or was abandoned. */
+function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
+  const { attempt } = one;
+  const passed = hasPassed(one);
+  if (!isJudged(one) || (!passed && (attempt.end === null || attempt.end === 'abandoned'))) return [];
+  const record = one.kind === 'attempt' ? one.submission : one.writing;
   const limitMs = attempt.deadlineAt
     ? attempt.deadlineAt.getTime() - attempt.startedAt.getTime()
     : kata.limitMinutes * 60_000;
-  const overtime = sitting.counting.kind === 'does-not-count' && sitting.counting.why === 'overtime';
+  const overtime = one.counting.kind === 'does-not-count' && one.counting.why === 'overtime';
   const at = passed ? record.at : (attempt.endedAt ?? record.at);
-  const rating = ratingOf({ passed, usedMs: usedMsOf(sitting), limitMs, overtime, mode: attempt.mode });
+  const rating = ratingOf({ passed, usedMs: usedMsOf(one), limitMs, overtime, mode: attempt.mode });
   return [{ at: at.getTime(), rating }];
 }
 
-function otherLanguage(kata: Kata, sittings: readonly Sitting[]): Language | null {
+function otherLanguage(kata: Kata, evidence: readonly AttemptOrAnalysis[]): Language | null {
   const used = new Set(
-    sittings.flatMap((sitting) =>
-      sitting.kind === 'attempt' && hasPassed(sitting) ? [sitting.submission.language] : [],
-    ),
+    evidence.flatMap((one) => (one.kind === 'attempt' && hasPassed(one) ? [one.submission.language] : [])),
   );
   return used.size === 1 ? (kata.languages.find((language) => !used.has(language)) ?? null) : null;
 }

@@ -1,4 +1,4 @@
-/** What home shows, all of it computed from one reading of the learner's records. */
+/** Computes everything on the home page from one read of the learner's records. */
 import type { Kata } from '../../../../content/kata.ts';
 import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
 import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
@@ -16,17 +16,17 @@ import { nextStep, type NextStep } from './next-step.ts';
 export interface Home {
   /** The catalogue, with this learner's own limits. */
   katas: readonly Kata[];
-  /** By slug, of every kata in the catalogue. */
+  /** By slug, for every kata in the catalogue. */
   summaries: Readonly<Record<string, KataSummary>>;
   standing: Standing;
   next: NextStep;
   /** The token of the learner's record of completion. */
   record: string | null;
-  /** The worst rule that the submission to mend broke, where it broke one. */
+  /** The worst violation in the submission that needs fixing, if it broke a rule. */
   violation: Violation | null;
   /** Newest first. */
   recent: readonly StandingRecord[];
-  /** By slug: when a cohort opens a kata of which this learner owes something, or has it due. */
+  /** By slug: a cohort's opening or due date for each kata on which the learner still owes work. */
   dates: Readonly<Record<string, NextDate>>;
   /** Whether `dates` come from several cohorts. */
   mixed: boolean;

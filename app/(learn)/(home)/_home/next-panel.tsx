@@ -1,4 +1,4 @@
-/** The one thing to do next, and the only filled button of the page. */
+/** The next step, with the page's only filled button. */
 import Link from 'next/link';
 import { standard } from '../../../../content/standing/standard.ts';
 import { buttonClass } from '../../../_ui/button.tsx';

@@ -28,16 +28,16 @@ test('a newcomer begins with the first kata', () => {
 });
 
 test('after a failing verdict the same kata is next, with that verdict', () => {
-  const sitting = attempt('logical-clocks', 'timed');
-  const failed = submission(sitting, { outcome: 'failed', at: into(sitting, 12) });
-  const earlier = submission(sitting, { outcome: 'crashed' });
+  const started = attempt('logical-clocks', 'timed');
+  const failed = submission(started, { outcome: 'failed', at: into(started, 12) });
+  const earlier = submission(started, { outcome: 'crashed' });
   expect(next([earlier, failed])).toMatchObject({ kind: 'advance', first: false, mend: { id: failed.id } });
 });
 
-test('a kata once passed has nothing to mend, whatever was handed in later', () => {
-  const sitting = attempt('logical-clocks', 'practice');
-  const slipped = submission(sitting, { outcome: 'failed', at: into(sitting, 12) });
-  expect(next([submission(sitting), slipped])).toMatchObject({ kata: { slug: 'logical-clocks' }, mend: null });
+test('a passed kata has nothing to fix, even if a later submission fails', () => {
+  const started = attempt('logical-clocks', 'practice');
+  const slipped = submission(started, { outcome: 'failed', at: into(started, 12) });
+  expect(next([submission(started), slipped])).toMatchObject({ kata: { slug: 'logical-clocks' }, mend: null });
 });
 
 test('while a submission is judged one waits for it', () => {
@@ -53,15 +53,15 @@ test('an attempt whose clock runs comes before everything else', () => {
 
 test('with everything met the record comes first, and then the kata that has been due the longest', () => {
   const paid = attempt('idempotent-payments', 'timed');
-  const sitting = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
+  const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const all = [
     pass('raft-election'),
     pass('logical-clocks'),
     pass('logical-clocks', 'from-memory'),
     submission(paid),
     argument(paid),
-    analysis(sitting('a'), { review: accepted }),
-    analysis(sitting('b'), { review: accepted }),
+    analysis(started('a'), { review: accepted }),
+    analysis(started('b'), { review: accepted }),
     ...allOpen.map(({ slug }) => explanation(slug, { review: accepted })),
   ].toSorted((a, b) => a.at.getTime() - b.at.getTime());
   const inTenYears = new Date('2037-01-01');

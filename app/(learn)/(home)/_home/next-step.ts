@@ -1,19 +1,22 @@
-/** What somebody should do next: what runs or is being judged first, then what brings their standing on, then what is due. Pure. */
+/**
+ * Picks a learner's next step: a running attempt or job first, then progress towards the standard, then a due
+ * repetition. Pure.
+ */
 import type { Kata } from '../../../../content/kata.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../../content/standing/standing-record.ts';
 import type { NextBestStep } from '../../../../content/standing/standing.ts';
 import type { KataSummary } from './kata-summary.ts';
 
 export type NextStep =
-  /** An attempt against the clock is open. */
+  /** A timed attempt is open. */
   | { kind: 'running'; kata: Kata; attempt: AttemptRecord }
   /** The newest submission is being judged. */
   | { kind: 'await'; kata: Kata; submission: SubmissionRecord }
-  /** What the standing asks for. `mend`: the newest submission of its kata, where that did not pass and none before it did. */
+  /** The standard's next step. `mend` is the kata's newest submission, if neither it nor an earlier one passed. */
   | { kind: 'advance'; step: NextBestStep; kata: Kata | null; first: boolean; mend: SubmissionRecord | null }
-  /** All five requirements are met. `record`: the token of the learner's record of completion, once they have one. */
+  /** Every requirement is met. `record` is the token of the learner's record of completion, once they have one. */
   | { kind: 'complete'; step: NextBestStep; record: string | null }
-  /** The standing asks for nothing that can be done now, and this kata is the longest due. */
+  /** The learner can do nothing for the standard right now, and this kata is the most overdue. */
   | { kind: 'repeat'; kata: Kata; mode: 'timed' | 'from-memory' };
 
 export interface Situation {

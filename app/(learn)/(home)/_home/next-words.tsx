@@ -1,4 +1,4 @@
-/** What the panel says and offers for each next step. */
+/** The panel's text and buttons for each next step. */
 import type { ReactNode } from 'react';
 import { firstKata } from '../../../../content/catalogue.ts';
 import type { SubmissionRecord } from '../../../../content/standing/standing-record.ts';
@@ -17,7 +17,7 @@ interface Act {
 export interface NextWords {
   title: string;
   text: ReactNode;
-  /** The filled one first. */
+  /** The filled button comes first. */
   acts: readonly Act[];
 }
 
@@ -75,7 +75,7 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
 
 function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, violation: Violation | null): NextWords {
   const code = kata !== null && kata.languages.length > 0 && step.kind === 'begin';
-  // The standing's own link leads nowhere new from here: what is due stands below, and nothing is.
+  // A step without a kata only links back to this page, where nothing is due.
   const begin: Act[] = step.kata === null ? [] : [{ href: step.href, word: step.act, look: 'primary' }];
   return {
     title: titleOf({ step, first }),

@@ -1,4 +1,4 @@
-/** What Recent lists: each text, and each attempt once, however many submissions it had. Pure. */
+/** The entries under Recent: each text, and each attempt once, however many submissions it had. Pure. */
 import { attemptsOf, isGivenUp } from '../../../../content/standing/evidence.ts';
 import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing/standing-record.ts';
 import { reasonWords } from '../../../_ui/standing/counting-words.ts';

@@ -1,4 +1,4 @@
-/** What was handed in last, newest first. */
+/** The latest submitted work, newest first. */
 import { CircleCheck, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';

@@ -1,5 +1,8 @@
 'use client';
-/** Asks learners who joined a cohort before its instructors saw work whether they share theirs. Once, and beside their own work. */
+/**
+ * Asks a learner whether to share their work, if they joined a cohort before instructors could see work. It asks once,
+ * beside that work.
+ */
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
@@ -11,7 +14,7 @@ import { neverSeen, reachOfSharing, seenOfSharedWork } from '../../../_ui/sharin
 import { Told } from '../../../_ui/told.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
-/** `cohort`: the one to ask about; null where there is no question, or no longer one. */
+/** `cohort` is the one to ask about, or null if there is nothing left to ask. */
 export function ShareQuestion({ cohort }: { cohort: { id: string; name: string } | null }) {
   const router = useRouter();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {

@@ -1,4 +1,4 @@
-/** The standing in small, beside the katas. */
+/** A compact standing, beside the katas. */
 import Link from 'next/link';
 import { awaited, type Standing } from '../../../../content/standing/standing.ts';
 import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';

@@ -1,4 +1,4 @@
-/** What a concept is, what it looks like when it goes wrong, and what it is taken for. */
+/** A concept's definition, a story of it going wrong, and the concepts it is confused with. */
 import Link from 'next/link';
 import type { Concept } from '../../../../content/concepts/concept.ts';
 import { conceptOf } from '../../../../content/concepts/concepts.ts';

@@ -1,4 +1,4 @@
-/** Where in the glossary this is, with the concept before and the one after. */
+/** The concept's position in the glossary, with links to the previous and the next. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import Link from 'next/link';
 import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';

@@ -1,4 +1,4 @@
-/** Where a concept is drilled and shown, where it was first written down, and how well one spots it. */
+/** A concept's katas, incidents and original source, and the learner's accuracy at spotting it. */
 import Link from 'next/link';
 import type { Concept } from '../../../../content/concepts/concept.ts';
 import { katasDrilling } from '../../../../content/concepts/concepts.ts';

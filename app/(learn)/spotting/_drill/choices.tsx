@@ -1,4 +1,4 @@
-/** The fifteen by name alone, each with its key. */
+/** The fifteen concepts' names, each with its shortcut. */
 import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
 import { keyOfConcept } from './concept-keys.ts';
 

@@ -1,9 +1,9 @@
 import { shortcutOf, type KeyPress } from '../../../_ui/shell/shortcut.ts';
 
-/** The key that picks each of the fifteen: 1 to 9, then A to F. */
+/** The shortcuts for the fifteen concepts: 1 to 9, then A to F. */
 const keys = [...'123456789abcdef'];
 
-/** Of the concept at `index`, counted from 0. */
+/** `index` counts from 0. */
 export const keyOfConcept = (index: number): string => keys[index]?.toUpperCase() ?? '';
 
 /** The index of the concept that a key picks; undefined for any other key. */

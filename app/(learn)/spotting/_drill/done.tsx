@@ -1,4 +1,4 @@
-/** Nothing is to be asked: when to come back, and how to go on all the same. */
+/** Shown when no story is left: says when to come back, and how to continue anyway. */
 import Link from 'next/link';
 import type { SpottingNow } from '../../../_server/spotting/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';

@@ -1,5 +1,5 @@
 'use client';
-/** What is asked now: the story that this tab has open still, or else the one that the server asks; or nothing. */
+/** Shows the story that this tab still has open, or else the server's next story, if there is one. */
 import { useRouter } from 'next/navigation';
 import { useLayoutEffect, useState } from 'react';
 import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
@@ -19,7 +19,7 @@ export function Drill({ account, spotting, concepts }: DrillProps) {
   const router = useRouter();
   const { answered } = spotting;
   const [kept, setKept] = useState<Place | null>(null);
-  // Before anything is painted: whoever comes back sees no other story first.
+  // Runs before the first paint, so a returning learner never glimpses another story.
   useLayoutEffect(() => setKept(readPlace(sessionStorage, account, answered)), [account, answered]);
   const place = kept ?? (spotting.kind === 'question' ? placeAt(spotting) : null);
   if (place === null) return spotting.kind === 'done' && <Done {...spotting} />;

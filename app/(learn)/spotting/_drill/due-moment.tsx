@@ -1,5 +1,5 @@
 'use client';
-/** A moment to come, with its preposition, on the reader's own clock; the place stays empty until the page is awake. */
+/** A future moment with its preposition, in the reader's time zone. Empty until the page hydrates. */
 import { useSyncExternalStore } from 'react';
 import { dueWords } from './due-words.ts';
 

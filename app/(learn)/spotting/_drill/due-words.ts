@@ -1,4 +1,7 @@
-/** "at 19:02" on the same day, else "on Thursday 26 November", with the year where it is another one. Time zone: the given one, or the machine's. */
+/**
+ * "at 19:02" on the same day, otherwise "on Thursday 26 November", with the year if it differs. The time zone defaults
+ * to the machine's.
+ */
 export function dueWords(at: Date, now: Date, timeZone?: string): string {
   const format = (options: Intl.DateTimeFormatOptions, date = at) =>
     new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(date);

@@ -31,21 +31,21 @@ const result: SpottingResult = {
   ...{ wrong: [], tempting: [{ id: 'partitions', why: 'Every link was up.' }], againAt: 1 },
 };
 
-test('whoever comes back finds the story that was before them, and what they had picked', () => {
+test('a returning learner finds their open story and their picks', () => {
   const tab = storage();
   keepPlace(tab, 'ada', open);
   expect(readPlace(tab, 'ada', 3)).toEqual(open);
   expect(hasPlace(tab, 'ada')).toBe(true);
 });
 
-test('nobody else at the same browser does', () => {
+test('another learner at the same browser does not', () => {
   const tab = storage();
   keepPlace(tab, 'ada', open);
   expect(readPlace(tab, 'ben', 3)).toBeNull();
   expect(hasPlace(tab, 'ben')).toBe(false);
 });
 
-test('once something was answered elsewhere the server says what is asked', () => {
+test('after an answer elsewhere, the server chooses the story', () => {
   const tab = storage();
   keepPlace(tab, 'ada', open);
   expect(readPlace(tab, 'ada', 4)).toBeNull();

@@ -1,6 +1,6 @@
 /**
- * Where a learner is in the drill: the story before them, what they picked, and what became of it. The tab keeps it until they go on to the
- * next, so that whoever goes to another page comes back to the same. The storage is passed in, and one that refuses is no exception.
+ * A learner's place in the drill: the open story, their picks and the result. The tab keeps it until they move on, so
+ * they can visit another page and come back to it. Callers pass in the storage, and its errors are ignored.
  */
 import { z } from 'zod';
 import { conceptId } from '../../../../content/concepts/concept-ids.ts';
@@ -9,7 +9,7 @@ import type { SpottingNow } from '../../../_server/spotting/queries.ts';
 const reasonsSchema = z.array(z.object({ id: conceptId, why: z.string() }));
 
 const placeSchema = z.object({
-  /** As it was asked. */
+  /** The question as the server asked it. */
   spotting: z.object({
     kind: z.literal('question'),
     question: z.object({ id: z.string(), text: z.string(), picks: z.union([z.literal(1), z.literal(2)]) }),
@@ -38,10 +38,10 @@ export type Place = z.infer<typeof placeSchema>;
 
 type PlaceStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
-/** `account`: the learner's id, so that two people at one browser never see each other's. */
+/** Keyed by the learner's id, so two people who share a browser never see each other's place. */
 const keyOf = (account: string): string => `quorum-dojo/spotting/${account}`;
 
-/** A story that has just been asked. */
+/** The place for a story that was just asked. */
 export const placeAt = (spotting: Extract<SpottingNow, { kind: 'question' }>): Place => ({
   spotting,
   picked: [],
@@ -49,8 +49,8 @@ export const placeAt = (spotting: Extract<SpottingNow, { kind: 'question' }>): P
 });
 
 /**
- * The place to go on from; null where there is none, or where something was answered elsewhere since. `answered`: how many answers the
- * page knows of, which may or may not be with the one whose result is kept.
+ * Returns the place to resume from. Null if there is none, or if the learner has since answered elsewhere. `answered`
+ * is the page's count of answers, which may or may not include the one whose result is stored.
  */
 export function readPlace(storage: PlaceStorage, account: string, answered: number): Place | null {
   const place = tryTo(() => placeSchema.safeParse(JSON.parse(storage.getItem(keyOf(account)) ?? 'null')).data) ?? null;

@@ -1,5 +1,7 @@
 'use client';
-/** One story and the fifteen concepts: pick by number or letter, answer with Enter, then read why, and go on with Enter. */
+/**
+ * One story and the fifteen concepts. A number or letter picks, Enter answers and shows why, and Enter again moves on.
+ */
 import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'react';
 import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
 import { submitSpotting } from '../../../_server/spotting/actions.ts';
@@ -15,9 +17,9 @@ import { Result } from './result.tsx';
 interface QuestionProps {
   /** The learner's id. */
   account: string;
-  /** Where the learner is. */
+  /** The place to start from. */
   begin: Place;
-  /** Goes on to what is asked next. */
+  /** Moves on to the next story. */
   onNext: () => void;
   concepts: readonly { id: ConceptId; name: string }[];
 }
@@ -44,7 +46,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
     if (!ready || pending || result !== null) return;
     startTransition(async () => {
       const answered = await submitSpotting({ vignette: question.id, picked }).catch(() => unreachable);
-      // In a transition again, so that the result is never there before Enter goes on from it.
+      // A second transition, so the result never appears before Enter can move on from it.
       startTransition(() => {
         setRefusal(answered.kind === 'refused' ? answered.message : null);
         if (answered.kind === 'answered') setResult(answered);
@@ -57,15 +59,15 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
     startTransition(onNext);
   };
   useEffect(() => {
-    // Enter may have gone on before this runs, and what was dropped then must not come back.
+    // Enter may have moved on before this runs, and the place that it dropped must not come back.
     if (goneOn.current) return;
-    // Not what the server refuses: of a story that is no more, loading the page anew gets rid.
+    // Don't keep a story that the server refused, so that a reload clears a story that no longer exists.
     if (refusal === null) keepPlace(sessionStorage, account, { spotting, picked: [...picked], result });
     else dropPlace(sessionStorage, account);
   }, [account, spotting, picked, result, refusal]);
 
   useEffect(() => outcome.current?.focus(), [result]);
-  // With the page and not after it: a key pressed at once is for what is seen.
+  // A layout effect, so that an immediate key press applies to the story on screen.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.defaultPrevented || isElsewhere(event.target)) return;
@@ -116,7 +118,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
   );
 }
 
-/** Of one, another pick takes its place; of two, a third waits until one is taken back. */
+/** If the story needs one pick, a new pick replaces it. If it needs two, a third is ignored until one is removed. */
 function withPick(before: readonly ConceptId[], id: ConceptId, picks: 1 | 2): readonly ConceptId[] {
   if (picks === 1) return [id];
   if (before.includes(id)) return before.filter((one) => one !== id);

@@ -1,4 +1,4 @@
-/** What became of an answer: why the right ones are right, and what each other gets wrong. */
+/** An answer's result: why the right concepts are right, and why each other pick is wrong. */
 import { CircleCheck, X } from 'lucide-react';
 import Link from 'next/link';
 import type { Ref } from 'react';

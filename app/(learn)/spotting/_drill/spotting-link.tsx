@@ -1,5 +1,5 @@
 'use client';
-/** The way from the glossary to the drill, or back to the story that is open there. */
+/** Links from the glossary to the drill, or back to the story that is open there. */
 import Link from 'next/link';
 import { useSyncExternalStore } from 'react';
 import { hasPlace } from './place.ts';
@@ -7,7 +7,7 @@ import { hasPlace } from './place.ts';
 interface SpottingLinkProps {
   /** The learner's id. */
   account: string;
-  /** What it is called where no story is open. */
+  /** The label to show if no story is open. */
   children: string;
   className?: string;
 }
@@ -25,5 +25,5 @@ export function SpottingLink({ account, children, className }: SpottingLinkProps
   );
 }
 
-/** It changes on the drill's own page alone. */
+/** Only the drill's own page changes the place. */
 const never = () => () => undefined;

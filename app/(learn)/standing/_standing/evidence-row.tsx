@@ -1,4 +1,4 @@
-/** A record as evidence: how it counts, what it is, when and how, how long it took, and what proves it. */
+/** One piece of evidence: whether it counts, its kind, date and mode, the time used, and its proof. */
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
@@ -94,7 +94,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   );
 }
 
-/** A hash as one compares it by eye. */
+/** Groups a hash's digits so that it can be compared by eye. */
 const inFours = (hash: string): string => hash.replaceAll(/(.{4})(?=.)/g, '$1\u00A0');
 
 function AnalysisRow({ evidence }: { evidence: AnalysisEvidence }) {

@@ -1,5 +1,5 @@
 'use client';
-/** Makes the record. */
+/** Creates the record of completion. */
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import { makeOwnRecord } from '../../../_server/record/actions.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** The record that is valid: its link, to open and to copy, and its withdrawal, which is asked for once more. */
+/** The learner's valid record: a link to open or copy, and a button to withdraw it after confirming. */
 import Link from 'next/link';
 import { useState } from 'react';
 import { Button } from '../../../_ui/button.tsx';

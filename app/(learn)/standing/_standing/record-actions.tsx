@@ -1,4 +1,4 @@
-/** What can be done with one's record of completion: the place for it beside the ring. */
+/** The section beside the ring for creating or managing the record of completion. */
 import { countInWords } from '../../../../content/standing/count-in-words.ts';
 import type { Standing } from '../../../../content/standing/standing.ts';
 import { requireActor } from '../../../_server/account/session.ts';

@@ -1,10 +1,10 @@
-/** One requirement: its sentence, what is missing of it, and the records that speak for it. */
+/** One requirement: its sentence, the work still missing, and its evidence. */
 import Link from 'next/link';
 import type { Evidence, RequirementStanding } from '../../../../content/standing/standing.ts';
 import { RequirementStatus } from '../../../_ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
 
-/** What does not count is shown as far as it helps; all of it is in the history. */
+/** A few uncounted entries are enough here, because the history lists them all. */
 const shownUncountedMax = 4;
 
 export function RequirementSection({ standing }: { standing: RequirementStanding }) {

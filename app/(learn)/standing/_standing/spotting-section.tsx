@@ -1,4 +1,4 @@
-/** Beside the standard: how well each concept is spotted in a story. */
+/** The learner's spotting accuracy per concept, shown beside the standard. */
 import Link from 'next/link';
 import type { ConceptAccuracy } from '../../../../content/concepts/accuracy.ts';
 import { AccuracyTable } from '../../../_ui/spotting/accuracy-table.tsx';

@@ -1,4 +1,4 @@
-/** The two columns of the standing. */
+/** The standing page's two columns. */
 import type { ReactNode } from 'react';
 
 export function StandingFrame({ aside, children }: { aside: ReactNode; children: ReactNode }) {

@@ -1,4 +1,4 @@
-/** The whole at a glance: the ring, what to do next, what lies beyond the standard. */
+/** The overview: the ring, the next step and the distinctions. */
 import { Circle, CircleCheck } from 'lucide-react';
 import Link from 'next/link';
 import type { Distinction, Standing } from '../../../../content/standing/standing.ts';

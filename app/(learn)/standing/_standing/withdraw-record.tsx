@@ -1,5 +1,5 @@
 'use client';
-/** Asks once more before a record is withdrawn, for good. */
+/** Asks for confirmation, because withdrawing a record is permanent. */
 import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
 import { withdrawOwnRecord } from '../../../_server/record/actions.ts';

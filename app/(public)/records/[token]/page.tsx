@@ -15,7 +15,7 @@ interface Params {
   params: Promise<{ token: string }>;
 }
 
-/** Once per request: a lookup that fails counts against the visitor's address. */
+/** Cached per request, because each failed lookup counts against the visitor's address. */
 const selectOnce = cache(async (token: string) =>
   selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for'))),
 );
@@ -23,7 +23,7 @@ const selectOnce = cache(async (token: string) =>
 const describe = (count: string): string =>
   `${count[0]!.toUpperCase()}${count.slice(1)} completed exercises in distributed systems, with the evidence for each.`;
 
-/** The link is the key: no index lists it, and nothing that the page leads to learns of it. */
+/** The link is the secret, so search engines must not index it and linked pages must not learn it. */
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
   const shared = await selectOnce((await params).token);
   return {

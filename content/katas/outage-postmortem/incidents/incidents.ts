@@ -1,7 +1,8 @@
 /**
- * Every incident that may be chosen: first those of the module’s own list, then others. An explicit list, as the catalogue of katas is.
- * To add one, read the publisher’s page or a full copy, write a file here and a key of the same name in `keys/`, and list both. The tests
- * of this kata then hold the summary to saying nothing of the answers, and the key to quoting the publisher alone.
+ * Every incident that a learner may choose, with those on the module’s own list first. Like the catalogue of katas, it
+ * is an explicit list. To add one, read the publisher’s page or a full copy, write a file here and a key of the same
+ * name in `keys/`, and list both. This kata's tests then check that the summary reveals no answers and that the key
+ * quotes only the publisher.
  */
 import { incident as aws2021_12_07 } from './aws-2021-12-07.ts';
 import { incident as awsDynamodb2025_10_19 } from './aws-dynamodb-2025-10-19.ts';
@@ -50,5 +51,5 @@ export const incidents: readonly Incident[] = [
   googleCloud2025_06_12,
 ];
 
-/** Undefined for a slug that is none, which may come from anywhere. */
+/** Undefined for an unknown slug, so it is safe for outside input. */
 export const findIncident = (slug: string): Incident | undefined => incidents.find((one) => one.slug === slug);

@@ -1,6 +1,6 @@
 /**
- * The reference keys. Secret until an analysis is handed in: only the site’s server may import this, and only to show or apply a key
- * after that moment. The import rules and the search of browser bundles hold it to that.
+ * The reference keys, which are secret until an analysis is submitted. Only server code may import this, and only to
+ * show or apply a key after that. The import rules and the search of browser bundles enforce it.
  */
 import { key as aws2021_12_07 } from './aws-2021-12-07.ts';
 import { key as awsDynamodb2025_10_19 } from './aws-dynamodb-2025-10-19.ts';
@@ -49,5 +49,5 @@ export const keys: readonly Key[] = [
   googleCloud2025_06_12,
 ];
 
-/** Undefined for an incident that is none. */
+/** Undefined for an unknown incident. */
 export const keyOf = (incident: string): Key | undefined => keys.find((key) => key.incident === incident);

@@ -1,4 +1,7 @@
-/** A complete analysis of 1.1.1.1, October 2023, in which time is the cause. Read by tests alone: it gives answers away. */
+/**
+ * A complete analysis of 1.1.1.1, October 2023, in which time is the cause. It gives answers away, so no page may
+ * import it.
+ */
 export const goodResolverAnalysis = {
   incident: 'cloudflare-1111-2023-10-04',
   answers: [

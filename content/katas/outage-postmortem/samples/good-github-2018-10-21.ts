@@ -1,4 +1,7 @@
-/** A complete analysis of GitHub, October 2018, as a good learner might write it. Read by tests alone: it gives answers away. */
+/**
+ * A complete analysis of GitHub, October 2018, as a good learner might write it. It gives answers away, so no page may
+ * import it.
+ */
 export const goodGithubAnalysis = {
   incident: 'github-2018-10-21',
   answers: [

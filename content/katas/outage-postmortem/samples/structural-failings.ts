@@ -1,4 +1,4 @@
-/** What is wrong with the form of an analysis, one fault at a time: each is laid over an analysis that is in order. */
+/** Structural faults in an analysis, one at a time. Tests apply each to a valid analysis. */
 export const structuralFailings = [
   { failing: 'no incident', finding: { check: 'incident', state: 'missing' }, overlay: { incident: '' } },
   {

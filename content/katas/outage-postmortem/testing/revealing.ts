@@ -1,7 +1,8 @@
 /**
- * Words that a summary must not contain, by the question that they would answer: the textbook's own, and those with which a report says
- * what went wrong in its sense. A summary says what people saw, when, and for how long. The turns of phrase at each list’s end once stood in
- * a summary and gave something away. A list cannot find every hint: read a new summary with the six questions beside it.
+ * Words that a summary must not contain, grouped by the question they would answer: the textbook's terms, and the words
+ * that reports use for the same things. A summary says what people saw, when and for how long. The phrases at the end
+ * of each list once appeared in a summary and gave something away. No list can catch every hint, so read a new summary
+ * beside the six questions.
  */
 import type { Question } from '../questions.ts';
 

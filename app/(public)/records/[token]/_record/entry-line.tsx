@@ -1,4 +1,4 @@
-/** One piece of evidence in two lines: what it was, and what proves it. */
+/** One piece of evidence in two lines: a description, then its proof. */
 import { isPasted } from '../../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../../content/catalogue.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '../../../../_server/record/queries.ts';
@@ -45,7 +45,7 @@ function factsOf(entry: RecordEntry): string {
   }
 }
 
-/** A fact beside the time, and no judgement of it. */
+/** Shown beside the time as a fact, without judgement. */
 function arrivalFact(pastedPercent: number | null): string {
   if (pastedPercent === null) return '';
   return isPasted(pastedPercent) ? `, ${pastedPercent}% of the code inserted in bulk` : ', code typed';

@@ -1,2 +1,2 @@
-/** How an attempt was made, within a sentence. */
+/** An attempt's mode, worded for use inside a sentence. */
 export const modeWords = { practice: 'practice', timed: 'timed', 'from-memory': 'from memory' } as const;

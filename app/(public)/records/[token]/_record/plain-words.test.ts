@@ -13,7 +13,7 @@ test('every requirement is explained without the site’s own words', () => {
   for (const { number } of standard) expect(whatWasAsked(number)!.task).not.toMatch(/kata|schedule|suite|invariant/i);
 });
 
-test('the record names whoever reviewed the written work, and says so if nobody did', () => {
+test('the record names the reviewers of the written work, or says that there were none', () => {
   expect(said(null, null)).toContain('No instructor reviewed it.');
   expect(said('A', 'A')).toBe('A, an instructor on this site, reviewed the written work.');
   expect(said('A', null, 'B')).toBe(

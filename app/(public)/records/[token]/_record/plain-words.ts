@@ -8,7 +8,7 @@ import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>
   standard.find((requirement) => requirement.number === number)?.plainWords;
 
-/** Who accepted the written work, by name. Self-assessment is never passed off as a review. */
+/** Names the reviewers who accepted the written work. Self-assessment is never passed off as a review. */
 export function whoAssessed(entries: readonly RecordEntry[]): string {
   const readers = entries.flatMap((entry) => {
     const accepted = (entry.kind === 'attempt' ? entry.argument : entry.writing)?.accepted;
