@@ -3,7 +3,7 @@
  * Types only, as both sides are bundled into the judge's script. The suite never touches the guest but through `Guest`.
  */
 import type { Replay } from './replay.ts';
-import type { Counterexample, Remark, RuleResult, Violation } from './verdict.ts';
+import type { Counterexample, Remark, RuleResult, Verdict, Violation } from './verdict.ts';
 import type { Trace } from './trace.ts';
 
 /** One exported name of a kata's contract, and what it must be. */
@@ -13,6 +13,21 @@ export type ExportKind = 'class' | 'function' | 'string' | 'array';
 export interface Position {
   line: number;
   column: number;
+}
+
+/** A description of what the guest threw, and where it was thrown if that is known. */
+export interface CrashSite extends Partial<Position> {
+  error: string;
+}
+
+/** How much a session has explored. A verdict carries these fields unchanged. */
+export type Tally = Pick<Verdict, 'schedules' | 'events' | 'traceHash' | 'coverage'>;
+
+/** The guest threw. Only a crash that a session reports has a whole tally, rules and perhaps a counterexample. */
+export interface Crash extends CrashSite, Partial<Tally> {
+  kind: 'crashed';
+  counterexample?: Counterexample;
+  rules?: RuleResult[];
 }
 
 /**
@@ -47,7 +62,7 @@ export interface Guest extends GuestRealm {
    * Total: a description of anything thrown, at most 500 characters, and the position in the *generated* module it came from.
    * Never throws, whatever getters or proxies the value has.
    */
-  describe(thrown: unknown): { error: string; line?: number; column?: number };
+  describe(thrown: unknown): CrashSite;
   /** Finds where a guest function begins, or where the guest's code called the judge's that created an Error. Undefined if that is not certain. */
   locate(seen: unknown): Position | undefined;
   /** Takes down from now on what the guest prints, or stops; nothing in the isolate tells it so. */
@@ -64,13 +79,10 @@ export type LocatedViolation = Violation & { column?: number };
 export type LocatedRemark = Remark & { column?: number };
 
 /** What a session has to say so far, or at its end. Everything in it was built by the judge, never by the guest. */
-export type SessionResult =
-  | { kind: 'explored'; schedules: number; events: number; traceHash: string; coverage: Record<string, number>; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] }
-  | { kind: 'crashed'; error: string; line?: number; column?: number; schedules: number; events: number; traceHash: string; coverage: Record<string, number>; counterexample?: Counterexample; rules?: RuleResult[] }; // prettier-ignore
+export type SessionResult = Tally &
+  ({ kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] } | Crash);
 
-export type RunResult =
-  | { kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] }
-  | { kind: 'crashed'; error: string; line?: number; column?: number };
+export type RunResult = { kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash;
 
 /** What a kata's `suite/index.ts` default-exports: made by `defineSuite` of the kit. */
 export interface Suite {
@@ -89,7 +101,7 @@ export interface Suite {
   reset?: (() => void) | undefined;
   /**
    * Opens a session; nothing runs until `explore`. `effort` is how many times as much work as usual goes into short counterexamples, for
-   * measuring what there is to find; 1 where it is not said. With `replay`, the session plays that one schedule and shrinks nothing.
+   * measuring what there is to find; 1 where it is not said. With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read that schedule, this throws an Error whose message starts with `Cannot replay: `.
    */
   open(guest: Guest, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
   /** Executes the visible scenario once. Throws where the submission has to be waited for. */

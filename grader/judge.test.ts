@@ -56,11 +56,12 @@ describe('a verdict', () => {
   });
 
   test.each([
-    ['throws', 'setTimeout(() => {}, 100);', 'ReferenceError: setTimeout does not exist here. Use a good book instead.'],
-    ['throws from a module of the old kind', "const { createHash } = require('crypto');", 'ReferenceError: require does not exist here.'],
-  ])('names a global that does not exist and what to use instead, where it %s', async (_, line, error) => {
+    ['setTimeout(() => {}, 100);', 'setTimeout does not exist here. Use a good book instead.'],
+    ["const { createHash } = require('crypto');", 'require does not exist here.'],
+  ])('names a missing global and what to use instead: %s', async (line, message) => {
+    const error = `ReferenceError: ${message}`;
     expect(await judge.grade(request(toySolution(line)))).toMatchObject({ kind: 'crashed', error, line: 9 });
-  }); // prettier-ignore
+  });
 
   test('names a global that does not exist where the program caught the error and went wrong', async () => {
     const wrong = toySolution('let more = 0;\ntry {\n  more = performance.now();\n} catch {\n  more = 1;\n}');
@@ -78,9 +79,12 @@ describe('a verdict', () => {
   });
 
   test('names the function that does not come to its end, though it calls others', { timeout: 120_000 }, async () => {
-    const endless = toySolution('const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);');
-    expect(await judge.grade(request(endless))).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name: 'forever', line: 10, schedule: 1 } });
-  }); // prettier-ignore
+    const source = toySolution(
+      'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
+    );
+    const endless = { name: 'forever', line: 10, schedule: 1 };
+    expect(await judge.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
+  });
 
   test('says why what was handed over cannot be changed', async () => {
     const sorting = toySolution().replace('numbers.reduce(', 'Object.freeze([...numbers]).sort().reduce(');

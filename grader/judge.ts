@@ -2,20 +2,17 @@
  * The judge as its callers see it: a request in, a verdict or a report out, whatever the submission does. Composes admission, the hidden
  * suite and the sandbox; knows nothing of databases, queues or pages.
  */
-import { createHash, createHmac, randomUUID } from 'node:crypto';
 import { type JudgedKata } from '../contract/judged-kata.ts';
 import type { GradeRequest, RunRequest } from '../contract/request.ts';
-import { runReportSchema, type RunReport } from '../contract/run-report.ts';
-import type { StaticRule } from '../contract/static-checks.ts';
-import { verdictSchema, type Verdict } from '../contract/verdict.ts';
-import { admit, type Admission } from './sandbox/admit.ts';
-import { bundleJudge, hashModule, stopBundling, type JudgeScript } from './sandbox/bundle.ts';
+import type { RunReport } from '../contract/run-report.ts';
+import type { Verdict } from '../contract/verdict.ts';
+import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
+import { bundleJudge, hashModule, stopBundling } from './sandbox/bundle.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
-import { runEnding, verdictEnding, withStaticFindings, withStaticRules, type Ending } from './sandbox/endings.ts';
+import { memoise } from './sandbox/memoise.ts';
 import { createParser, type Parser } from './sandbox/parser.ts';
-import { createPool, type PoolOutcome, type SuiteDescription } from './sandbox/pool.ts';
-import { wellFormedJson } from '../contract/text/sanitise.ts';
-import type { SandboxProcess } from './sandbox/sandbox-process.ts';
+import { createPool } from './sandbox/pool.ts';
+import type { OnProgress, SandboxProcess } from './sandbox/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checker.ts';
 import { withTargets } from './sandbox/trials/targets.ts';
 import { tryWalls } from './sandbox/trials/try-walls.ts';
@@ -27,8 +24,8 @@ export type { Wall } from './sandbox/walls.ts';
 export interface Judge {
   /** Starts the sandbox processes and loads every kata's suite, so that the first submission is judged as fast as the next. */
   warm(): Promise<void>;
-  /** Judges a submission. Rejects only for a kata that cannot be judged; every failure of ours is an `internal-error`. */
-  grade(request: GradeRequest, onProgress?: (schedules: number, of: number) => void): Promise<Verdict>;
+  /** Judges a submission. Rejects with a RangeError if the kata is unknown or its suite cannot read `request.replay`. Every failure of ours is an `internal-error`. */
+  grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
   /** Executes the visible scenario once. */
   run(request: RunRequest): Promise<RunReport>;
   /** What stands between a submission and this machine, as tried just now. The file that a child tries to reach is made in `folder`. */
@@ -61,21 +58,6 @@ export interface JudgeOptions {
   openProcess?: () => Promise<SandboxProcess>;
 }
 
-/** One request on its way: what is known of it before the sandbox is asked. */
-interface Case {
-  script: JudgeScript;
-  description: SuiteDescription;
-  /** What is checked beside the sandbox; undefined where nothing is. */
-  checker: StaticChecker | undefined;
-  staticRules: readonly StaticRule[];
-  /** Ids of the invariants, bonuses apart. */
-  invariants: readonly string[];
-  /** The suite's version, static checks included. */
-  suite: string;
-  seed: number;
-  startedAt: number;
-}
-
 /** Makes a judge. Nothing is started before it is first used. */
 export function createJudge(options: JudgeOptions): Judge {
   const { children, spares = 0, log = () => undefined, katas, seedKey } = options;
@@ -89,48 +71,13 @@ export function createJudge(options: JudgeOptions): Judge {
     if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} to judge`);
     return kata;
   };
-  const checkers = new Map<string, StaticChecker>();
-  const staticsOf = async (file: string) => {
-    const checker = checkers.get(file) ?? createStaticChecker(file, undefined, lanes);
-    checkers.set(file, checker);
-    return { checker, invariants: await checker.invariants(), hash: await moduleHash(file) };
+  const checkers = new Map<string, Promise<StaticChecker>>();
+  const checkerOf = memoise(async (file) => createStaticChecker(file, undefined, lanes), checkers);
+  const staticsOf: JobContext['staticsOf'] = async (file) => {
+    const checker = await checkerOf(file);
+    return { checker, rules: await checker.invariants(), hash: await hashModule(file) };
   };
-  const openCase = async (kata: JudgedKata, request: RunRequest): Promise<Case> => {
-    const startedAt = performance.now();
-    // A process takes as long to start as the suite to be bundled. Whether the parser came up, admission finds out.
-    pool.wake();
-    parser.wake().catch(() => undefined);
-    const script = await bundleJudge(kata.suiteFile);
-    const description = await pool.describe(script);
-    const statics = kata.staticFile === undefined ? undefined : await staticsOf(kata.staticFile);
-    const suite = statics ? mergedHash(script.hash, statics.hash) : script.hash;
-    const staticRules = statics?.invariants ?? [];
-    const invariants = [...description.invariants, ...staticRules.map(({ id }) => id)];
-    const seed = request.seed ?? seedOf(suite, request.source, await seedKey?.());
-    return { script, description, checker: statics?.checker, staticRules, invariants, suite, seed, startedAt };
-  };
-  /** Admits and judges; what fails of ours on the way is an outcome, too. */
-  const decide = async (
-    { script, description, seed }: Case,
-    { source, language }: RunRequest,
-    work: { kind: 'grade'; schedules: number } | { kind: 'run' },
-    stretch: number,
-    onProgress?: (schedules: number, of: number) => void,
-  ): Promise<{ admission: Admission; outcome?: PoolOutcome }> => {
-    const admission = await admit(source, language, description.exports, parser);
-    if (admission.kind === 'rejected') return { admission };
-    const stretched = { ...limits, cpuMs: limits.cpuMs * stretch };
-    return {
-      admission,
-      outcome: await pool.judge(script, { guest: admission.code, seed, limits: stretched, work }, onProgress),
-    };
-  };
-  /** Notes a failure of ours under an id. */
-  const fail = (notes: readonly string[]): Ending & { kind: 'internal-error' } => {
-    const id = randomUUID();
-    for (const note of notes) log(`judge ${id}: ${note}`);
-    return { kind: 'internal-error', id };
-  };
+  const context: JobContext = { pool, parser, staticsOf, limits, seedKey, log };
 
   return {
     async warm() {
@@ -143,60 +90,13 @@ export function createJudge(options: JudgeOptions): Judge {
 
     async grade(request, onProgress) {
       const kata = kataOf(request.kata);
-      const schedules = request.schedules ?? kata.schedules;
-      const startedAt = performance.now();
-      let opened: Case | undefined;
-      const provenance = (): Provenance => ({
-        kata: kata.slug,
-        suite: opened?.suite ?? '',
-        seed: opened?.seed ?? request.seed ?? 0,
-        schedules: 0,
-        events: 0,
-        elapsedMs: elapsedMs(startedAt),
-        traceHash: '',
-        coverage: {},
-        invariants: opened?.invariants.length ?? 0,
-      });
-      try {
-        opened = await openCase(kata, request);
-        // The limit is for the kata's own number of schedules; whoever asks for more waits longer.
-        const stretch = Math.max(1, schedules / kata.schedules);
-        const { admission, outcome } = await decide(opened, request, { kind: 'grade', schedules }, stretch, onProgress);
-        const judged = outcome?.kind === 'broken' ? fail(outcome.notes) : verdictEnding(admission, outcome, limits);
-        const texts = outcome?.kind === 'concluded' ? outcome.texts : undefined;
-        const statics = texts && (await opened.checker?.check({ ...request, texts }));
-        const ending =
-          statics?.kind === 'broken' ? fail(statics.notes) : withStaticFindings(judged, statics, opened.seed);
-        const listed = withStaticRules(
-          ending,
-          opened.staticRules,
-          statics?.kind === 'checked' ? statics.findings : null,
-        );
-        return verdictSchema.parse(wellFormedJson({ ...provenance(), ...listed }));
-      } catch (error) {
-        return { ...provenance(), ...fail([textOf(error)]) };
-      }
+      const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
+      const job = { kind: 'grade', schedules, replay } as const;
+      return carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
     },
 
     async run(request) {
-      const kata = kataOf(request.kata);
-      const startedAt = performance.now();
-      let opened: Case | undefined;
-      const common = () => ({
-        kata: kata.slug,
-        seed: opened?.seed ?? request.seed ?? 0,
-        elapsedMs: elapsedMs(startedAt),
-        console: '',
-      });
-      try {
-        opened = await openCase(kata, request);
-        const { admission, outcome } = await decide(opened, request, { kind: 'run' }, 1);
-        const ending = outcome?.kind === 'broken' ? fail(outcome.notes) : runEnding(admission, outcome, limits);
-        const report = wellFormedJson({ ...common(), ...ending, console: '' });
-        return runReportSchema.parse({ ...report, console: 'console' in ending ? ending.console : '' });
-      } catch (error) {
-        return { ...common(), ...fail([textOf(error)]) };
-      }
+      return carryOut({ ...request, kata: kataOf(request.kata), job: { kind: 'run' } }, asReport, context);
     },
 
     async walls(folder) {
@@ -211,34 +111,9 @@ export function createJudge(options: JudgeOptions): Judge {
 
     async close() {
       await pool.close();
-      await Promise.all([...checkers.values()].map((checker) => checker.close()));
+      await Promise.all([...checkers.values()].map(async (checker) => (await checker).close()));
       await parser.stop();
       await stopBundling();
     },
   };
 }
-
-type Provenance = Pick<
-  Verdict,
-  'kata' | 'suite' | 'seed' | 'schedules' | 'events' | 'elapsedMs' | 'traceHash' | 'coverage' | 'invariants'
->;
-
-/** The same source judged by the same suite gets the same seed, wherever the key is the same: 32 bits of their hash. */
-const seedOf = (suiteHash: string, source: string, key?: Uint8Array): number =>
-  (key ? createHmac('sha256', key) : createHash('sha256')).update(`${suiteHash}\n${source}`).digest().readUInt32BE(0);
-
-const mergedHash = (...hashes: string[]): string =>
-  createHash('sha256').update(hashes.join('\n')).digest('hex').slice(0, 12);
-
-const moduleHashes = new Map<string, Promise<string>>();
-/** Once per process. */
-function moduleHash(file: string): Promise<string> {
-  const hash = moduleHashes.get(file) ?? hashModule(file);
-  moduleHashes.set(file, hash);
-  hash.catch(() => moduleHashes.delete(file));
-  return hash;
-}
-
-const elapsedMs = (startedAt: number): number => Math.round((performance.now() - startedAt) * 10) / 10;
-
-const textOf = (error: unknown): string => (error instanceof Error ? String(error.stack) : String(error));

@@ -1,4 +1,5 @@
 /** One job from beginning to end: take, judge, write the outcome. */
+import pRetry from 'p-retry';
 import { languageSchema } from '../contract/languages.ts';
 import type { GradeRequest } from '../contract/request.ts';
 import type { JudgingJob } from '../contract/queue.ts';
@@ -7,11 +8,11 @@ import { wellFormedJson } from '../contract/text/sanitise.ts';
 import { verdictSchema } from '../contract/verdict.ts';
 import { billed } from '../grader/judge.ts';
 import type { Judge } from '../grader/judge.ts';
+import { backoff } from './backoff.ts';
 import { createProgressNotes } from './progress-notes.ts';
 import type { Finished, Records } from './records.ts';
-import { retrying } from './retrying.ts';
 
-export interface Bench {
+export interface JobRunner {
   judge: Pick<Judge, 'grade' | 'run'>;
   records: Records;
   workerId: string;
@@ -28,21 +29,22 @@ const databaseAwayMs = 60_000;
  * Judges and writes the outcome down. Throws where the judge itself failed, which is not an outcome: the job is then tried
  * again, and becomes a dead letter once that has failed often enough.
  */
-export async function judgeJob(job: JudgingJob, { judge, records, workerId, log, tell = log }: Bench): Promise<void> {
-  const task = await records.take(job);
-  if (task === null) return;
+export async function judgeJob(job: JudgingJob, runner: JobRunner): Promise<void> {
+  const { judge, records, workerId, log, tell = log } = runner;
+  const input = await records.take(job);
+  if (input === null) return;
   const startedAt = performance.now();
   try {
-    const request = { kata: task.kata, language: languageSchema.parse(task.language), source: task.source };
+    const request = { kata: input.kata, language: languageSchema.parse(input.language), source: input.source };
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, records));
-    const written = await retrying(() => records.finish(finished, cpuMs), {
-      forMs: databaseAwayMs,
-      onFailure: (error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`),
+    const written = await pRetry(() => records.finish(finished, cpuMs), {
+      ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
+      maxRetryTime: databaseAwayMs,
     });
     const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
     tell(
       written
-        ? `worker: ${nameOf(job)} ${task.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
+        ? `worker: ${nameOf(job)} ${input.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
         : `worker: ${nameOf(job)} already has a result`,
     );
   } catch (error) {
@@ -58,7 +60,7 @@ export const nameOf = ({ kind, id }: JudgingJob): string => `${kind} ${id}`;
 async function outcomeOf(
   job: JudgingJob,
   request: GradeRequest,
-  judge: Bench['judge'],
+  judge: JobRunner['judge'],
   records: Records,
 ): Promise<Finished> {
   if (job.kind === 'run') {

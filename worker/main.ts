@@ -8,6 +8,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { availableParallelism } from 'node:os';
+import pRetry from 'p-retry';
 import { PgBoss } from 'pg-boss';
 import { z } from 'zod';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
@@ -17,17 +18,16 @@ import { describeError } from '../contract/log/log-text.ts';
 import { createLog } from '../contract/log/log.ts';
 import { judgingChannel, judgingKinds } from '../contract/queue.ts';
 import { createJudge } from '../grader/judge.ts';
+import { backoff } from './backoff.ts';
 import { bury } from './bury.ts';
 import { createCalmLog } from './calm-log.ts';
 import { expire, expireOverdue } from './expire.ts';
 import { createHeartbeat } from './heartbeat.ts';
+import { startSlots, type JobSlots } from './job-slots.ts';
 import { judgeJob } from './judge-job.ts';
-import { startJudging } from './judging-slots.ts';
-import type { JudgingSlots } from './judging-slots.ts';
 import { sendLost } from './lost-jobs.ts';
 import { createPresence } from './presence.ts';
 import { createRecords } from './records.ts';
-import { retrying } from './retrying.ts';
 import { readSeedKey } from '../records/seed-key.ts';
 import { takeOver } from './take-over.ts';
 import { startWorking } from './work-loop.ts';
@@ -81,11 +81,11 @@ boss.on('error', (error) => log(`worker: queue: ${error.message}`));
 
 const expiring = { database, boss, now: () => new Date(), log };
 
-let judging: JudgingSlots | undefined;
+let slots: JobSlots | undefined;
 
 async function findLost(): Promise<void> {
   const count = await sendLost(expiring);
-  if (count > 0) judging?.lookNow();
+  if (count > 0) slots?.lookNow();
   if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
 }
 
@@ -107,11 +107,10 @@ function every(ms: number, what: () => Promise<unknown>): void {
 }
 
 async function start(): Promise<void> {
-  const patiently = <T>(attempt: () => Promise<T>): Promise<T> =>
-    retrying(attempt, {
-      forMs: Infinity,
+  const patiently = <T>(action: () => Promise<T>): Promise<T> =>
+    pRetry(action, {
+      ...backoff((error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`)),
       signal: stopping.signal,
-      onFailure: (error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`),
     });
   // From here on other workers know that this one lives; nothing is taken before.
   await presence.begin();
@@ -127,7 +126,7 @@ async function start(): Promise<void> {
     bury: (job) => bury(job, records, alert),
     expire: (job) => expire(job, expiring),
   });
-  const { lookNow } = (judging = startJudging(children, {
+  const { lookNow } = (slots = startSlots(children, {
     database,
     boss,
     judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
@@ -152,7 +151,7 @@ async function stop(why: string): Promise<void> {
   // Should the database be away, there is nobody to hand anything back to, and whoever is alive takes over.
   setTimeout(() => process.exit(1), graceMs + 2000).unref();
   timers.forEach(clearInterval);
-  await judging?.stop(graceMs);
+  await slots?.stop(graceMs);
   await boss.stop({ graceful: true, timeout: 1000 });
   await judge.close();
   await records.handBack(workerId);

@@ -6,8 +6,9 @@
  * A worker whose connection broke may be taken for dead while it judges on. Nothing is lost by that: its submission is judged
  * twice and the first verdict is kept.
  */
+import pRetry from 'p-retry';
 import { Connection } from '../prisma/connection.ts';
-import { retrying } from './retrying.ts';
+import { backoff } from './backoff.ts';
 
 export interface Presence {
   /** Resolves once the lock is held; from then on it is taken again whenever the connection breaks. */
@@ -48,10 +49,9 @@ export function createPresence(databaseUrl: string, ownId: string, log: (line: s
   }
 
   const keepTrying = (): Promise<void> =>
-    retrying(connect, {
-      forMs: Infinity,
+    pRetry(connect, {
+      ...backoff((error, pauseMs) => log(`worker: database unavailable (${error.message}); retrying in ${pauseMs} ms`)),
       signal: ending.signal,
-      onFailure: (error, pauseMs) => log(`worker: database unavailable (${error.message}); retrying in ${pauseMs} ms`),
     });
 
   return {

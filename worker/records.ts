@@ -6,7 +6,7 @@ import type { RunReport } from '../contract/run-report.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { tell } from '../records/queue.ts';
 
-export interface Task {
+export interface JobInput {
   kata: string;
   language: string;
   source: string;
@@ -17,7 +17,7 @@ export type Finished =
 
 export interface Records {
   /** Marks the job's row as being judged by this worker. null: nothing is left to do, it is done or was swept. */
-  take(job: JudgingJob): Promise<Task | null>;
+  take(job: JudgingJob): Promise<JobInput | null>;
   /** Says how far the judging has come; nothing once another worker has the submission, or it is done. */
   progress(job: JudgingJob, schedules: number, of: number): Promise<void>;
   /**
@@ -34,7 +34,7 @@ export interface Records {
 }
 
 const hourMs = 3_600_000;
-const taskFields = { kata: true, language: true, source: true } as const;
+const inputFields = { kata: true, language: true, source: true } as const;
 const unfinished = { state: { not: 'done' as const } };
 
 export function createRecords(database: PrismaClient, ownId: string): Records {
@@ -56,9 +56,9 @@ export function createRecords(database: PrismaClient, ownId: string): Records {
             ? await transaction.submission.updateManyAndReturn({
                 where,
                 data: { ...data, schedulesExplored: 0, schedulesPlanned: 0 },
-                select: taskFields,
+                select: inputFields,
               })
-            : await transaction.run.updateManyAndReturn({ where, data, select: taskFields });
+            : await transaction.run.updateManyAndReturn({ where, data, select: inputFields });
         if (taken.length > 0) await tell(transaction, job);
         return taken;
       });

@@ -10,8 +10,7 @@ import { internalErrorReport } from '../contract/internal-error.ts';
 import { judgingQueue } from '../contract/queue.ts';
 import type { JudgingJob } from '../contract/queue.ts';
 import { budgetMs } from '../contract/turns.ts';
-import { startJudging } from './judging-slots.ts';
-import type { Judging } from './judging-slots.ts';
+import { startSlots, type SlotContext } from './job-slots.ts';
 import { createRecords } from './records.ts';
 import { takeTurn } from './take-turn.ts';
 import type { Whose } from './take-turn.ts';
@@ -76,7 +75,9 @@ async function next(count: number, { kept = false } = {}): Promise<(string | und
 }
 /** As when a verdict of theirs that took this long was written. */
 async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
-  const run = await database.run.create({ data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() } }); // prettier-ignore
+  const run = await database.run.create({
+    data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
+  });
   const report = internalErrorReport({ id: run.id, kata: run.kata });
   await createRecords(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
 }
@@ -167,14 +168,14 @@ describe('the slots of a worker', () => {
   function held() {
     const begun: string[] = [];
     const ends: (() => void)[] = [];
-    const judge: Judging['judge'] = ({ id }) => {
+    const judge: SlotContext['judge'] = ({ id }) => {
       begun.push(owners.get(id)!);
       return new Promise((resolve) => ends.push(resolve));
     };
     return { begun, judge, endFirst: () => ends.shift()!() };
   }
-  const slotsOf = (count: number, judge: Judging['judge']) =>
-    startJudging(count, { database, boss, judge, log: () => undefined });
+  const slotsOf = (count: number, judge: SlotContext['judge']) =>
+    startSlots(count, { database, boss, judge, log: () => undefined });
 
   it('let newcomers in beside somebody’s endless loops, of which no more than there are slots begin before', async () => {
     const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
@@ -216,7 +217,7 @@ describe('the slots of a worker', () => {
     await send(x);
     await send(y);
     const begun: string[] = [];
-    const judge: Judging['judge'] = async ({ id }) => {
+    const judge: SlotContext['judge'] = async ({ id }) => {
       begun.push(owners.get(id)!);
       if (begun.length === 1) throw new Error('no memory');
     };
@@ -233,7 +234,7 @@ it('a job loses no retry, however often a worker stops while judging it', async 
   for (let stops = 0; stops < 5; stops += 1) {
     const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const judge = () => (begun.resolve(), cut.promise);
-    const slots = startJudging(1, { database, boss, judge, log: (line) => lines.push(line) });
+    const slots = startSlots(1, { database, boss, judge, log: (line) => lines.push(line) });
     await begun.promise;
     await slots.stop(0);
     cut.reject(new Error('The judge is closed.'));

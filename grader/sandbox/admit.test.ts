@@ -42,15 +42,23 @@ describe('a submission at the door', () => {
   });
 
   test.each([
-    ['a default export', 'export default class Counter {}', 'A default export has no name: write export class Counter.'],
-    ['a module of the old kind', 'class Counter {}\nmodule.exports = { Counter };', 'CommonJS (module.exports) does not work here: write export class Counter.'],
+    [
+      'a default export',
+      'export default class Counter {}',
+      'A default export has no name: write export class Counter.',
+    ],
+    [
+      'a module of the old kind',
+      'class Counter {}\nmodule.exports = { Counter };',
+      'CommonJS (module.exports) does not work here: write export class Counter.',
+    ],
     ['nothing', 'class Counter {}', 'Add export before the declaration of Counter.'],
     ['another name', 'export class MyCounter {}', 'MyCounter is exported; did you mean Counter?'],
   ])('is told what to write instead of %s', async (_, source, advice) => {
     const { message } = (await admitted(source)) as { message: string };
     expect(message).toMatch(/^Your code must export .+ and .+\. /);
     expect(message.endsWith(` ${advice}`)).toBe(true);
-  }); // prettier-ignore
+  });
 
   test('is told which exports are missing', async () => {
     const { message } = (await admitted('export const label = 1')) as { message: string };

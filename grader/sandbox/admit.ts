@@ -3,9 +3,12 @@
  * What comes in is a strict-mode module, printed anew by the parser, so that no text of the learner's can break out of its wrapper.
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
-import { type Language } from '../../contract/languages.ts';
+import type { Loader } from 'esbuild';
+import type { z } from 'zod';
+import { languageRecords, type Engine, type Language } from '../../contract/languages.ts';
 import { sourceLimitBytes } from '../../contract/request.ts';
 import type { ExportKind } from '../../contract/judge-session.ts';
+import type { rejectedSchema } from '../../contract/verdict.ts';
 import { absentDefines, answerTypeof } from './absent-globals.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
 import { sourcePositions, type SourcePositions } from './source-positions.ts';
@@ -13,13 +16,7 @@ import { guestFile, wrapGuest } from './guest-module.ts';
 import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake } from './paste-mistakes.ts';
 
-export type Rejection = {
-  kind: 'rejected';
-  reason: 'syntax' | 'import' | 'missing-export' | 'too-large';
-  message: string;
-  line?: number;
-  column?: number;
-};
+type Rejection = z.infer<typeof rejectedSchema>;
 export type Admission = { kind: 'admitted'; code: string; positions: SourcePositions } | Rejection;
 
 /** Checks and prints a submission. `exports` are the contract's. Rejects only where `parser` fails us. */
@@ -29,34 +26,51 @@ export async function admit(
   exports: Readonly<Record<string, ExportKind>>,
   parser: Pick<Parser, 'parse'> = sharedParser,
 ): Promise<Admission> {
-  const admission = await admitAs(source, language, exports, parser);
+  const { engine } = languageRecords[language];
+  const admission = await admitFor(engine, source, exports, parser);
   if (admission.kind === 'admitted' || admission.reason === 'too-large') return admission;
   // Only a rejected source is searched for these mistakes, so a wrong guess can never fail a correct solution.
   const mistake = pasteMistake(source);
   if (mistake) return { kind: 'rejected', reason: admission.reason, ...mistake };
-  if (language === 'typescript' || admission.reason !== 'syntax' || admission.line === undefined) return admission;
-  const retried = await admitAs(source, 'typescript', exports, parser);
+  const { superset } = engine;
+  if (superset === undefined || admission.reason !== 'syntax' || admission.line === undefined) return admission;
+  const retried = await admitFor(languageRecords[superset].engine, source, exports, parser);
   const getsFurther =
     retried.kind === 'admitted' || retried.reason !== 'syntax' || (retried.line ?? 0) > admission.line + 1;
-  return getsFurther ? { ...admission, message: `${admission.message} ${isTypeScript}` } : admission;
+  return getsFurther ? { ...admission, message: `${admission.message} ${looksLike(superset, language)}` } : admission;
 }
 
-const isTypeScript =
-  'This looks like TypeScript, but it was submitted as JavaScript. Choose TypeScript in the editor and paste it there, or name the file .ts.';
+function looksLike(likely: Language, chosen: Language): string {
+  const { name, endings } = languageRecords[likely];
+  const mismatch = `This looks like ${name}, but it was submitted as ${languageRecords[chosen].name}.`;
+  return `${mismatch} Choose ${name} in the editor and paste it there, or name the file ${endings[0]}.`;
+}
 
-async function admitAs(
+async function admitFor(
+  engine: Engine,
   source: string,
-  language: Language,
   exports: Readonly<Record<string, ExportKind>>,
   parser: Pick<Parser, 'parse'>,
 ): Promise<Admission> {
   const bytes = Buffer.byteLength(source, 'utf8');
   if (bytes > sourceLimitBytes) return tooLarge(bytes);
+  switch (engine.kind) {
+    case 'isolate':
+      return admitModule(source, engine.loader, exports, parser);
+  }
+}
 
+/** Reprints a source as a wrapped module for an isolate. */
+async function admitModule(
+  source: string,
+  loader: Loader,
+  exports: Readonly<Record<string, ExportKind>>,
+  parser: Pick<Parser, 'parse'>,
+): Promise<Admission> {
   const text = neutralise(source);
   const lines = text.split(/\r\n|[\n\r\u2028\u2029]/).length;
   const printed = await parser.parse(text, {
-    loader: language === 'typescript' ? 'ts' : 'js',
+    loader,
     format: 'esm',
     sourcefile: guestFile,
     sourcemap: 'external',

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { memoise } from './memoise.ts';
 
 /** Ends the process that esbuild keeps for further bundles, with all that it inherited from ours. */
 export { stop as stopBundling } from 'esbuild';
@@ -17,20 +18,12 @@ export interface JudgeScript {
 }
 
 const sandboxFolder = dirname(fileURLToPath(import.meta.url));
-const cache = new Map<string, Promise<JudgeScript>>();
 
 /** Bundles the realm with the suite in `suiteFile` (absolute), once per process. The same sources give the same bytes anywhere. */
-export function bundleJudge(suiteFile: string): Promise<JudgeScript> {
-  const known = cache.get(suiteFile);
-  if (known) return known;
-  const made = bundle(suiteFile);
-  cache.set(suiteFile, made);
-  made.catch(() => cache.delete(suiteFile));
-  return made;
-}
+export const bundleJudge = memoise(bundle);
 
-/** The hash of a module of ours with all that it imports of ours: its version. */
-export async function hashModule(file: string): Promise<string> {
+/** A module's version: the hash of its code and of our modules that it imports. Computed once per process. */
+export const hashModule = memoise(async (file) => {
   const result = await build({
     entryPoints: [file],
     absWorkingDir: sandboxFolder,
@@ -46,7 +39,7 @@ export async function hashModule(file: string): Promise<string> {
     logLevel: 'silent',
   });
   return hashOf(result.outputFiles[0]!.text);
-}
+});
 
 const hashOf = (code: string): string => createHash('sha256').update(code).digest('hex').slice(0, 12);
 

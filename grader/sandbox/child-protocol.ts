@@ -1,6 +1,11 @@
 /** One JSON object per line, from the parent to a sandbox process and back. Types only: the process loads nothing it need not. */
+import type { Replay } from '../../contract/replay.ts';
 import type { Limits } from './limits.ts';
-import type { RealmReply } from './realm-protocol.ts';
+import type { Endless, Outcome } from './outcome.ts';
+import type { SuiteDescription } from './realm-protocol.ts';
+
+/** What to do with a source: judge it on hidden schedules, or execute the visible scenario once. */
+export type Job = { kind: 'grade'; schedules: number; replay?: Replay } | { kind: 'run' };
 
 /** A judge script, sent once to each process; later named by its hash. */
 export type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: string };
@@ -11,7 +16,7 @@ export type JudgeRequest = {
   guest: string;
   seed: number;
   limits: Limits;
-  work: { kind: 'grade'; schedules: number } | { kind: 'run' };
+  job: Job;
 };
 /** Asks who did not come to an end in that work, which has used up its time before. */
 export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
@@ -23,8 +28,8 @@ export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessReq
 
 export type ChildReply =
   | { kind: 'progress'; schedules: number; of: number }
-  | { kind: 'loaded'; description: RealmReply & { kind: 'described' } }
-  | { kind: 'judged'; outcome: ChildOutcome }
+  | { kind: 'loaded'; description: SuiteDescription }
+  | { kind: 'judged'; outcome: Outcome }
   | WarmReply
   | { kind: 'found'; endless?: Endless }
   | { kind: 'probed'; facts: ProbeFacts }
@@ -33,36 +38,9 @@ export type ChildReply =
 
 export type WarmReply =
   /** `nth`: the submission's place in its isolate, from 1. `shared`: one module instance served all nodes. */
-  | { kind: 'judged-warm'; outcome: ChildOutcome; nth: number; shared: boolean }
+  | { kind: 'judged-warm'; outcome: Outcome; nth: number; shared: boolean }
   /** A fresh isolate has to decide. `ineligible`: nothing ran; `void`: it ran, and neither passed nor failed cleanly. */
   | { kind: 'declined'; reason: 'ineligible' | 'void' };
-
-/** How a submission ended inside the process. Positions are of the generated code. */
-export type ChildOutcome =
-  | Extract<RealmReply, { kind: 'unfit' }>
-  /** `texts`: the exports that are text by contract. */
-  | (Extract<RealmReply, { kind: 'concluded' }> & { texts?: Record<string, string> })
-  | (Extract<RealmReply, { kind: 'ran' }> & { console: string })
-  /** It threw where nothing of ours could catch it, such as in a promise that nobody waits for. */
-  | { kind: 'crashed'; error: string; line?: number; column?: number; schedules: number; console: string }
-  /** The engine cannot compile what the parser let through, such as a malformed regular expression. */
-  | { kind: 'uncompilable'; error: string; line?: number; column?: number }
-  /** isolated-vm stopped it at its own memory limit, or refused it memory. */
-  | { kind: 'memory' }
-  /** One step went on and on, on a machine so busy that the parent's limit was still far. */
-  | { kind: 'exhausted'; resource: 'time'; limit: number }
-  /** The judge's answer was longer than it may be. */
-  | { kind: 'long-winded' };
-
-/** A function of the guest's that does not come to its end; the position is where it begins in the generated code. */
-export interface Endless {
-  /** Empty where it has none. */
-  name: string;
-  line: number;
-  column: number;
-  /** The schedule in which it was running, from 1. */
-  schedule: number;
-}
 
 /** What a process knows about its own walls. */
 export interface ProbeFacts {

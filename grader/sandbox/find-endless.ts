@@ -4,9 +4,10 @@
  * step, as both cost more than most steps.
  */
 import ivm from 'isolated-vm';
-import type { Endless, JudgeRequest } from './child-protocol.ts';
+import type { JudgeRequest } from './child-protocol.ts';
 import { guestFile } from './guest-module.ts';
 import { compileGuest, type Entry, enter, type LoadedScript } from './isolate.ts';
+import type { Endless } from './outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from './realm-protocol.ts';
 
 /** Milliseconds by the clock after which a step is ended. */
@@ -22,10 +23,10 @@ export async function findEndless(script: LoadedScript, request: JudgeRequest): 
   const { context, entry } = await enter(isolate, script);
   const guest = await compileGuest(isolate, context, request.guest);
   if (guest.kind === 'uncompilable') return undefined;
-  isolate.startCpuProfiler('judging');
+  isolate.startCpuProfiler('job');
   const schedule = endlessSchedule(entry, guest.module, request);
   if (schedule === undefined) return undefined;
-  const profiles = await isolate.stopCpuProfiler('judging');
+  const profiles = await isolate.stopCpuProfiler('job');
   // One for each step: the longest is the one that was ended.
   profiles.sort((one, other) => other.profile.samples.length - one.profile.samples.length);
   const innermost = profiles[0] && innermostOf(profiles[0].profile);
@@ -33,7 +34,7 @@ export async function findEndless(script: LoadedScript, request: JudgeRequest): 
 }
 
 /** Judges as ever, a schedule at a time. The number of the one that did not come to its end, from 1; undefined where all did. */
-function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, work }: JudgeRequest): number | undefined {
+function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, limits, job }: JudgeRequest): number | undefined {
   let schedule = 1;
   let stepAt = 0;
   const step = (command: string, guest?: ivm.Reference): string => {
@@ -46,15 +47,16 @@ function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, work }: Ju
     return JSON.parse(text) as RealmReply;
   };
   try {
-    if (ask({ kind: 'open', seed, consoleUnits: 0 }, module).kind !== 'opened') return undefined;
-    if (work.kind === 'run') {
+    if (ask({ kind: 'open', seed, consoleUnits: 0, memoryMib: limits.memoryMib }, module).kind !== 'opened')
+      return undefined;
+    if (job.kind === 'run') {
       ask({ kind: 'run', seed });
       return undefined;
     }
     for (;;) {
-      const explored = ask({ kind: 'explore', seed, schedules: work.schedules, count: 1 });
-      if (explored.kind !== 'explored' || explored.finished) return undefined;
-      schedule = explored.schedules + 1;
+      const reply = ask({ ...job, kind: 'explore', seed, count: 1 });
+      if (reply.kind !== 'advanced' || reply.finished) return undefined;
+      schedule = reply.schedules + 1;
     }
   } catch {
     return cpuMsUsed() - stepAt >= busyMs ? schedule : undefined;
@@ -72,7 +74,8 @@ function innermostOf({ nodes, samples: taken }: ivm.CpuProfile): Omit<Endless, '
   };
   const isOurs = (id: number) => byId.get(id)?.callFrame.url === guestFile;
   // The engine's own work, such as collecting garbage, is in nobody's stack.
-  const paths = taken.slice(-samples).map(pathTo).filter((path) => path.some(isOurs)); // prettier-ignore
+  const lastPaths = taken.slice(-samples).map(pathTo);
+  const paths = lastPaths.filter((path) => path.some(isOurs));
   const common = paths.reduce((one, other) => one.filter((id, index) => other[index] === id), paths[0] ?? []);
   const innermost = byId.get(common.findLast(isOurs) ?? -1)?.callFrame;
   if (!innermost) return undefined;

@@ -49,10 +49,9 @@ async function sourceOf(kata: string, program: string): Promise<string> {
       ? (await mutantOf(kata, file)).source
       : readFileSync(join(katas, kata, 'solutions', file), 'utf8');
   const names = [...program.matchAll(/^export (?:async )?(?:class|function|const) (\w+)/gm)].map(([, name]) => name!);
-  return names.reduce(
-    (source, name) => source.replace(new RegExp(`^export ((?:async )?(?:class|function|const)) ${name}\\b`, 'm'), `$1 $$${name}`),
-    base,
-  ) + program; // prettier-ignore
+  const hide = (source: string, name: string): string =>
+    source.replace(new RegExp(`^export ((?:async )?(?:class|function|const)) ${name}\\b`, 'm'), `$1 $$${name}`);
+  return names.reduce(hide, base) + program;
 }
 
 describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
@@ -71,20 +70,19 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
     const grade = (source: string, file: string, schedules?: number) =>
       judge.grade({ kata, language: file.endsWith('.ts') ? 'typescript' : 'javascript', source, schedules });
 
-    test.each(files.filter((file) => basename(dirname(file)) === folder).map((file) => [basename(file), file] as const))(
-      '%s',
-      async (_, file) => {
-        const source = await sourceOf(kata, readFileSync(file, 'utf8'));
-        const verdict = await grade(source, file);
-        const allowed = [folder, ...[...source.matchAll(/^\/\/ @or (\S+)$/gm)].map(([, other]) => other)];
-        expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
+    const programs = files.filter((file) => basename(dirname(file)) === folder);
 
-        if (source.includes('@line')) expect(linesOf(verdict)).toEqual(markedIn(source));
+    test.each(programs.map((file) => [basename(file), file] as const))('%s', async (_, file) => {
+      const source = await sourceOf(kata, readFileSync(file, 'utf8'));
+      const verdict = await grade(source, file);
+      const allowed = [folder, ...[...source.matchAll(/^\/\/ @or (\S+)$/gm)].map(([, other]) => other)];
+      expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
 
-        const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
-        expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
-        expect(complaints).toEqual([]);
-      },
-    ); // prettier-ignore
+      if (source.includes('@line')) expect(linesOf(verdict)).toEqual(markedIn(source));
+
+      const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
+      expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
+      expect(complaints).toEqual([]);
+    });
   });
 });

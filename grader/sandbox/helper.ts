@@ -3,12 +3,13 @@
  * is decided here: a text is to blame that uses up the process twice, the second time a fresh one, while a third comes up and works.
  * Everything else is ours: the machine killed, stopped or starved the process, and the text deserves another judge.
  */
+import type { Broken, Exhausted } from './outcome.ts';
 
 export type Attempt<Answer> =
   /** `spent`: the process is to be asked nothing more. */
   | { kind: 'answered'; answer: Answer; spent: boolean }
   /** The text used up what it may use, or made the process end itself. */
-  | { kind: 'exhausted'; resource: 'time' | 'memory'; limit: number }
+  | Exhausted
   /** The process was killed or stood still, or failed in a way of ours. */
   | { kind: 'lost'; note: string };
 
@@ -23,16 +24,12 @@ export interface HelperProcess<Text, Answer> {
   kill(): Promise<void>;
 }
 
-export type Outcome<Answer> =
-  | { kind: 'answered'; answer: Answer }
-  | { kind: 'exhausted'; resource: 'time' | 'memory'; limit: number }
-  /** Ours: the notes are for the log, never for the learner. */
-  | { kind: 'broken'; notes: string[] };
+export type HelperReply<Answer> = { kind: 'answered'; answer: Answer } | Exhausted | Broken;
 
 export interface Helper<Text, Answer, Process> {
   /** The process, started where there is none. Rejects where none comes up, tried twice. */
   ready(): Promise<Process>;
-  ask(text: Text): Promise<Outcome<Answer>>;
+  ask(text: Text): Promise<HelperReply<Answer>>;
   /** Ends the process. Whoever asks next starts another. */
   stop(): Promise<void>;
 }
@@ -86,7 +83,7 @@ export function createHelper<Text, Answer, Process extends HelperProcess<Text, A
       return { kind: 'lost', note: textOf(error) };
     }
   };
-  const twice = async (text: Text): Promise<Outcome<Answer>> => {
+  const twice = async (text: Text): Promise<HelperReply<Answer>> => {
     const first = await attempt(text);
     if (first.kind === 'answered') return { kind: 'answered', answer: first.answer };
     const second = await attempt(text);

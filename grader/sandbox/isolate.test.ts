@@ -16,12 +16,12 @@ async function judged(source: string, limits = defaultLimits) {
   const { script, description } = await loadScript(code);
   const admitted = await admit(source, 'javascript', description.exports);
   if (admitted.kind !== 'admitted') throw new Error(admitted.message);
-  const work = { kind: 'grade', schedules: 10 } as const;
-  const request: JudgeRequest = { kind: 'judge', hash, guest: admitted.code, seed: 1, limits, work };
+  const job = { kind: 'grade', schedules: 10 } as const;
+  const request: JudgeRequest = { kind: 'judge', hash, guest: admitted.code, seed: 1, limits, job };
   return judgeInIsolate(script, request, () => undefined);
 }
 
 test('an answer above its limit never reaches the parent process', async () => {
   const limits = { ...defaultLimits, answerKib: 1 };
-  await expect(judged(solution, limits)).resolves.toEqual({ kind: 'long-winded' });
+  await expect(judged(solution, limits)).resolves.toEqual({ kind: 'exhausted', resource: 'output', limit: 1 });
 });

@@ -1,10 +1,11 @@
 /** Judges a submission in a fresh isolate. Its outcome is the standard: a warm isolate (warm/) may only reach the same one sooner. */
 import ivm from 'isolated-vm';
-import type { ChildOutcome, ChildReply, JudgeRequest } from './child-protocol.ts';
+import type { ChildReply, JudgeRequest } from './child-protocol.ts';
 import { converse } from './conversation.ts';
 import { guestFile } from './guest-module.ts';
+import type { Outcome } from './outcome.ts';
 import { describeThrownOut } from './thrown-out.ts';
-import { goOn, type RealmCommand, type RealmReply, waiting } from './realm-protocol.ts';
+import { goOn, type RealmCommand, type RealmReply, type SuiteDescription, waiting } from './realm-protocol.ts';
 
 export interface LoadedScript {
   code: string;
@@ -15,9 +16,7 @@ export interface LoadedScript {
 export type Entry = ivm.Reference<(command: string, module?: unknown) => string>;
 
 /** Compiles a judge script, and asks it what it judges. Throws where it does not work. */
-export async function loadScript(
-  code: string,
-): Promise<{ script: LoadedScript; description: RealmReply & { kind: 'described' } }> {
+export async function loadScript(code: string): Promise<{ script: LoadedScript; description: SuiteDescription }> {
   const isolate = new ivm.Isolate({ memoryLimit: 64 });
   try {
     const compiled = await isolate.compileScript(code, { filename: 'judge', produceCachedData: true });
@@ -43,7 +42,7 @@ export async function judgeInIsolate(
   script: LoadedScript,
   request: JudgeRequest,
   report: (progress: ChildReply) => void,
-): Promise<ChildOutcome> {
+): Promise<Outcome> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   try {
     const { context, entry } = await enter(isolate, script);
@@ -51,7 +50,7 @@ export async function judgeInIsolate(
     if (guest.kind === 'uncompilable') return guest;
     return await converse(isolate, (command, module) => ask(entry, command, module), guest.module, request, report);
   } catch (error) {
-    if (isolate.isDisposed) return { kind: 'memory' };
+    if (isolate.isDisposed) return { kind: 'exhausted', resource: 'memory', limit: request.limits.memoryMib };
     throw error;
   } finally {
     if (!isolate.isDisposed) isolate.dispose();
@@ -72,7 +71,7 @@ export async function enter(
   return { context, entry };
 }
 
-type Compiled = { kind: 'module'; module: ivm.Reference } | Extract<ChildOutcome, { kind: 'uncompilable' }>;
+type Compiled = { kind: 'module'; module: ivm.Reference } | Extract<Outcome, { kind: 'uncompilable' }>;
 
 export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, code: string): Promise<Compiled> {
   try {

@@ -1,8 +1,8 @@
 /** Several helpers that do the same: one that is busy with a slow text holds up no other text. */
 
 export interface Lanes<Lane> {
-  /** Does `work` in a lane of its own, and waits where all are taken. */
-  use<T>(work: (lane: Lane) => Promise<T>): Promise<T>;
+  /** Does `action` in a lane of its own, and waits where all are taken. */
+  use<T>(action: (lane: Lane) => Promise<T>): Promise<T>;
   /** Those that were ever needed. */
   opened: readonly Lane[];
 }
@@ -28,10 +28,10 @@ export function createLanes<Lane>(count: number, open: () => Lane): Lanes<Lane> 
 
   return {
     opened,
-    async use(work) {
+    async use(action) {
       const lane = await take();
       try {
-        return await work(lane);
+        return await action(lane);
       } finally {
         give(lane);
       }

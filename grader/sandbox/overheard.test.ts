@@ -63,7 +63,7 @@ describe('the console of an event', () => {
       language: 'javascript',
       source: `${source.replace('export class Node', 'class Before')}
         export class Node extends Before { receive() { console.log('about to throw'); throw new Error('boom'); } }`,
-    }); // prettier-ignore
+    });
     expect(verdict.kind === 'crashed' && verdict.counterexample?.trace.events.at(-1)?.console).toBe('about to throw');
   });
 });

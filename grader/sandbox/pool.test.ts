@@ -5,7 +5,7 @@ import { createPool } from './pool.ts';
 import type { Exchange, SandboxProcess } from './sandbox-process.ts';
 
 const script = { code: '', ownRealm: '', hash: 'abc' };
-const request = { guest: '', seed: 1, limits: defaultLimits, work: { kind: 'run' } as const };
+const request = { guest: '', seed: 1, limits: defaultLimits, job: { kind: 'run' } as const };
 const loaded: ChildReply & { kind: 'loaded' } = {
   kind: 'loaded',
   description: { kind: 'described', exports: {}, invariants: [], reusable: true },
@@ -67,7 +67,7 @@ describe('the pool', () => {
     },
   );
 
-  const graded = { ...request, work: { kind: 'grade', schedules: 100 } as const };
+  const graded = { ...request, job: { kind: 'grade', schedules: 100 } as const };
 
   test.each<Exchange>([
     died,
@@ -77,7 +77,12 @@ describe('the pool', () => {
     {
       kind: 'replied',
       swollen: true,
-      reply: { kind: 'judged-warm', outcome: { kind: 'memory' }, nth: 1, shared: true },
+      reply: {
+        kind: 'judged-warm',
+        outcome: { kind: 'exhausted', resource: 'memory', limit: 1 },
+        nth: 1,
+        shared: true,
+      },
     },
   ])('never blames a submission for what happened in a warm isolate: %o', async (warm) => {
     const { seen, open } = scripted([[warm], [judged]]);

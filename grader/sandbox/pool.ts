@@ -1,17 +1,13 @@
 /** Warm sandbox processes, each judging one submission at a time, replaced as soon as one has seen anything unusual. */
 import type { JudgeScript } from './bundle.ts';
-import type { ChildOutcome, ChildReply, Endless, ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
+import type { ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
 import { defaultLimits, submissionsPerChild, submissionsPerIsolate, warmLimits, type Limits } from './limits.ts';
-import { openSandboxProcess, type Exchange, type SandboxProcess } from './sandbox-process.ts';
+import type { Broken, Endless, Outcome } from './outcome.ts';
+import type { SuiteDescription } from './realm-protocol.ts';
+import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
 
-export type SuiteDescription = Extract<ChildReply, { kind: 'loaded' }>['description'];
-
-/** How a submission ended. `broken` is ours: the notes are for the log, never for the learner. */
-export type PoolOutcome =
-  | ChildOutcome
-  /** `endless`: the function that did not come to its end, where it could be told. */
-  | (Extract<Exchange, { kind: 'exhausted' }> & { endless?: Endless | undefined })
-  | { kind: 'broken'; notes: string[] };
+/** A job as the pool takes it. The pool chooses the request's kind, and names the script. */
+type PoolRequest = Omit<JudgeRequest, 'kind' | 'hash'>;
 
 export interface Pool {
   /** Starts every process that is not there, the spare ones apart, without waiting for it. */
@@ -19,11 +15,7 @@ export interface Pool {
   /** Starts every process, the spare ones apart, and loads the scripts into it. */
   warm(scripts: readonly JudgeScript[]): Promise<void>;
   describe(script: JudgeScript): Promise<SuiteDescription>;
-  judge(
-    script: JudgeScript,
-    request: Omit<JudgeRequest, 'kind' | 'hash'>,
-    onProgress?: (schedules: number, of: number) => void,
-  ): Promise<PoolOutcome>;
+  judge(script: JudgeScript, request: PoolRequest, onProgress?: OnProgress): Promise<Outcome | Broken>;
   probe(script: JudgeScript, folder: string): Promise<ProbeFacts>;
   /** Kills every process; what is being judged ends as `broken`. */
   close(): Promise<void>;
@@ -35,6 +27,8 @@ interface Slot {
   loaded: Map<string, SuiteDescription>;
   judged: number;
 }
+
+const emptySlot = (): Slot => ({ process: undefined, loaded: new Map(), judged: 0 });
 
 /**
  * Makes a pool of `children` processes, none of them started yet, and of `spares` that start only when all others are busy.
@@ -52,7 +46,7 @@ export function createPool(
     process.catch(() => undefined);
     return process;
   };
-  const slots: Slot[] = Array.from({ length: children + spares }, () => ({ process: undefined, loaded: new Map(), judged: 0 })); // prettier-ignore
+  const slots: Slot[] = Array.from({ length: children + spares }, emptySlot);
   /** Taken from the end. */
   const idle = [...slots];
   const kept = slots.slice(spares);
@@ -67,10 +61,10 @@ export function createPool(
     if (next) next(slot);
     else idle.push(slot);
   };
-  const inSlot = async <T>(work: (slot: Slot) => Promise<T>): Promise<T> => {
+  const inSlot = async <T>(action: (slot: Slot) => Promise<T>): Promise<T> => {
     const slot = await take();
     try {
-      return await work(slot);
+      return await action(slot);
     } finally {
       give(slot);
     }
@@ -79,7 +73,7 @@ export function createPool(
   /** A fresh process grows ready while the slot's next submission is on its way. */
   const replace = async (slot: Slot): Promise<void> => {
     const old = slot.process;
-    Object.assign(slot, { process: closed ? undefined : start(), loaded: new Map(), judged: 0 });
+    Object.assign(slot, emptySlot(), { process: closed ? undefined : start() });
     await old?.then((process) => process.kill()).catch(() => undefined);
   };
 
@@ -101,12 +95,21 @@ export function createPool(
     return { process, description: loaded.reply.description };
   };
 
-  const attempt = async (
+  const preload = async (slot: Slot, scripts: readonly JudgeScript[]): Promise<void> => {
+    try {
+      for (const script of scripts) await ready(slot, script);
+    } catch (error) {
+      await replace(slot);
+      throw error;
+    }
+  };
+
+  const send = async (
     slot: Slot,
     script: JudgeScript,
     request: ChildRequest,
     limits: Limits,
-    onProgress?: (schedules: number, of: number) => void,
+    onProgress?: OnProgress,
   ): Promise<Exchange> => {
     try {
       const { process } = await ready(slot, script);
@@ -125,13 +128,13 @@ export function createPool(
   const judgeWarm = async (
     slot: Slot,
     script: JudgeScript,
-    request: Omit<JudgeRequest, 'kind' | 'hash'>,
-    onProgress: (schedules: number, of: number) => void,
-  ): Promise<ChildOutcome | undefined> => {
-    if (submissionsMax === 0 || request.work.kind !== 'grade' || !descriptions.get(script.hash)?.reusable)
+    request: PoolRequest,
+    onProgress: OnProgress,
+  ): Promise<Outcome | undefined> => {
+    if (submissionsMax === 0 || request.job.kind !== 'grade' || !descriptions.get(script.hash)?.reusable)
       return undefined;
     const limits = warmLimits(request.limits);
-    const tried = await attempt(
+    const tried = await send(
       slot,
       script,
       { ...request, kind: 'judge-warm', hash: script.hash, limits, submissionsMax },
@@ -143,12 +146,8 @@ export function createPool(
       : undefined;
   };
 
-  const findEndless = async (
-    slot: Slot,
-    script: JudgeScript,
-    request: Omit<JudgeRequest, 'kind' | 'hash'>,
-  ): Promise<Endless | undefined> => {
-    const found = await attempt(slot, script, { kind: 'find-endless', hash: script.hash, ...request }, request.limits);
+  const findEndless = async (slot: Slot, script: JudgeScript, request: PoolRequest): Promise<Endless | undefined> => {
+    const found = await send(slot, script, { kind: 'find-endless', hash: script.hash, ...request }, request.limits);
     return found.kind === 'replied' && found.reply.kind === 'found' ? found.reply.endless : undefined;
   };
 
@@ -158,12 +157,7 @@ export function createPool(
     },
     async warm(scripts) {
       // Each slot by itself: what is idle is taken out, so that no submission waits for the whole round.
-      await Promise.all(kept.map(() => inSlot(async (slot) => {
-        for (const script of scripts) await ready(slot, script).catch(async (error: unknown) => {
-          await replace(slot);
-          throw error;
-        });
-      }))); // prettier-ignore
+      await Promise.all(kept.map(() => inSlot((slot) => preload(slot, scripts))));
     },
     async describe(script) {
       const known = descriptions.get(script.hash);
@@ -185,7 +179,7 @@ export function createPool(
         const notes: string[] = [];
         // What ends for no known reason is tried once more, in a fresh process.
         while (notes.length < 2) {
-          const exchanged = await attempt(
+          const exchanged = await send(
             slot,
             script,
             { kind: 'judge', hash: script.hash, ...request },
@@ -205,7 +199,7 @@ export function createPool(
       }),
     probe: (script, folder) =>
       inSlot(async (slot) => {
-        const exchanged = await attempt(slot, script, { kind: 'probe', hash: script.hash, folder }, defaultLimits);
+        const exchanged = await send(slot, script, { kind: 'probe', hash: script.hash, folder }, defaultLimits);
         if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'probed')
           throw new Error(`The sandbox cannot be probed: ${JSON.stringify(exchanged)}`);
         return exchanged.reply.facts;
@@ -218,7 +212,7 @@ export function createPool(
 }
 
 /** A second try starts from the first schedule, and the learner's progress bar should not. */
-function risingOnly(report?: (schedules: number, of: number) => void): (schedules: number, of: number) => void {
+function risingOnly(report?: OnProgress): OnProgress {
   let most = 0;
   return (schedules, of) => report?.((most = Math.max(most, schedules)), of);
 }
@@ -228,5 +222,4 @@ const isClean = (exchanged: Exchange): boolean =>
   exchanged.kind === 'replied' &&
   !exchanged.swollen &&
   (['probed', 'judged-warm', 'declined'].includes(exchanged.reply.kind) ||
-    (exchanged.reply.kind === 'judged' &&
-      !['memory', 'exhausted', 'long-winded'].includes(exchanged.reply.outcome.kind)));
+    (exchanged.reply.kind === 'judged' && exchanged.reply.outcome.kind !== 'exhausted'));

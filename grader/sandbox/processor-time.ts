@@ -4,9 +4,9 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 const bills = new AsyncLocalStorage<{ cpuMs: number }>();
 
 /** Does `work`, and says how much processor time the sandbox, the parser and the static checks took for it. */
-export async function billed<T>(work: () => Promise<T>): Promise<{ result: T; cpuMs: number }> {
+export async function billed<T>(action: () => Promise<T>): Promise<{ result: T; cpuMs: number }> {
   const bill = { cpuMs: 0 };
-  const result = await bills.run(bill, work);
+  const result = await bills.run(bill, action);
   return { result, cpuMs: bill.cpuMs };
 }
 

@@ -1,34 +1,39 @@
-/** What the sandbox process asks of the realm inside the isolate, and what it answers. Both travel as JSON text. */
-import type { ExportKind, LocatedRemark, RunResult, SessionResult } from '../../contract/judge-session.ts';
+/** The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON. */
+import type { ExportKind } from '../../contract/judge-session.ts';
+import type { Replay } from '../../contract/replay.ts';
+import type { Outcome } from './outcome.ts';
 
-/** Answered instead of a reply: the guest's microtasks have to run first, which they do as the call returns. */
+/** Sent instead of a reply if the guest's microtasks must run first. They run as the call returns. */
 export const waiting = '';
-/** The command after that. */
+/** The command that follows `waiting`. */
 export const goOn = '';
 
 export type RealmCommand =
   | { kind: 'describe' }
-  /** Goes with the guest's module: evaluates it once and checks its exports. */
-  | { kind: 'open'; seed: number; /** UTF-16 units of console output to keep. */ consoleUnits: number }
-  | { kind: 'explore'; seed: number; schedules: number; /** Further schedules, this time. */ count: number }
+  /**
+   * Comes with the guest's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16 units
+   * of console output, and names `memoryMib` as the limit if an allocation fails.
+   */
+  | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number }
+  /** Explores `count` more of the session's `schedules`. */
+  | { kind: 'explore'; seed: number; schedules: number; replay?: Replay; count: number }
   | { kind: 'conclude' }
   | { kind: 'run'; seed: number }
   | { kind: 'console' };
 
-/** A crash, with its position in the generated code. */
-export type RealmCrash = { kind: 'crashed'; error: string; line?: number; column?: number };
+export interface SuiteDescription {
+  kind: 'described';
+  exports: Record<string, ExportKind>;
+  invariants: string[];
+  /** Whether the suite may judge in a warm isolate. */
+  reusable: boolean;
+}
 
+/** Any command may end the job, and then the reply is its outcome. */
 export type RealmReply =
-  /** `reusable`: the suite may judge in a warm isolate. */
-  | { kind: 'described'; exports: Record<string, ExportKind>; invariants: string[]; reusable: boolean }
-  /** With the values of the exports that are text, which somebody outside may want to look at. */
+  | SuiteDescription
+  /** `texts`: the values of the string exports, for static checks. */
   | { kind: 'opened'; texts: Record<string, string> }
-  /** An export is not what the contract says. */
-  | { kind: 'unfit'; message: string }
-  | { kind: 'explored'; schedules: number; finished: boolean }
-  | { kind: 'concluded'; result: SessionResult; remarks: LocatedRemark[] }
-  | { kind: 'ran'; result: RunResult; remarks: LocatedRemark[] }
+  | { kind: 'advanced'; schedules: number; finished: boolean }
   | { kind: 'printed'; text: string }
-  /** An allocation of the guest's failed, though it may have caught the error. */
-  | { kind: 'starved' }
-  | RealmCrash;
+  | Outcome;

@@ -29,7 +29,7 @@ async function openLoaded(): Promise<{
     process,
     judge: (guest, changed = {}) => {
       const limits = { ...defaultLimits, ...changed };
-      const request: JudgeRequest = { kind: 'judge', hash: script.hash, guest, seed: 1, limits, work: { kind: 'run' } };
+      const request: JudgeRequest = { kind: 'judge', hash: script.hash, guest, seed: 1, limits, job: { kind: 'run' } };
       return process.exchange(request, limits);
     },
   };
@@ -48,7 +48,7 @@ describe('a sandbox process', () => {
   });
 
   test('ends when its parent is gone, though a submission is in an endless loop', { timeout: 120_000 }, async () => {
-    const parent = execFile(process.execPath, [join(import.meta.dirname, 'testing/endless-judging.ts')]);
+    const parent = execFile(process.execPath, [join(import.meta.dirname, 'testing/endless-job.ts')]);
     const [line] = (await once(createInterface({ input: parent.stdout! }), 'line')) as [string];
     const pid = Number(line);
     const cpuMs = async () => (await readUsage(pid))?.cpuMs;
@@ -79,7 +79,7 @@ describe('a sandbox process', () => {
       guest: '',
       seed: 1,
       limits: defaultLimits,
-      work: { kind: 'run' },
+      job: { kind: 'run' },
     };
     expect(await process.exchange(request, defaultLimits)).toMatchObject({
       kind: 'replied',

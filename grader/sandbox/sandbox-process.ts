@@ -9,24 +9,21 @@ import { keepLastWords } from './last-words.ts';
 import type { Limits } from './limits.ts';
 import { readUsage } from './process-usage.ts';
 import { startChild } from './start-child.ts';
-import { within } from './watch-process.ts';
+import { within, type Excess } from './watch-process.ts';
 
 export type Exchange =
   /** `swollen`: it holds much more memory than before. If a submission left that, the next one's limit would count from too high a mark. */
   | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }>; swollen?: true }
-  | { kind: 'exhausted'; resource: 'time' | 'memory' | 'output'; limit: number }
-  /** The process ended for no reason that we know; `note` is for the log. */
-  | { kind: 'died'; note: string }
-  /** It neither answered nor worked: nothing that a submission could bring about. */
-  | { kind: 'stalled'; note: string };
+  | Excess
+  /** The process ended for an unknown reason; `note` is for the log. */
+  | { kind: 'died'; note: string };
+
+/** Told how many schedules have been explored, and of how many. */
+export type OnProgress = (schedules: number, of: number) => void;
 
 export interface SandboxProcess {
   /** Sends one request and waits for its end. Only after `replied` may it be used again. */
-  exchange(
-    request: ChildRequest,
-    limits: Limits,
-    onProgress?: (schedules: number, of: number) => void,
-  ): Promise<Exchange>;
+  exchange(request: ChildRequest, limits: Limits, onProgress?: OnProgress): Promise<Exchange>;
   pid: number;
   /** Ends it at once. Resolves when it is gone. */
   kill(): Promise<void>;

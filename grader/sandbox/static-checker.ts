@@ -5,13 +5,14 @@
 import type { StaticFinding, StaticRule, Submitted } from '../../contract/static-checks.ts';
 import { createHelper } from './helper.ts';
 import { createLanes } from './lanes.ts';
+import type { Broken, Exhausted } from './outcome.ts';
 import { openStaticProcess, type StaticProcess } from './static-process.ts';
 
 export type StaticOutcome =
   | { kind: 'checked'; findings: StaticFinding[] }
   /** The submission's text outlasted or outgrew the parsers. */
-  | { kind: 'exhausted'; resource: 'time' | 'memory'; limit: number }
-  | { kind: 'broken'; notes: string[] };
+  | Exhausted
+  | Broken;
 
 export interface StaticChecker {
   /** Starts a process and loads the parsers; resolves to the invariants. */

@@ -1,5 +1,7 @@
+import type { CrashSite } from '../../contract/judge-session.ts';
+
 /** What isolated-vm handed over for something thrown in the isolate: an Error of this side with the stack of that side, or a primitive. */
-export function describeThrownOut(error: unknown): { error: string; line?: number; column?: number } {
+export function describeThrownOut(error: unknown): CrashSite {
   if (!(error instanceof Error))
     return { error: `Thrown ${typeof error === 'string' ? `text: ${error.slice(0, 480)}` : String(error)}` };
   if (error.message.startsWith('An object was thrown from supplied code'))

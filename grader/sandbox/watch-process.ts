@@ -1,4 +1,5 @@
 /** Holds a process to what one piece of work may use: looks at it from outside every few milliseconds, as the operating system counts. */
+import type { Exhausted } from './outcome.ts';
 import { putOnBill } from './processor-time.ts';
 import { readUsage, usageSource, type Usage } from './process-usage.ts';
 
@@ -15,7 +16,7 @@ export interface Allowance {
 }
 
 export type Excess =
-  | { kind: 'exhausted'; resource: 'time' | 'memory'; limit: number }
+  | Exhausted
   /** It neither answered nor worked: nothing that a text can bring about. */
   | { kind: 'stalled'; note: string };
 
@@ -27,19 +28,19 @@ const idleCpuMs = 20;
 /** The most that one look adds to the idle time: while this process or the whole machine was paused, nobody was idle. */
 const glanceMsMax = 1_000;
 
-/** Does `work` in the process `pid`, which calls `getsOn` whenever it has got somewhere. Resolves as it does, or with what the process exceeded first; the caller then kills the process. */
+/** Does `action` in the process `pid`, which calls `getsOn` whenever it has got somewhere. Resolves as it does, or with what the process exceeded first; the caller then kills the process. */
 export async function within<T>(
   pid: number,
   allowance: Allowance,
-  work: (getsOn: () => void) => Promise<T>,
+  action: (getsOn: () => void) => Promise<T>,
 ): Promise<T | Excess> {
   const seen: Seen = { over: false, gotOnAtMs: 0 };
   const watching = watch(pid, allowance, seen);
-  const working = work(() => {
+  const acting = action(() => {
     if (seen.first && seen.last) seen.gotOnAtMs = seen.last.cpuMs - seen.first.cpuMs;
   });
   try {
-    return await Promise.race([working, watching.then<T | Excess>((excess) => excess ?? working)]);
+    return await Promise.race([acting, watching.then<T | Excess>((excess) => excess ?? acting)]);
   } finally {
     seen.over = true;
     const last = (await readUsage(pid)) ?? seen.last;

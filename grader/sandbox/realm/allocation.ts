@@ -16,9 +16,10 @@ type Method = (this: unknown, ...parts: unknown[]) => unknown;
 const failure = 'Array buffer allocation failed';
 
 const views = [
-  Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array, BigInt64Array, BigUint64Array, Float32Array,
-  Float64Array, ...('Float16Array' in globalThis ? [Reflect.get(globalThis, 'Float16Array') as Constructor] : []),
-] as unknown as readonly Constructor[]; // prettier-ignore
+  ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
+  ...[BigInt64Array, BigUint64Array, Float32Array, Float64Array],
+  ...('Float16Array' in globalThis ? [Reflect.get(globalThis, 'Float16Array') as Constructor] : []),
+] as unknown as readonly Constructor[];
 
 /** Every built-in method that allocates by itself, without a constructor that could be watched. */
 const methods = [
@@ -55,7 +56,10 @@ export function installAllocation(): Allocation {
       }
     } as unknown as Constructor;
     const { prototype } = Real as { prototype: object };
-    Object.defineProperties(Watched, { ...Object.getOwnPropertyDescriptors(Real), prototype: { value: prototype, writable: false } }); // prettier-ignore
+    Object.defineProperties(Watched, {
+      ...Object.getOwnPropertyDescriptors(Real),
+      prototype: { value: prototype, writable: false },
+    });
     Object.setPrototypeOf(Watched, Object.getPrototypeOf(Real) as object);
     Object.defineProperty(prototype, 'constructor', { value: Watched });
     Object.defineProperty(globalThis, Real.name, { value: Watched });

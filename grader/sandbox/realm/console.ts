@@ -42,12 +42,21 @@ export function installConsole(): Output {
   const log = (...values: unknown[]): void => print(values);
   const nothing = (): void => undefined;
   const methods = {
-    log, info: log, warn: log, error: log, debug: log, trace: log, dir: (value: unknown) => print([value]), table: (value: unknown) => print([value]),
-    assert: (holds: unknown, ...values: unknown[]) => { if (!holds) print(['Assertion failed', ...values]); },
-    group: (...values: unknown[]) => { if (values.length > 0) print(values); if (indent.length < 20) indent += '  '; },
-    groupEnd: () => { indent = indent.slice(2); },
-    count: nothing, countReset: nothing, time: nothing, timeLog: nothing, timeEnd: nothing, clear: nothing,
-  }; // prettier-ignore
+    ...{ log, info: log, warn: log, error: log, debug: log, trace: log },
+    dir: (value: unknown) => print([value]),
+    table: (value: unknown) => print([value]),
+    assert: (holds: unknown, ...values: unknown[]) => {
+      if (!holds) print(['Assertion failed', ...values]);
+    },
+    group: (...values: unknown[]) => {
+      if (values.length > 0) print(values);
+      if (indent.length < 20) indent += '  ';
+    },
+    groupEnd: () => {
+      indent = indent.slice(2);
+    },
+    ...{ count: nothing, countReset: nothing, time: nothing, timeLog: nothing, timeEnd: nothing, clear: nothing },
+  };
   const console = { ...methods, groupCollapsed: methods.group };
   Object.defineProperty(globalThis, 'console', { value: console, writable: false, enumerable: false });
 

@@ -159,8 +159,15 @@ const sizeOf = (value: object): number => (holds(() => mapSize.call(value)) ? ma
 const patternSource = getterOf(RegExp.prototype, 'source');
 /** The engine's own getters, as a pattern may have others. */
 const patternFlags = [
-  ['d', 'hasIndices'], ['g', 'global'], ['i', 'ignoreCase'], ['m', 'multiline'], ['s', 'dotAll'], ['u', 'unicode'], ['v', 'unicodeSets'], ['y', 'sticky'],
-].map(([flag, name]) => ({ flag, isSet: getterOf(RegExp.prototype, name!) })); // prettier-ignore
+  ['d', 'hasIndices'],
+  ['g', 'global'],
+  ['i', 'ignoreCase'],
+  ['m', 'multiline'],
+  ['s', 'dotAll'],
+  ['u', 'unicode'],
+  ['v', 'unicodeSets'],
+  ['y', 'sticky'],
+].map(([flag, name]) => ({ flag, isSet: getterOf(RegExp.prototype, name!) }));
 const flagsOf = (pattern: object): string =>
   patternFlags.map(({ flag, isSet }) => (isSet.call(pattern) ? flag : '')).join('');
 const typedArrayLength = getterOf(Object.getPrototypeOf(Int8Array.prototype) as object, 'length');

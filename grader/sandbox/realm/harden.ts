@@ -8,14 +8,18 @@ import { repairOverrides } from './override-mistake.ts';
 
 /** Names that stay. A new engine's new global is gone until somebody thought about it. */
 export const allowedGlobals = new Set<PropertyKey>([
-  'globalThis', 'undefined', 'NaN', 'Infinity', 'Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol', 'BigInt', 'Date',
-  'Math', 'JSON', 'Reflect', 'Proxy', 'Promise', 'RegExp', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Iterator', 'Error', 'AggregateError',
-  'EvalError', 'RangeError', 'ReferenceError', 'SyntaxError', 'TypeError', 'URIError', 'SuppressedError', 'DisposableStack',
-  'AsyncDisposableStack', 'ArrayBuffer', 'DataView', 'Int8Array', 'Uint8Array', 'Uint8ClampedArray', 'Int16Array', 'Uint16Array',
-  'Int32Array', 'Uint32Array', 'BigInt64Array', 'BigUint64Array', 'Float16Array', 'Float32Array', 'Float64Array', 'parseFloat', 'parseInt',
-  'isFinite', 'isNaN', 'decodeURI', 'decodeURIComponent', 'encodeURI', 'encodeURIComponent', 'escape', 'unescape', 'console',
-  'structuredClone', 'queueMicrotask', absentHolder,
-]); // prettier-ignore
+  ...['globalThis', 'undefined', 'NaN', 'Infinity'],
+  ...['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol', 'BigInt', 'Date', 'RegExp'],
+  ...['Math', 'JSON', 'Reflect', 'Proxy', 'Promise', 'Iterator', 'DisposableStack', 'AsyncDisposableStack'],
+  ...['Map', 'Set', 'WeakMap', 'WeakSet'],
+  ...['Error', 'AggregateError', 'EvalError', 'RangeError', 'ReferenceError'],
+  ...['SyntaxError', 'TypeError', 'URIError', 'SuppressedError'],
+  ...['ArrayBuffer', 'DataView', 'Int8Array', 'Uint8Array', 'Uint8ClampedArray', 'Int16Array', 'Uint16Array'],
+  ...['Int32Array', 'Uint32Array', 'BigInt64Array', 'BigUint64Array', 'Float16Array', 'Float32Array', 'Float64Array'],
+  ...['parseFloat', 'parseInt', 'isFinite', 'isNaN'],
+  ...['decodeURI', 'decodeURIComponent', 'encodeURI', 'encodeURIComponent', 'escape', 'unescape'],
+  ...['console', 'structuredClone', 'queueMicrotask', absentHolder],
+]);
 
 /** What stays of RegExp's own properties: the rest ($1, lastMatch, input …) remembers the last match of whoever matched. */
 const allowedOnRegExp = new Set<PropertyKey>(['length', 'name', 'prototype', 'escape', Symbol.species]);

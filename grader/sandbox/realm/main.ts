@@ -3,6 +3,7 @@
  * nothing of the guest's is ever copied out, and nothing that a microtask changes later can matter.
  */
 import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
+import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
 import { createGuest, createWarmGuest, textsOf, wrongKind, type GuestModule } from './guest.ts';
@@ -12,6 +13,10 @@ import type { OwnRealm } from './own-realm.ts';
 /** A submission comes as a module of this realm or, in a warm isolate, with a realm of its own. */
 type Submission = GuestModule | OwnRealm;
 
+/** Whether the suite refused to replay a schedule: see `Suite.open`. */
+const isRefusal = (thrown: unknown): thrown is Error =>
+  Error.isError(thrown) && thrown.message.startsWith('Cannot replay: ');
+
 /** Hardens this realm for good and returns the entry function. Call it once, last, after every module of the judge has been evaluated. */
 export function openRealm(suite: Suite): (command: string, submission?: Submission) => string {
   const { allocation, output, errors, platform, world } = furnish(suite.instead);
@@ -19,6 +24,7 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
 
   let guest: Guest | undefined;
   let session: JudgeSession | undefined;
+  let memoryMib = 0;
   let alarm: OwnRealm['alarm'] | undefined;
 
   const remarks = (): LocatedRemark[] => [
@@ -37,6 +43,7 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
           reusable: suite.reset !== undefined,
         };
       case 'open': {
+        memoryMib = command.memoryMib;
         output.keep(command.consoleUnits);
         suite.reset?.();
         session = undefined;
@@ -54,43 +61,46 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
         return { kind: 'opened', texts: textsOf(exports, suite.exports) };
       }
       case 'explore': {
-        session ??= suite.open(guest!, { seed: command.seed, schedules: command.schedules });
-        const { schedules, finished } = session.exploring
-          ? yield* session.exploring(command.count)
-          : session.explore(command.count);
-        return { kind: 'explored', schedules, finished };
+        const { seed, schedules, replay, count } = command;
+        try {
+          session ??= suite.open(guest!, { seed, schedules, replay });
+        } catch (thrown) {
+          // `open` runs none of the guest's code, so a submission cannot forge this refusal.
+          if (replay && isRefusal(thrown)) return { kind: 'unplayable', message: thrown.message };
+          throw thrown;
+        }
+        const explored = session.exploring ? yield* session.exploring(count) : session.explore(count);
+        return { kind: 'advanced', schedules: explored.schedules, finished: explored.finished };
       }
-      case 'conclude':
-        return {
-          kind: 'concluded',
-          result: session!.concluding ? yield* session!.concluding() : session!.conclude(),
-          remarks: remarks(),
-        };
-      case 'run':
-        return {
-          kind: 'ran',
-          result: suite.running
-            ? yield* suite.running(guest!, { seed: command.seed })
-            : suite.run(guest!, { seed: command.seed }),
-          remarks: remarks(),
-        };
+      case 'conclude': {
+        const result = session!.concluding ? yield* session!.concluding() : session!.conclude();
+        return { ...result, remarks: remarks() };
+      }
+      case 'run': {
+        const options = { seed: command.seed };
+        const result = suite.running ? yield* suite.running(guest!, options) : suite.run(guest!, options);
+        return { ...result, remarks: remarks() };
+      }
       case 'console':
         return { kind: 'printed', text: output.text() };
     }
   }
 
-  let work: Generator<void, RealmReply> | undefined;
+  /** A failed allocation ends the job, even if the guest caught the error. */
+  const outOfMemory = (): Exhausted => ({ kind: 'exhausted', resource: 'memory', limit: memoryMib });
+
+  let answering: Generator<void, RealmReply> | undefined;
   return (command, submission) => {
     let reply: RealmReply;
     try {
-      if (command !== goOn) work = answer(JSON.parse(command) as RealmCommand, submission);
-      const step = work!.next();
+      if (command !== goOn) answering = answer(JSON.parse(command) as RealmCommand, submission);
+      const step = answering!.next();
       if (!step.done && !allocation.failed()) return waiting;
-      reply = step.done ? step.value : { kind: 'starved' };
+      reply = step.done ? step.value : outOfMemory();
     } catch (thrown) {
       reply = { kind: 'crashed', ...errors.describe(thrown) };
     }
-    if (allocation.failed() && reply.kind !== 'printed') reply = { kind: 'starved' };
+    if (allocation.failed() && reply.kind !== 'printed') reply = outOfMemory();
     // A session may overlook a crash, as it does after a broken rule. A warm isolate must not.
     if (alarm?.threw) reply = { kind: 'crashed', error: 'Thrown in a warm isolate' };
     return JSON.stringify(reply);

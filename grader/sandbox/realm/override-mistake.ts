@@ -6,9 +6,9 @@
  * Only where people do it: accessors on the prototypes of Array, Promise, RegExp and typed arrays would cost the engine its fast paths.
  */
 const errors = [
-  Error, AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError,
+  ...[Error, AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError],
   ...(typeof SuppressedError === 'function' ? [SuppressedError] : []),
-]; // prettier-ignore
+];
 
 /**
  * Makes properties that ordinary code overrides by assignment overridable again, before all is frozen. Returns their values: the getters

@@ -29,10 +29,12 @@ export function installPlatform(errors: Errors): Platform {
     Object.defineProperty(holder, name, {
       get() {
         const error = new ReferenceError(`${name} does not exist here.${advice(want)}`);
-        note(name, `Your code used ${name}, which does not exist here, so it threw an error (which your code may have caught).${advice(want)} This may be the cause of other failures.`, error);
+        const used = `Your code used ${name}, which does not exist here, so it threw an error`;
+        const caught = `${used} (which your code may have caught).`;
+        note(name, `${caught}${advice(want)} This may be the cause of other failures.`, error);
         throw error;
       },
-    }); // prettier-ignore
+    });
   Object.defineProperty(globalThis, absentHolder, { value: holder });
 
   return {

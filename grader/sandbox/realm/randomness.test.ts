@@ -25,6 +25,7 @@ test('numbers lie in [0, 1), spread evenly, none twice in ten thousand', () => {
   const numbers = drawn(1, 10_000);
   expect(new Set(numbers).size).toBe(10_000);
   expect(numbers.every((number) => number >= 0 && number < 1)).toBe(true);
-  const tenths = Array.from({ length: 10 }, (_, tenth) => numbers.filter((number) => Math.floor(number * 10) === tenth).length); // prettier-ignore
+  const countIn = (tenth: number) => numbers.filter((number) => Math.floor(number * 10) === tenth).length;
+  const tenths = Array.from({ length: 10 }, (_, tenth) => countIn(tenth));
   for (const count of tenths) expect(Math.abs(count - 1_000)).toBeLessThan(150);
 });

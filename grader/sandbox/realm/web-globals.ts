@@ -49,8 +49,10 @@ function clone(value: unknown, known: Map<object, object>): unknown {
   for (const key of Object.keys(value)) {
     Object.defineProperty(copy, key, {
       value: clone((value as Record<string, unknown>)[key], known),
-      writable: true, enumerable: true, configurable: true,
-    }); // prettier-ignore
+      writable: true,
+      enumerable: true,
+      configurable: true,
+    });
   }
   return copy;
 }

@@ -12,7 +12,8 @@ const checks: StaticChecks = {
     if (source === 'throws') throw new Error('ours');
     if (source === 'spoils') spoilt = true;
     else if (spoilt) return [{ invariant: 'is-quiet', message: 'An earlier one was loud.', state: {} }];
-    return source === 'loud' ? [{ invariant: 'is-quiet', message: 'It is loud.', state: { texts } }] : [];
+    const isLoud = source === 'loud' || texts['label'] === 'loud';
+    return isLoud ? [{ invariant: 'is-quiet', message: 'It is loud.', state: { texts } }] : [];
   },
   sound: () => !spoilt,
 };

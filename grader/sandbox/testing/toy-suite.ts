@@ -2,12 +2,11 @@
  * A suite of a few lines for the sandbox's own tests, with every kind of export and one place where the guest is handed a function.
  * Its contract: `class Counter { constructor(start); add(n): newTotal }`, `total(numbers, next): sum of numbers and of next()`, `label`, `steps`.
  */
-import type { Guest, JudgeSession, RunResult, SessionResult, Suite } from '../../../contract/judge-session.ts';
+import type { Crash, Guest, JudgeSession, RunResult, SessionResult, Suite } from '../../../contract/judge-session.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import type { Violation } from '../../../contract/verdict.ts';
 
-type Outcome =
-  { kind: 'held' } | { kind: 'broke'; message: string } | ({ kind: 'crashed' } & ReturnType<Guest['describe']>);
+type Played = { kind: 'held' } | { kind: 'broke'; message: string } | Crash;
 
 interface Toy {
   Counter: new (start: number) => { add(n: number): unknown };
@@ -17,7 +16,7 @@ interface Toy {
 const trace: Trace = { nodes: 1, events: [{ at: 1, node: 0, kind: 'local', state: {} }] };
 
 /** One schedule: two instances, three additions each, one total. Everything is checked after the guest has returned. */
-function playOnce(guest: Guest, seed: number): Outcome {
+function playOnce(guest: Guest, seed: number): Played {
   try {
     guest.reseed(seed);
     const [first, second] = [guest.instantiate() as unknown as Toy, guest.instantiate() as unknown as Toy];
@@ -48,9 +47,13 @@ const suite: Suite = {
   // It keeps nothing outside a session.
   reset: () => undefined,
 
-  open(guest, { seed, schedules }): JudgeSession {
+  open(guest, options): JudgeSession {
+    const { replay } = options;
+    const unknown = replay?.schedule.find(({ kind }) => kind !== 'add');
+    if (unknown) throw new Error(`Cannot replay: the toy has no step called ${unknown.kind}.`);
+    const { seed, schedules } = replay ? { seed: replay.seed, schedules: 1 } : options;
     let explored = 0;
-    let outcome: Outcome = { kind: 'held' };
+    let outcome: Played = { kind: 'held' };
     return {
       explore(count) {
         for (let left = count; left > 0 && explored < schedules && outcome.kind === 'held'; left -= 1) {

@@ -12,19 +12,26 @@ export function roomyIsolate(memoryLimit: number): ivm.Isolate {
 
 /** Isolate-wide switches that guard V8's fast paths. Once a program has broken one, it stays broken for every context. */
 const protectors = [
-  'ArraySpecies', 'ArrayIterator', 'MapIterator', 'SetIterator', 'StringIterator', 'NoElements', 'IsConcatSpreadable', 'RegExpSpecies',
+  'ArraySpecies',
+  'ArrayIterator',
+  'MapIterator',
+  'SetIterator',
+  'StringIterator',
+  'NoElements',
+  'IsConcatSpreadable',
+  'RegExpSpecies',
   'PromiseSpecies',
-]; // prettier-ignore
+];
 const allIntact = protectors.map((name) => `%${name}Protector()`).join('&&');
 
 /** Asks the engine itself: a source can break a protector without naming anything suspicious. */
 export const protectorsHold = (context: ivm.Context): boolean =>
   withFlags('--allow-natives-syntax', '--no-allow-natives-syntax', () => context.evalSync(allIntact) === true);
 
-function withFlags<T>(during: string, after: string, work: () => T): T {
+function withFlags<T>(during: string, after: string, action: () => T): T {
   setFlagsFromString(during);
   try {
-    return work();
+    return action();
   } finally {
     setFlagsFromString(after);
   }

@@ -28,9 +28,8 @@ describe('a warm isolate', () => {
   test('stays after a pass and a failure, and retires after any other ending', async () => {
     const wrong = right.replace('+= n', '-= n');
     const unfit = right.replace("'toy'", '7');
-    expect(await placesOf([right, wrong, right, toySolution('null.x;'), right, unfit, right])).toEqual([
-      'passed 1', 'failed 2', 'passed 3', 'crashed fresh', 'passed 1', 'rejected fresh', 'passed 1',
-    ]); // prettier-ignore
+    const places = ['passed 1', 'failed 2', 'passed 3', 'crashed fresh', 'passed 1', 'rejected fresh', 'passed 1'];
+    expect(await placesOf([right, wrong, right, toySolution('null.x;'), right, unfit, right])).toEqual(places);
   });
 
   test('stays while a submission that can catch errors is judged in a fresh one', async () => {

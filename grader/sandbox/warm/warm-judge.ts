@@ -5,9 +5,10 @@
  * and here it cannot catch that. So the answer stands only if the submission passed or failed and nothing was thrown on the way.
  */
 import type ivm from 'isolated-vm';
-import type { ChildOutcome, ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
+import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
 import { type Ask, converse } from '../conversation.ts';
 import { compileGuest, enter, type Entry, type LoadedScript } from '../isolate.ts';
+import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
 import { protectorsHold, roomyIsolate } from './engine.ts';
 import { warmModuleOf } from './warm-module.ts';
@@ -38,8 +39,7 @@ export function createWarmJudge(script: LoadedScript, ownRealm: string): WarmJud
     warm.submissions += 1;
     try {
       const outcome = await judgeInOwnRealm(warm, module.code, request, report);
-      if (outcome.kind !== 'concluded' || outcome.result.kind !== 'explored')
-        return { kind: 'declined', reason: 'void' };
+      if (outcome.kind !== 'explored') return { kind: 'declined', reason: 'void' };
       if (warm.submissions < request.submissionsMax && isUnworn(warm)) kept = warm;
       return { kind: 'judged-warm', outcome, nth: warm.submissions, shared: module.shared };
     } finally {
@@ -71,7 +71,7 @@ async function judgeInOwnRealm(
   code: string,
   request: WarmRequest,
   report: Report,
-): Promise<ChildOutcome> {
+): Promise<Outcome> {
   const context = isolate.createContextSync();
   const takeIn = ownRealm.runSync(context, { reference: true }) as ivm.Reference<(module: unknown) => object>;
   const guest = await compileGuest(isolate, context, code);

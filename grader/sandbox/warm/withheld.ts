@@ -10,19 +10,30 @@ export const withheldGlobals: readonly string[] = [
   // Leads to all the others.
   'globalThis',
   // These catch errors.
-  'Promise', 'queueMicrotask', 'DisposableStack', 'AsyncDisposableStack',
+  'Promise',
+  'queueMicrotask',
+  'DisposableStack',
+  'AsyncDisposableStack',
   // Reports a failed write instead of throwing.
   'Reflect',
   // Its traps get argument lists that were made in the caller's realm.
   'Proxy',
   // Reads a stack trace for its remark, and swallows an overflow while it does.
   'Date',
-]; // prettier-ignore
+];
 
 /** An error holds a stack trace. Naming one is fine, as most programs never reach their `throw`. */
 export const withheldErrors: readonly string[] = [
-  'Error', 'AggregateError', 'EvalError', 'RangeError', 'ReferenceError', 'SuppressedError', 'SyntaxError', 'TypeError', 'URIError',
-]; // prettier-ignore
+  'Error',
+  'AggregateError',
+  'EvalError',
+  'RangeError',
+  'ReferenceError',
+  'SuppressedError',
+  'SyntaxError',
+  'TypeError',
+  'URIError',
+];
 
 export const withheldMethods = {
   Object: ['isFrozen', 'isSealed', 'isExtensible', 'getOwnPropertyDescriptor', 'getOwnPropertyDescriptors'],

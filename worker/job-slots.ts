@@ -10,14 +10,14 @@ import { judgingJobSchema, judgingQueue } from '../contract/queue.ts';
 import type { JudgingJob } from '../contract/queue.ts';
 import { takeTurn, type Taking, type Turn, type Whose } from './take-turn.ts';
 
-export interface Judging extends Taking {
+export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'fetch' | 'complete' | 'fail' | 'touch'>;
   /** Rejects where the job is to be tried again. */
   judge(job: JudgingJob): Promise<void>;
   log(line: string): void;
 }
 
-export interface JudgingSlots {
+export interface JobSlots {
   /** Makes every free slot look for a job now, instead of in a while. */
   lookNow(): void;
   /** Takes nothing more; resolves when everything in hand is done, or was handed back after `graceMs`. */
@@ -35,8 +35,8 @@ const beatMs = 4000;
 /** After a failure of ours: what is out of memory or of processes now may not be so in a second. */
 const pauseAfterFailureMs = 1000;
 
-export function startJudging(slots: number, judging: Judging): JudgingSlots {
-  const { boss, log } = judging;
+export function startSlots(slots: number, context: SlotContext): JobSlots {
+  const { boss, log } = context;
   /** Everything in hand, the newcomers' slot included, and since when. */
   const inHand = new Map<Turn, { whose: Whose; since: number }>();
   let stopping = false;
@@ -58,7 +58,7 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
     const beating = setInterval(() => void boss.touch(judgingQueue, job).catch(() => undefined), beatMs).unref();
     try {
       const parsed = judgingJobSchema.safeParse(job.data);
-      if (parsed.success) await judging.judge(parsed.data);
+      if (parsed.success) await context.judge(parsed.data);
       else log(`worker: dropped a malformed job: ${job.id}`);
       await boss.complete(judgingQueue, job);
     } catch (error) {
@@ -72,11 +72,11 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
     }
   }
 
-  async function work(whose: Whose): Promise<void> {
+  async function runSlot(whose: Whose): Promise<void> {
     while (!stopping) {
       const rung = bell.promise;
       try {
-        const job = whose === 'anybody' || othersAreHeldUp() ? await takeTurn(whose, judging) : null;
+        const job = whose === 'anybody' || othersAreHeldUp() ? await takeTurn(whose, context) : null;
         if (job !== null) {
           inHand.set(job, { whose, since: performance.now() });
           await seeThrough(job).finally(() => inHand.delete(job));
@@ -90,15 +90,15 @@ export function startJudging(slots: number, judging: Judging): JudgingSlots {
     }
   }
 
-  const working = Promise.all([...Array.from({ length: slots }, () => work('anybody')), work('newcomers')]);
+  const running = Promise.all([...Array.from({ length: slots }, () => runSlot('anybody')), runSlot('newcomers')]);
   return {
     lookNow,
     async stop(graceMs) {
       stopping = true;
       lookNow();
-      await unless(working, graceMs);
+      await unless(running, graceMs);
       handedBack = true;
-      await Promise.all([...inHand.keys()].map((job) => putBack(job, judging)));
+      await Promise.all([...inHand.keys()].map((job) => putBack(job, context)));
     },
   };
 }

@@ -17,7 +17,8 @@ const admitted = await admit(solution.replace(stored, `${stored} for (;;) ;`), '
 if (admitted.kind !== 'admitted') throw new Error(admitted.message);
 await sandbox.exchange({ kind: 'load', ...script }, defaultLimits);
 console.log(sandbox.pid);
+const job = { kind: 'grade', schedules: 10 } as const;
 await sandbox.exchange(
-  { kind: 'judge', hash: script.hash, guest: admitted.code, seed: 1, limits: defaultLimits, work: { kind: 'grade', schedules: 10 } },
+  { kind: 'judge', hash: script.hash, guest: admitted.code, seed: 1, limits: defaultLimits, job },
   { ...defaultLimits, cpuMs: 3_600_000 },
-); // prettier-ignore
+);

@@ -1,0 +1,159 @@
+/** One job inside the judge: prepare the suite, admit the source, execute it, run the static checks, give the result. */
+import { createHash, createHmac, randomUUID } from 'node:crypto';
+import type { JudgedKata } from '../contract/judged-kata.ts';
+import type { RunRequest } from '../contract/request.ts';
+import { runReportSchema, type RunReport } from '../contract/run-report.ts';
+import type { StaticRule } from '../contract/static-checks.ts';
+import { printable, wellFormedJson } from '../contract/text/sanitise.ts';
+import { verdictSchema, type Verdict } from '../contract/verdict.ts';
+import { admit } from './sandbox/admit.ts';
+import { bundleJudge, type JudgeScript } from './sandbox/bundle.ts';
+import type { Job } from './sandbox/child-protocol.ts';
+import { endingOf, type Ending, type Provenance } from './sandbox/endings.ts';
+import type { Limits } from './sandbox/limits.ts';
+import type { Broken } from './sandbox/outcome.ts';
+import type { Parser } from './sandbox/parser.ts';
+import type { Pool } from './sandbox/pool.ts';
+import type { SuiteDescription } from './sandbox/realm-protocol.ts';
+import type { OnProgress } from './sandbox/sandbox-process.ts';
+import type { StaticChecker } from './sandbox/static-checker.ts';
+import { withStaticFindings, withStaticRules } from './sandbox/static-findings.ts';
+
+/** The parts of a judge that all its jobs share. */
+export interface JobContext {
+  pool: Pool;
+  parser: Parser;
+  /** Loads the static checks in a kata's `staticFile`. */
+  staticsOf: (file: string) => Promise<Statics>;
+  limits: Limits;
+  seedKey: (() => Promise<Uint8Array>) | undefined;
+  log: (line: string) => void;
+}
+
+interface Statics {
+  checker: StaticChecker;
+  rules: readonly StaticRule[];
+  hash: string;
+}
+
+interface JobRequest extends Omit<RunRequest, 'kata'> {
+  kata: JudgedKata;
+  job: Job;
+  onProgress?: OnProgress;
+}
+
+/** What the judge knows about a job before it admits the source. */
+interface PreparedJob {
+  script: JudgeScript;
+  description: SuiteDescription;
+  statics: Statics | undefined;
+  /** How many invariants there are, including static ones and excluding bonuses. */
+  invariants: number;
+  /** The suite's version, static checks included. */
+  suite: string;
+  seed: number;
+}
+
+/** How to present a job's result. */
+interface Format<Result> {
+  /** Sanitises and validates. Throws if the ending does not suit this kind of job. */
+  ended(provenance: Provenance, ending: Ending): Result;
+  /** Presents our own failure, and never throws. */
+  failed(provenance: Provenance, id: string): Result;
+}
+
+export const asVerdict: Format<Verdict> = {
+  ended: (provenance, ending) => verdictSchema.parse(wellFormedJson({ ...provenance, ...ending })),
+  failed: (provenance, id) => ({ ...provenance, kind: 'internal-error', id }),
+};
+
+export const asReport: Format<RunReport> = {
+  // The console output is already sanitised, and may be longer than other strings.
+  ended: (provenance, { console = '', ...ending }) =>
+    runReportSchema.parse({ ...wellFormedJson({ ...provenance, ...ending }), console }),
+  failed: ({ kata, seed, elapsedMs }, id) => ({ kata, seed, elapsedMs, console: '', kind: 'internal-error', id }),
+};
+
+/** The caller's file is wrong, which is neither our failure nor the submission's. */
+class UnplayableReplay extends RangeError {}
+const refusalUnitsMax = 500;
+
+/** Takes a job to its result. Rejects only for an unplayable replay; our own failures are logged under an id. */
+export async function carryOut<Result>(
+  request: JobRequest,
+  format: Format<Result>,
+  context: JobContext,
+): Promise<Result> {
+  const startedAt = performance.now();
+  let prepared: PreparedJob | undefined;
+  const provenance = (): Provenance => ({
+    kata: request.kata.slug,
+    suite: prepared?.suite ?? '',
+    seed: prepared?.seed ?? request.seed ?? 0,
+    schedules: 0,
+    events: 0,
+    elapsedMs: Math.round((performance.now() - startedAt) * 10) / 10,
+    traceHash: '',
+    coverage: {},
+    invariants: prepared?.invariants ?? 0,
+  });
+  const fail = (notes: readonly string[]): Result => {
+    const id = randomUUID();
+    for (const note of notes) context.log(`judge ${id}: ${note}`);
+    return format.failed(provenance(), id);
+  };
+  try {
+    prepared = await prepare(request, context);
+    const ending = await decide(request, prepared, context);
+    return ending.kind === 'broken' ? fail(ending.notes) : format.ended(provenance(), ending);
+  } catch (error) {
+    if (error instanceof UnplayableReplay) throw error;
+    return fail([String(error instanceof Error ? error.stack : error)]);
+  }
+}
+
+async function prepare(request: JobRequest, { pool, parser, staticsOf, seedKey }: JobContext): Promise<PreparedJob> {
+  const { suiteFile, staticFile } = request.kata;
+  // Starting a process takes as long as bundling the suite, so do both at once. Admission notices a failed parser.
+  pool.wake();
+  parser.wake().catch(() => undefined);
+  const script = await bundleJudge(suiteFile);
+  const description = await pool.describe(script);
+  const statics = staticFile === undefined ? undefined : await staticsOf(staticFile);
+  const suite = statics ? mergedHash(script.hash, statics.hash) : script.hash;
+  const invariants = description.invariants.length + (statics?.rules.length ?? 0);
+  const seed = request.seed ?? seedOf(suite, request.source, await seedKey?.());
+  return { script, description, statics, invariants, suite, seed };
+}
+
+async function decide(
+  { kata, language, source, job, onProgress }: JobRequest,
+  { script, description, statics, seed }: PreparedJob,
+  { pool, parser, limits }: JobContext,
+): Promise<Ending | Broken> {
+  const admission = await admit(source, language, description.exports, parser);
+  if (admission.kind === 'rejected') return admission;
+
+  // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
+  const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
+  const stretched = { ...limits, cpuMs: limits.cpuMs * stretch };
+  const outcome = await pool.judge(script, { guest: admission.code, seed, limits: stretched, job }, onProgress);
+  if (outcome.kind === 'broken') return outcome;
+  if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
+    throw new UnplayableReplay(printable(outcome.message, refusalUnitsMax));
+  const ending = endingOf(outcome, admission.positions, limits);
+  if (!statics) return ending;
+
+  const texts = 'texts' in outcome ? outcome.texts : undefined;
+  const checked = texts && (await statics.checker.check({ language, source, texts }));
+  if (checked?.kind === 'broken') return checked;
+  const findings = checked?.kind === 'checked' ? checked.findings : null;
+  return withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
+}
+
+/** 32 bits of a hash, so under one key the same source and suite always get the same seed. */
+const seedOf = (suiteHash: string, source: string, key?: Uint8Array): number =>
+  (key ? createHmac('sha256', key) : createHash('sha256')).update(`${suiteHash}\n${source}`).digest().readUInt32BE(0);
+
+const mergedHash = (...hashes: string[]): string =>
+  createHash('sha256').update(hashes.join('\n')).digest('hex').slice(0, 12);

@@ -1,0 +1,59 @@
+/**
+ * How a job ended. The realm, the sandbox process and the pool all pass this one union on, adding members or fields but
+ * renaming none, and `endingOf` turns it into a verdict or a report. Positions refer to the generated code.
+ *
+ * Types only, because a sandbox process cannot read contract/.
+ */
+import type {
+  Crash,
+  CrashSite,
+  LocatedRemark,
+  Position,
+  RunResult,
+  SessionResult,
+} from '../../contract/judge-session.ts';
+import type { resources } from '../../contract/verdict.ts';
+
+export type Outcome =
+  /** The suite's own result, or a crash that the suite never saw, such as an unhandled rejection. */
+  | ((Exclude<SessionResult | RunResult, { kind: 'crashed' }> | Crash) & Observations)
+  /** An export is not what the contract says. */
+  | { kind: 'unfit'; message: string }
+  /** The engine cannot compile something that the parser accepted, such as a malformed regular expression. */
+  | ({ kind: 'uncompilable' } & CrashSite)
+  /** The suite cannot read the schedule that it was asked to replay. */
+  | { kind: 'unplayable'; message: string }
+  /** The pool adds `endless` if it can identify the function that never returned. */
+  | (Exhausted & { endless?: Endless | undefined });
+
+/** What the sandbox saw of a submission besides the suite's result. */
+interface Observations {
+  /** Added by the realm if the suite returned a result. */
+  remarks?: LocatedRemark[];
+  /** The string exports, for static checks. Added by the sandbox process if a session concluded. */
+  texts?: Record<string, string>;
+  /** What the submission printed. Added by the sandbox process after a run. */
+  console?: string;
+}
+
+/** A submission exceeded a limit. Every layer reports it in this shape. */
+export interface Exhausted {
+  kind: 'exhausted';
+  resource: (typeof resources)[number];
+  /** Milliseconds of CPU time, MiB of memory or KiB of output. */
+  limit: number;
+}
+
+/** Our own failure. The notes are for the log, never for the learner. */
+export interface Broken {
+  kind: 'broken';
+  notes: string[];
+}
+
+/** A guest function that never returns, and the position at which it begins. */
+export interface Endless extends Position {
+  /** Empty for an anonymous function. */
+  name: string;
+  /** The schedule in which it was running, from 1. */
+  schedule: number;
+}

@@ -1,0 +1,75 @@
+/** Timed attempts with a fixed start and deadline, for tests of expiry. Call `withServerDatabase` first. */
+import { randomUUID } from 'node:crypto';
+import { PgBoss } from 'pg-boss';
+import { expect } from 'vitest';
+import { withClock } from '../../records/clock.ts';
+import { database } from '../../app/_server/database.ts';
+import { saveDraft } from '../../app/_server/attempt/drafts.ts';
+import { start } from '../../app/_server/attempt/start.ts';
+import { handIn } from '../../app/_server/submission/hand-in.ts';
+import { someActor } from '../../app/_server/testing/database.ts';
+import type { Actor } from '../../app/_server/account/actor.ts';
+import { graceMs } from '../../contract/attempt.ts';
+import { deadlineQueue } from '../../contract/queue.ts';
+import { expire } from '../expire.ts';
+import type { Expiring, Expiry } from '../expire.ts';
+
+let opened: Promise<PgBoss> | undefined;
+/** The worker's own end of the queue, which goes with the test's database. */
+export const queue = (): Promise<PgBoss> =>
+  (opened ??= (async () => {
+    const boss = new PgBoss({
+      connectionString: process.env['DATABASE_URL']!,
+      max: 2,
+      migrate: false,
+      schedule: false,
+      supervise: false,
+    });
+    boss.on('error', () => {}); // The database is dropped under it.
+    return boss.start();
+  })());
+
+export const kata = 'logical-clocks';
+export const startedAt = new Date('2026-03-01T10:00:00Z');
+export const deadlineAt = new Date('2026-03-01T10:20:00Z');
+export const after = (date: Date, ms: number): Date => new Date(date.getTime() + ms);
+export const closed = after(deadlineAt, graceMs + 1);
+
+export const expiring = async (now: Date, over: Partial<Expiring> = {}): Promise<Expiring> => ({
+  database: database(),
+  boss: await queue(),
+  now: () => now,
+  log: () => {},
+  ...over,
+});
+export const expireAt = async (now: Date, attempt: string): Promise<Expiry> => expire({ attempt }, await expiring(now));
+
+export async function timed(over: object = {}): Promise<{ actor: Actor; id: string }> {
+  const actor = await someActor();
+  const outcome = await withClock(startedAt, () => start(actor, { kata, mode: 'timed', ...over }));
+  if (outcome.kind === 'refused') throw new Error(outcome.message);
+  return { actor, id: outcome.attempt.id };
+}
+
+export async function save(
+  actor: Actor,
+  attempt: string,
+  at: Date,
+  source: string,
+  prose: object | null = null,
+): Promise<void> {
+  const last = await database().draft.findFirst({ where: { attemptId: attempt }, orderBy: { revision: 'desc' } });
+  const draft = { tab: last?.tab ?? randomUUID(), base: last?.revision ?? 0, language: 'typescript', source, prose };
+  const outcome = await withClock(at, () => saveDraft(actor, { attempt }, draft));
+  expect(outcome.kind).toBe('saved');
+}
+
+export const submit = (actor: Actor, at: Date, source: string) =>
+  withClock(at, () => handIn('submission', actor, { kata, language: 'typescript', source }));
+export const submissionsOf = (attemptId: string) =>
+  database().submission.findMany({ where: { attemptId }, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] });
+export const text = ({ source }: { source: Uint8Array }): string => Buffer.from(source).toString();
+export const waitingFor = (attempt: string): Promise<{ startAfter: Date }[]> =>
+  database().$queryRaw`
+    select start_after as "startAfter" from pgboss.job
+    where name = ${deadlineQueue} and data->>'attempt' = ${attempt} order by created_on`;
