@@ -1,15 +1,16 @@
 /**
- * The seam inside the isolate, between the realm (hardening, modules, console: grader/sandbox/realm) and a kata's suite (grader/kit).
- * Types only, as both sides are bundled into the judge's script. The suite never touches the guest but through `Guest`.
+ * The interface inside the isolate between the realm (grader/sandbox/realm: hardening, modules, console) and a kata's
+ * suite (grader/kit). Types only, because both sides are bundled into the judge's script. The suite touches the guest
+ * only through `Guest`.
  */
 import type { Replay } from './replay.ts';
 import type { Counterexample, Remark, RuleResult, Verdict, Violation } from './verdict.ts';
 import type { Trace } from './trace.ts';
 
-/** One exported name of a kata's contract, and what it must be. */
+/** The kind of value that a kata's contract requires of an export. */
 export type ExportKind = 'class' | 'function' | 'string' | 'array';
 
-/** In the *generated* module, both from 1. */
+/** A position in the *generated* module. Line and column count from 1. */
 export interface Position {
   line: number;
   column: number;
@@ -31,18 +32,19 @@ export interface Crash extends CrashSite, Partial<Tally> {
 }
 
 /**
- * Which guest code did what. Keys are the judge's own records: a message sent, a state saved, an event. A value is the guest function that
- * ran, or an Error that the judge created inside the guest's call to its environment.
+ * Which guest code did what. Keys are the judge's own records: a message sent, a state saved, an event. A value is the
+ * guest function that ran, or an Error that the judge created inside the guest's call to its environment.
  */
 export type Sights = Map<object, unknown>;
 
 /**
- * Makes a value of the judge's fit to give to the guest: plain objects, arrays, and functions of up to two arguments. In a warm isolate
- * it returns a copy in the guest's realm, elsewhere the value itself, so pass only what the guest may keep and change.
+ * Prepares one of the judge's values for the guest: plain objects, arrays, and functions of up to two arguments. In a
+ * warm isolate it returns a copy in the guest's realm, and otherwise the value itself, so pass only values that the
+ * guest may keep and change.
  */
 export type HandOver = <T>(value: T) => T;
 
-/** What the judge needs of the guest's realm, which in a warm isolate is not its own. */
+/** The parts of the guest's realm that the judge needs. In a warm isolate the two have separate realms. */
 export interface GuestRealm {
   readonly handOver: HandOver;
   /** For `Sights`: only an error of the guest's realm has the guest's frames in its stack. */
@@ -51,23 +53,29 @@ export interface GuestRealm {
 
 /** The guest's module. Its instances share no state, not even module variables. */
 export interface Guest extends GuestRealm {
-  /** Whether its source can make a promise. Only then are the promises that a handler leaves seen to before anybody looks at its node. */
+  /**
+   * Whether the source can create a promise. Only then does the judge settle a handler's promises before it inspects
+   * the node.
+   */
   readonly promising: boolean;
   /**
-   * Returns the exports of another instance (the same frozen one if the module is stateless): hostile values, to be read once.
-   * Throws whatever the module throws.
+   * Returns the exports of a new instance (the same frozen one if the module is stateless). They are hostile values, so
+   * read each once. Rethrows anything that the module throws.
    */
   instantiate(): Readonly<Record<string, unknown>>;
   /**
-   * Total: a description of anything thrown, at most 500 characters, and the position in the *generated* module it came from.
-   * Never throws, whatever getters or proxies the value has.
+   * Describes any thrown value in at most 500 characters, with its position in the *generated* module. Never throws,
+   * even if the value has hostile getters or is a proxy.
    */
   describe(thrown: unknown): CrashSite;
-  /** Finds where a guest function begins, or where the guest's code called the judge's that created an Error. Undefined if that is not certain. */
+  /**
+   * Finds where a guest function begins, or where the guest called the judge code that created an Error. Undefined if
+   * that is not certain.
+   */
   locate(seen: unknown): Position | undefined;
-  /** Takes down from now on what the guest prints, or stops; nothing in the isolate tells it so. */
+  /** Starts or stops recording the guest's console output. The guest cannot detect this. */
   listen(on: boolean): void;
-  /** What it has printed since this was last asked, its beginning if it was long; '' where nobody listens. */
+  /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */
   printed(): string;
   /** Restarts the virtual Math.random and Date for a schedule, so that no schedule depends on the one before it. */
   reseed(seed: number): void;
@@ -75,59 +83,62 @@ export interface Guest extends GuestRealm {
 
 /** A violation whose line and column are those of the generated module. */
 export type LocatedViolation = Violation & { column?: number };
-/** So is a remark's. */
+/** A remark whose line and column are those of the generated module. */
 export type LocatedRemark = Remark & { column?: number };
 
-/** What a session has to say so far, or at its end. Everything in it was built by the judge, never by the guest. */
+/** A session's findings. The judge built every part of it, never the guest. */
 export type SessionResult = Tally &
   ({ kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] } | Crash);
 
 export type RunResult = { kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash;
 
-/** What a kata's `suite/index.ts` default-exports: made by `defineSuite` of the kit. */
+/** The default export of a kata's `suite/index.ts`, made by the kit's `defineSuite`. */
 export interface Suite {
   /** The contract's exports by name. */
   exports: Record<string, ExportKind>;
-  /** Ids of the invariants, bonuses apart. */
+  /** Ids of the invariants, excluding bonuses. */
   invariants: readonly string[];
-  /** What the contract hands a submission in place of the platform's own: by what it wanted, such as 'to wait', the words for it. */
+  /** Names the contract's replacements for platform globals, keyed by purpose, such as 'to wait'. */
   instead?: Readonly<Record<string, string>>;
-  /** What to tell a failed submission that makes promises where the contract wants none. */
+  /** The remark for a failed submission that uses promises although the contract has none. */
   promises?: string;
   /**
-   * Forgets everything about the last submission. Only a suite that has this judges in a warm isolate. It must pass every object that it
-   * gives the guest through `handOver`, and so cannot give it promises.
+   * Forgets everything about the last submission. Only a suite that has this judges in a warm isolate. It must pass
+   * every object that it gives the guest through `handOver`, and so cannot give it promises.
    */
   reset?: (() => void) | undefined;
   /**
-   * Opens a session; nothing runs until `explore`. `effort` is how many times as much work as usual goes into short counterexamples, for
-   * measuring what there is to find; 1 where it is not said. With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read that schedule, this throws an Error whose message starts with `Cannot replay: `.
+   * Opens a session. No guest code runs until `explore`. `effort` multiplies the work spent on shrinking, for measuring
+   * how short counterexamples can get; the default is 1.
+   *
+   * With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read the schedule, this
+   * throws an Error whose message starts with `Cannot replay: `.
    */
   open(guest: Guest, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
-  /** Executes the visible scenario once. Throws where the submission has to be waited for. */
+  /** Executes the visible scenario once. Throws if the submission must be awaited. */
   run(guest: Guest, options: { seed: number }): RunResult;
   /** As `run`, in steps. */
   running?(guest: Guest, options: { seed: number }): Generator<void, RunResult>;
 }
 
-/** How far a session has come. */
+/** A session's progress. */
 export interface Explored {
-  /** Schedules explored in all. */
+  /** Total schedules explored. */
   schedules: number;
-  /** Invariants found broken in them, bonuses apart. */
+  /** How many invariants they broke, excluding bonuses. */
   broken: number;
   /** Nothing is left to explore. */
   finished: boolean;
 }
 
 /**
- * Where a submission answers with promises, its microtasks have to run in between, and nothing inside an isolate can make them. What is
- * done in steps yields there: whoever called calls `next` again, from outside.
+ * If a submission returns promises, its microtasks must run between steps, and code inside an isolate cannot trigger
+ * them. The stepwise methods yield at those points, and the caller calls `next` again from outside the isolate.
  */
 export interface JudgeSession {
   /** Explores up to `count` further schedules. */
   explore(count: number): Explored;
-  /** Shrinks what failed and says what was found. */
+  /** Shrinks the failing schedules and returns the findings. */
   conclude(): SessionResult;
   /** As `explore`, in steps. */
   exploring?(count: number): Generator<void, Explored>;

@@ -1,4 +1,6 @@
-/** One job inside the judge: prepare the suite, admit the source, execute it, run the static checks, give the result. */
+/**
+ * One job inside the judge: prepare the suite, admit the source, execute it, run the static checks, give the result.
+ */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '../contract/judged-kata.ts';
 import type { RunRequest } from '../contract/request.ts';

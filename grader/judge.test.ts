@@ -42,7 +42,7 @@ describe('a verdict', () => {
     expect(own.seed).not.toBe(another.seed);
   });
 
-  test('has a seed that nobody can compute beforehand where the installation has a secret, and the same again', async () => {
+  test('has a repeatable seed that nobody can predict if the installation has a secret', async () => {
     const keyed = (key: number) =>
       createJudge({ children: 1, katas: [toyKata], seedKey: async () => new Uint8Array(32).fill(key) });
     const seeds: number[] = [(await judge.grade(request(toySolution()))).seed];
@@ -63,7 +63,7 @@ describe('a verdict', () => {
     expect(await judge.grade(request(toySolution(line)))).toMatchObject({ kind: 'crashed', error, line: 9 });
   });
 
-  test('names a global that does not exist where the program caught the error and went wrong', async () => {
+  test('names a missing global if the program caught the error and then failed', async () => {
     const wrong = toySolution('let more = 0;\ntry {\n  more = performance.now();\n} catch {\n  more = 1;\n}');
     const verdict = await judge.grade(request(wrong.replace('this.n += n', 'this.n += n + more')));
     const message =
@@ -71,14 +71,14 @@ describe('a verdict', () => {
     expect(verdict).toMatchObject({ kind: 'failed', remarks: [{ message, line: 11 }] });
   });
 
-  test('leaves a program in peace that asks whether a global exists, or has one of its own by that name', async () => {
+  test('lets a program test whether a global exists, or declare its own with that name', async () => {
     const own = toySolution(
       "if (typeof setTimeout !== 'undefined' || typeof process === 'object') throw new Error();\n{ const process = { env: 1 }; if (typeof process !== 'object' || process.env !== 1) throw new Error(); }",
     );
     expect(await judge.grade(request(own))).toMatchObject({ kind: 'passed' });
   });
 
-  test('names the function that does not come to its end, though it calls others', { timeout: 120_000 }, async () => {
+  test('names the function that never returns, although it calls others', { timeout: 120_000 }, async () => {
     const source = toySolution(
       'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
     );
@@ -86,7 +86,7 @@ describe('a verdict', () => {
     expect(await judge.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
   });
 
-  test('says why what was handed over cannot be changed', async () => {
+  test('explains that values passed to the code are frozen', async () => {
     const sorting = toySolution().replace('numbers.reduce(', 'Object.freeze([...numbers]).sort().reduce(');
     expect(await judge.grade(request(sorting))).toMatchObject({
       kind: 'crashed',
@@ -96,7 +96,7 @@ describe('a verdict', () => {
     });
   });
 
-  test('says that the clock stands still where a program that went by it failed', async () => {
+  test('says that the clock is frozen if a program that read it failed', async () => {
     const ticking = toySolution().replace('this.n += n', 'this.n += n * Date.now()');
     const { remarks } = (await judge.grade(request(ticking))) as { remarks?: object[] };
     expect(remarks).toEqual([{ message: 'Date is frozen here: it always returns the same time.', line: 4 }]);
@@ -158,8 +158,8 @@ test('a source that keeps the parser busy holds up no other', async () => {
   expect(judged).toEqual(['passed', 'rejected']);
 });
 
-describe('what a verdict costs the processor', () => {
-  test('is on the bill of whoever asked for it, and on no other', async () => {
+describe('a verdict’s CPU time', () => {
+  test('is billed to its own caller, and to no other', async () => {
     const loop = toySolution('for (let i = 0; i < 1e8; i++);');
     const [slow, fast] = await Promise.all(
       [loop, 'no code'].map((source) => billed(() => judge.grade({ ...request(source), schedules: 1 }))),

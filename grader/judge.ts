@@ -1,6 +1,7 @@
 /**
- * The judge as its callers see it: a request in, a verdict or a report out, whatever the submission does. Composes admission, the hidden
- * suite and the sandbox; knows nothing of databases, queues or pages.
+ * The judge's public interface: a request goes in, and a verdict or a report comes out, regardless of what the
+ * submission does. It combines admission, the hidden suite and the sandbox, and knows nothing of databases, queues or
+ * pages.
  */
 import { type JudgedKata } from '../contract/judged-kata.ts';
 import type { GradeRequest, RunRequest } from '../contract/request.ts';
@@ -22,43 +23,52 @@ export { billed } from './sandbox/processor-time.ts';
 export type { Wall } from './sandbox/walls.ts';
 
 export interface Judge {
-  /** Starts the sandbox processes and loads every kata's suite, so that the first submission is judged as fast as the next. */
+  /**
+   * Starts the sandbox processes and loads every kata's suite, so that the first submission is judged as fast as the
+   * next.
+   */
   warm(): Promise<void>;
-  /** Judges a submission. Rejects with a RangeError if the kata is unknown or its suite cannot read `request.replay`. Every failure of ours is an `internal-error`. */
+  /**
+   * Judges a submission. Rejects with a RangeError if the kata is unknown or its suite cannot read `request.replay`.
+   * Every failure of ours is an `internal-error`.
+   */
   grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
   /** Executes the visible scenario once. */
   run(request: RunRequest): Promise<RunReport>;
-  /** What stands between a submission and this machine, as tried just now. The file that a child tries to reach is made in `folder`. */
+  /**
+   * Tests the walls between a submission and this machine. It creates the file that a child tries to reach in `folder`.
+   */
   walls(folder?: string): Promise<Wall[]>;
   /** Ends the sandbox processes. */
   close(): Promise<void>;
 }
 
 export interface JudgeOptions {
-  /** Sandbox processes, and so submissions judged at the same time. For each a parser and static checks start when they are needed. */
+  /** The number of sandbox processes, and so of concurrent jobs. Each gets a parser and a static checker on demand. */
   children: number;
-  /** Sandbox processes beyond these, which start when all others are busy. Default: none. */
+  /** Extra sandbox processes, which start when all others are busy. Default: none. */
   spares?: number;
-  /** Takes lines for the operator: what went wrong inside, with the id that the learner sees. */
+  /** Receives internal errors for the operator, each with the id that the learner sees. */
   log?: (line: string) => void;
   /** The katas that it judges: `suiteFiles()`, except in tests. */
   katas: readonly JudgedKata[];
   /** Default: `defaultLimits`. */
   limits?: Partial<Limits>;
   /**
-   * A secret of the installation that goes into every seed which no request names. Without one a seed is a hash that anybody can compute who
-   * has the suite: they may look for a comment that makes it a number of their choice, and hand in the answers to its schedules as a table.
+   * The installation's secret, mixed into the seed if the request names none. Without it, anyone who has the suite can
+   * compute the seed: they could search for a comment that yields a chosen seed, and submit a table of answers to its
+   * schedules.
    */
   seedKey?: () => Promise<Uint8Array>;
-  /** Default: one of this judge's own. */
+  /** Default: the judge creates its own. */
   parser?: Parser;
-  /** How many submissions one warm isolate judges; with 0 there is none. Default: `submissionsPerIsolate`. */
+  /** How many submissions one warm isolate judges; 0 disables warm isolates. Default: `submissionsPerIsolate`. */
   submissionsPerIsolate?: number;
   /** Default: `openSandboxProcess`. */
   openProcess?: () => Promise<SandboxProcess>;
 }
 
-/** Makes a judge. Nothing is started before it is first used. */
+/** Creates a judge. It starts no process until it is first used. */
 export function createJudge(options: JudgeOptions): Judge {
   const { children, spares = 0, log = () => undefined, katas, seedKey } = options;
   const limits = { ...defaultLimits, ...options.limits };
@@ -103,7 +113,7 @@ export function createJudge(options: JudgeOptions): Judge {
       const [first] = katas;
       if (!first) return [];
       const script = await bundleJudge(first.suiteFile);
-      // Nothing can be made below /dev/null, so it stands in where we could make no folder.
+      // Nothing can be created below /dev/null, so it stands in if we could not create a folder.
       return withTargets(folder, async (targets) =>
         describeWalls(await pool.probe(script, targets.folder ?? '/dev/null'), await tryWalls(targets)),
       );

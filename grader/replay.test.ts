@@ -29,7 +29,7 @@ describe.each([
     expect(await grade(toySolution())).toMatchObject({ kind: 'passed', seed: 13, schedules: 1 });
   });
 
-  test('leaves the verdict the seed that the request names', async () => {
+  test('keeps the request’s seed if it names one', async () => {
     expect(await grade(unlucky, { seed: 7 })).toMatchObject({ kind: 'failed', seed: 7, schedules: 1 });
   });
 

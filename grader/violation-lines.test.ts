@@ -1,4 +1,4 @@
-/** Where the learner's code was when it broke a rule: in mutants whose line is certain, as they were handed in. */
+/** Checks the line that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { mutantOf } from '../content/testing/mutants.ts';
@@ -7,7 +7,7 @@ import { createJudge } from './judge.ts';
 const judge = createJudge({ katas: suiteFiles(), children: 1 });
 afterAll(() => judge.close());
 
-/** The text of the line that the verdict names for the rule which the mutant breaks; undefined where it names none. */
+/** The text of the line that the verdict blames for the mutant's rule. Undefined if it names none. */
 async function lineOf(kata: string, name: string): Promise<string | undefined> {
   const { file, invariant, source } = await mutantOf(kata, name);
   const language = file.endsWith('.ts') ? 'typescript' : 'javascript';
@@ -49,6 +49,6 @@ describe('the line of a broken rule is that of', () => {
 test.each([
   ['something was not done in time', 'raft-election', 'heartbeats-100-ms-apart'],
   ['one event hands out what another changes', 'logical-clocks', 'live-vector-in-messages'],
-])('no line is named where %s', async (_, kata, mutant) => {
+])('no line is named if %s', async (_, kata, mutant) => {
   expect(await lineOf(kata, mutant)).toBeUndefined();
 });

@@ -1,10 +1,10 @@
-/** The end of a job that no attempt could finish: the learner is told that it was our failure, and the operator is told, too. */
+/** Ends a job that failed on every try. The learner sees that it was our failure, and the operator gets an alert. */
 import { internalErrorReport, internalErrorVerdict } from '../contract/internal-error.ts';
 import type { JudgingJob } from '../contract/queue.ts';
 import { nameOf } from './judge-job.ts';
 import type { Records } from './records.ts';
 
-/** Writes the internal error as the outcome, unless there is one after all. */
+/** Records an internal error as the outcome, unless the job already has one. */
 export async function bury(job: JudgingJob, records: Records, alert: (line: string) => void): Promise<void> {
   const task = await records.take(job);
   if (task === null) return;

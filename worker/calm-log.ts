@@ -1,8 +1,8 @@
 import { oneLine } from '../contract/log/log-text.ts';
 
 /**
- * A log that stays readable through an outage. Errors come as many lines, of which the last says what is wrong (Prisma's do), and
- * come again with every try: each is written as one line, and not again before `quietMs` have passed.
+ * A log that stays readable during an outage. Errors such as Prisma's span many lines, with the cause in the last, and
+ * repeat on every try. This writes each as one line, and suppresses repeats for `quietMs`.
  */
 export function createCalmLog(
   write: (line: string) => void,

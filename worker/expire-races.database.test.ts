@@ -58,7 +58,7 @@ describe('minutes granted', () => {
   });
 });
 
-describe('whatever happens to workers', () => {
+describe('even if workers fail', () => {
   it('an attempt ends as of its deadline, days later', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
@@ -86,7 +86,7 @@ describe('whatever happens to workers', () => {
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
   });
 
-  it('what should have ended long ago is found without its job; what may yet be granted time is not', async () => {
+  it('a long-overdue attempt ends without its job, but one that may still get extra time does not', async () => {
     const [old, recent] = [await timed(), await timed()];
     await database().$executeRaw`delete from pgboss.job where name = ${deadlineQueue}`;
     await database().attempt.update({ where: { id: recent.id }, data: { deadlineAt: after(deadlineAt, 30_000) } });
@@ -98,7 +98,7 @@ describe('whatever happens to workers', () => {
     });
   });
 
-  it('practice, an attempt that was ended, and one that there is not are nothing to do', async () => {
+  it('practice, ended and missing attempts need nothing done', async () => {
     const actor = await someActor();
     const practice = await someAttempt(database(), actor.id, { startedAt });
     expect(await expireAt(closed, practice.id)).toEqual({ kind: 'nothing-to-do' });
@@ -127,7 +127,7 @@ it('a submission on its way while the attempt expires belongs to it, in time, wh
 });
 
 it('workers take deadlines from the queue once they are due', async () => {
-  // By the queue's own clock, which no test sets: these began so long ago that they are over.
+  // The queue uses its own clock, which no test sets. By that clock these attempts are long over.
   const [one, two] = [await timed(), await timed()];
   const boss = await queue();
   await startWorking(boss, {

@@ -139,7 +139,7 @@ export const failureModes: FailureMode[] = [];
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 0, argument: 'complete' }]);
   });
 
-  it('takes an analysis along, of the incident that was chosen whatever the draft says', async () => {
+  it('submits an analysis of the chosen incident, even if the draft names another', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, {
       kata: 'outage-postmortem',
@@ -170,7 +170,7 @@ export const failureModes: FailureMode[] = [];
     expect(writing).toMatchObject({ kind: 'analysis', incident: 'github-2018-10-21', complete: false });
   });
 
-  it('ends also where its prose cannot be kept as prose: the draft has it, and the log says so', async () => {
+  it('ends even if its prose cannot be stored: the draft keeps it, and the log says so', async () => {
     const { actor, id } = await timed({ kata: payments });
     await save(actor, id, after(startedAt, 1000), 'code', { argument: 'x'.repeat(30_000) });
     const log = vi.fn();

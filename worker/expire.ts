@@ -1,4 +1,4 @@
-/** The end of an attempt whose time is up: whatever became of the browser, the last draft that was in time is handed in. */
+/** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
 import { handInRest } from '../records/attempt/hand-in-rest.ts';
 import type { Prisma, PrismaClient } from '../prisma/generated/client.ts';
 import { closesAt, settleMs } from '../contract/attempt.ts';
@@ -6,37 +6,38 @@ import type { DeadlineJob, JudgingJob } from '../contract/queue.ts';
 import { sendDeadline, type Sender, sendJob, tell } from '../records/queue.ts';
 
 export type Expiry =
-  /** `submission`, `writing`: what was handed in, null where nothing was left to hand in. */
+  /** `submission` and `writing` are the ids of what was submitted, or null if there was nothing left to submit. */
   | { kind: 'expired'; submission: string | null; writing: string | null }
-  /** Minutes were granted: it is looked at again then. */
+  /** Extra time was granted, so the attempt is checked again at `closesAt`. */
   | { kind: 'not-yet'; closesAt: Date }
-  /** Ended already, or has no clock, or is not there. */
+  /** The attempt has already ended, is untimed, or does not exist. */
   | { kind: 'nothing-to-do' };
 
 export interface Expiring {
   database: PrismaClient;
   boss: Sender;
-  /** The same clock as the site's, by which the attempt began. */
+  /** The same clock that the site used to start the attempt. */
   now(): Date;
   log(line: string): void;
 }
 
 /**
- * Ends the attempt as of its deadline, however much later this is. One transaction under the attempt's row lock: what a learner hands
- * in or is granted at this moment is either seen here, or sees the end. Doing it twice is doing it once.
+ * Ends the attempt as of its deadline, however late this runs. It is one transaction under the attempt's row lock, so a
+ * concurrent submission or grant is either seen here or sees that the attempt has ended. Idempotent.
  */
 export async function expire({ attempt: id }: DeadlineJob, { database, boss, now, log }: Expiring): Promise<Expiry> {
   return database.$transaction(
     async (transaction): Promise<Expiry> => {
       await transaction.$queryRaw`select id from "Attempt" where id = ${id}::uuid for update`;
-      // A statement of its own: it sees what was done while the lock was waited for.
+      // A separate statement, so that it sees changes committed while we waited for the lock.
       const attempt = await transaction.attempt.findUnique({ where: { id } });
       const upTo = closesAt(attempt?.deadlineAt ?? null);
       if (attempt === null || attempt.endedAt !== null || attempt.deadlineAt === null || upTo === null)
         return { kind: 'nothing-to-do' };
       const at = now();
       if (at <= upTo) {
-        // Seconds and not a date: were the database's clock ahead of ours, the job would come back at once and for ever.
+        // Seconds rather than a date: if the database's clock were ahead of ours, the job would come straight back, for
+        // ever.
         const seconds = Math.floor((upTo.getTime() + settleMs - at.getTime()) / 1000) + 1;
         await sendDeadline(boss, transaction, { attempt: id }, seconds);
         return { kind: 'not-yet', closesAt: upTo };
@@ -55,10 +56,13 @@ export async function expire({ attempt: id }: DeadlineJob, { database, boss, now
   );
 }
 
-/** How long past its time an attempt is left to its job. */
+/** How long after its deadline an attempt is left to its queued job. */
 const overdueMs = 60_000;
 
-/** Ends what should have ended long ago: no attempt depends on one row of the queue, which a restored backup, say, may lack. Returns how many. */
+/**
+ * Ends long-overdue attempts, so that none depends on a single queue row, which a restored backup may lack. Returns how
+ * many it ended.
+ */
 export async function expireOverdue(expiring: Expiring): Promise<number> {
   const overdue = await expiring.database.attempt.findMany({
     where: { endedAt: null, deadlineAt: { lt: new Date(expiring.now().getTime() - overdueMs) } },

@@ -1,11 +1,14 @@
-/** The worker's row, by which an operator sees that it lives and how its sandbox stands. Nothing is decided by it: that is presence.ts. */
+/**
+ * The worker's row, which shows an operator that it is alive and the state of its sandbox. No decision depends on it:
+ * see presence.ts.
+ */
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import type { Wall } from '../grader/judge.ts';
 
 export interface Heartbeat {
   /** Writes the row now. */
   beat(): Promise<void>;
-  /** What the row says from the next beat on. */
+  /** Sets what the row says from the next beat on. */
   describe(state: { warm: boolean; walls: Wall[] }): void;
   /** Deletes the row. */
   end(): Promise<void>;
@@ -18,7 +21,7 @@ export function createHeartbeat(database: PrismaClient, id: string): Heartbeat {
       state = next;
     },
     async beat() {
-      // By the database's clock, which is the same for all machines.
+      // Uses the database's clock, which is the same for all machines.
       await database.$executeRaw`
         insert into "Worker" (id, "startedAt", "seenAt", warm, walls)
         values (${id}::uuid, now(), now(), ${state.warm}, ${JSON.stringify(state.walls)}::jsonb)

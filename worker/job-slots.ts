@@ -1,8 +1,9 @@
 /**
- * The slots in which a worker judges: each takes the job whose turn it is, sees it through, and takes the next.
+ * A worker's slots. Each takes the job whose turn it is, finishes it, and takes the next.
  *
- * One more slot is for newcomers alone. It opens while all others are busy and somebody has two of them, or each takes long: an endless loop,
- * say, is ended after five seconds only. It judges while the others go on, as a busy machine makes a judging longer and never changes a verdict.
+ * One extra slot serves only newcomers. It opens when all others are busy and either one learner holds two of them or
+ * all are slow: an endless loop, for example, runs for five seconds. It judges alongside the others, because a busy
+ * machine makes a job slower but never changes a verdict.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
@@ -12,7 +13,7 @@ import { takeTurn, type Taking, type Turn, type Whose } from './take-turn.ts';
 
 export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'fetch' | 'complete' | 'fail' | 'touch'>;
-  /** Rejects where the job is to be tried again. */
+  /** Rejects if the job should be retried. */
   judge(job: JudgingJob): Promise<void>;
   log(line: string): void;
 }
@@ -20,24 +21,24 @@ export interface SlotContext extends Taking {
 export interface JobSlots {
   /** Makes every free slot look for a job now, instead of in a while. */
   lookNow(): void;
-  /** Takes nothing more; resolves when everything in hand is done, or was handed back after `graceMs`. */
+  /** Stops taking jobs. Resolves when all current jobs have finished, or have been handed back after `graceMs`. */
   stop(graceMs: number): Promise<void>;
 }
 
-/** How often a free slot looks for what it has not been told of. */
+/** How often a free slot polls for jobs that it was not notified of. */
 const lookMs = 2000;
-/** How often the newcomers' slot looks whether the others are held up. */
+/** How often the newcomers' slot checks whether the others are held up. */
 const glanceMs = 250;
 /** Longer than nearly every verdict takes. */
 const longMs = 1000;
-/** Well within the queue's heartbeat, after which a job is taken for lost. */
+/** Well within the queue's heartbeat interval, after which a job counts as lost. */
 const beatMs = 4000;
-/** After a failure of ours: what is out of memory or of processes now may not be so in a second. */
+/** A pause after our own failure: a shortage of memory or processes may be over in a second. */
 const pauseAfterFailureMs = 1000;
 
 export function startSlots(slots: number, context: SlotContext): JobSlots {
   const { boss, log } = context;
-  /** Everything in hand, the newcomers' slot included, and since when. */
+  /** The current jobs and their start times, including the newcomers' slot. */
   const inHand = new Map<Turn, { whose: Whose; since: number }>();
   let stopping = false;
   let handedBack = false;
@@ -62,7 +63,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
       else log(`worker: dropped a malformed job: ${job.id}`);
       await boss.complete(judgingQueue, job);
     } catch (error) {
-      // The stop has ended the sandbox under it, and the job may be another worker's by now.
+      // Stopping killed the job's sandbox, and another worker may have the job by now.
       if (handedBack) return;
       log(`worker: job ${job.id} failed and will be retried: ${String(error)}`);
       await pause(pauseAfterFailureMs);
@@ -83,7 +84,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
           continue;
         }
       } catch (error) {
-        // The database is away, and the queue with it: what was in hand is looked for there once it is back.
+        // The database is down, and the queue with it. Once it is back, the queue delivers the unfinished job again.
         log(`worker: queue: ${error instanceof Error ? error.message : String(error)}`);
       }
       await unless(rung, whose === 'anybody' ? lookMs : glanceMs);
@@ -103,12 +104,15 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   };
 }
 
-/** Undoes the taking of a job. Failing it would use up one of its retries, and four restarts would end it as an internal error. */
+/**
+ * Returns a job to the queue as if it had never been taken. Failing it would use up a retry, and four restarts would
+ * end it as an internal error.
+ */
 const putBack = ({ id, retryCount }: Turn, { database }: Taking): Promise<number> => database.$executeRaw`
   update pgboss.job set state = 'created', started_on = null, heartbeat_on = null
   where name = ${judgingQueue} and id = ${id}::uuid and state = 'active' and retry_count = ${retryCount}`;
 
-/** Waits for `ms`, unless `early` resolves before. */
+/** Waits for `ms`, unless `early` resolves first. */
 function unless(early: Promise<unknown>, ms: number): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, ms);

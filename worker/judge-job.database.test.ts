@@ -49,7 +49,7 @@ interface Worker {
   presence: Presence;
 }
 
-/** A worker without its loop, so that each of its steps can be taken when a test wants it. */
+/** A worker without its loop, so that a test can take each step itself. */
 async function someWorker(): Promise<Worker> {
   const id = randomUUID();
   const presence = createPresence(url, id, () => {});
@@ -111,7 +111,7 @@ describe('an outcome', () => {
     expect(await one.records.take(job)).toBeNull();
   });
 
-  it('is written whatever the submission has printed into it', async () => {
+  it('is written even if the submission put hostile text into it', async () => {
     const { id: workerId, records } = await someWorker();
     const job = await submitted();
     const grade = vi.fn(async () => verdict({ kind: 'crashed', error: 'boom \u0000 \ud800' } as Partial<Verdict>));
@@ -127,14 +127,14 @@ describe('an outcome', () => {
     ['fails', async () => verdict({ kind: 'internal-error', id: 'f00' } as Partial<Verdict>)],
     ['throws', () => Promise.reject(new Error('no child'))],
     ['answers with no verdict at all', async () => ({ kind: 'failed' }) as Verdict],
-  ])('is not written where the judge itself %s: the submission waits again', async (_what, grade) => {
+  ])('is not written if the judge itself %s: the submission waits again', async (_what, grade) => {
     const { id: workerId, records } = await someWorker();
     const job = await submitted();
     await expect(judgeJob(job, { judge: judgeThat(grade), records, workerId, log: () => {} })).rejects.toThrow();
     expect(await row(job)).toMatchObject({ state: 'queued', verdict: null, workerId: null });
   });
 
-  it('of a job that no attempt finished is an internal error, told to the operator', async () => {
+  it('of a job that failed on every try is an internal error, and the operator is told', async () => {
     const { records } = await someWorker();
     const job = await submitted();
     const alerts: string[] = [];
@@ -186,7 +186,7 @@ describe('the job of a worker that died', () => {
     expect(await fetchJob()).toBeUndefined();
   });
 
-  it('becomes a dead letter where it was the death of every worker that had it', async () => {
+  it('becomes a dead letter if it killed every worker that took it', async () => {
     const alive = await someWorker();
     const job = await submitted();
     for (let attempt = 0; attempt < 4; attempt += 1) {
@@ -212,7 +212,7 @@ describe('the job of a worker that died', () => {
   });
 });
 
-it('a worker whose connection breaks is there again before long', async () => {
+it('a worker whose connection breaks soon reconnects', async () => {
   const [one, two] = [await someWorker(), await someWorker()];
   await database.$queryRaw`select pg_terminate_backend(pid) from pg_stat_activity
     where application_name = 'quorum-dojo worker' and datname = current_database()`;
@@ -237,7 +237,7 @@ it('runs and workers are swept away after an hour, submissions never', async () 
   expect(await database.worker.count()).toBe(0);
 });
 
-it('a worker’s row tells how it is, from its first heartbeat to its end', async () => {
+it('a worker’s row shows its state, from its first heartbeat to its end', async () => {
   const id = randomUUID();
   const heartbeat = createHeartbeat(database, id);
   const seen = () => database.worker.findUnique({ where: { id } });

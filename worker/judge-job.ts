@@ -16,18 +16,18 @@ export interface JobRunner {
   judge: Pick<Judge, 'grade' | 'run'>;
   records: Records;
   workerId: string;
-  /** For trouble. */
+  /** Logs problems. */
   log: (line: string) => void;
-  /** For each job that is done. */
+  /** Logs each finished job. */
   tell?: (line: string) => void;
 }
 
-/** How long an outcome is kept in hand while the database is away. Afterwards the job is judged again. */
+/** How long to hold on to an outcome while the database is down. After that the job is judged again. */
 const databaseAwayMs = 60_000;
 
 /**
- * Judges and writes the outcome down. Throws where the judge itself failed, which is not an outcome: the job is then tried
- * again, and becomes a dead letter once that has failed often enough.
+ * Judges a job and records the outcome. Throws if the judge itself failed, which is not an outcome: the queue then
+ * retries the job, and makes it a dead letter after too many failures.
  */
 export async function judgeJob(job: JudgingJob, runner: JobRunner): Promise<void> {
   const { judge, records, workerId, log, tell = log } = runner;
@@ -48,7 +48,7 @@ export async function judgeJob(job: JudgingJob, runner: JobRunner): Promise<void
         : `worker: ${nameOf(job)} already has a result`,
     );
   } catch (error) {
-    // The page shows it waiting again while it waits again. Should this fail, taking the job puts it right.
+    // Makes the page show the job as queued again. If this fails, the next `take` corrects the row.
     await records.handBack(workerId, job).catch(() => {});
     throw error;
   }
@@ -56,7 +56,7 @@ export async function judgeJob(job: JudgingJob, runner: JobRunner): Promise<void
 
 export const nameOf = ({ kind, id }: JudgingJob): string => `${kind} ${id}`;
 
-/** Checks the judge's answer once more: a row that jsonb refuses, or that no page can read, would never be done. */
+/** Validates the judge's answer again: a job whose row jsonb refuses, or no page can read, would never finish. */
 async function outcomeOf(
   job: JudgingJob,
   request: GradeRequest,

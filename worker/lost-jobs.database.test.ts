@@ -38,7 +38,7 @@ beforeEach(async () => {
 const createdAt = new Date('2026-03-01T10:00:00Z');
 const minuteLater = new Date('2026-03-01T10:01:00.001Z');
 
-/** Handed in, and without a job unless `sent`. */
+/** Creates a queued row, which has no job unless `sent`. */
 async function waiting(kind: JudgingJob['kind'] = 'submission', { sent = false } = {}): Promise<JudgingJob> {
   const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array(), createdAt };
   const { id } = await (kind === 'submission'
@@ -52,7 +52,7 @@ async function waiting(kind: JudgingJob['kind'] = 'submission', { sent = false }
 const look = (at = minuteLater): Promise<number> => sendLost({ database, boss, now: () => at });
 const fetch = async (): Promise<unknown> => (await boss.fetch(judgingQueue))[0]?.data;
 
-it('what waits for a minute without a job is sent again', async () => {
+it('a row that waits for a minute without a job is sent again', async () => {
   const submission = await waiting();
   const run = await waiting('run');
   expect(await look(new Date(createdAt.getTime() + 59_000))).toBe(0);
@@ -60,7 +60,7 @@ it('what waits for a minute without a job is sent again', async () => {
   expect([await fetch(), await fetch(), await fetch()]).toEqual([submission, run, undefined]);
 });
 
-it('what has its job is left alone, be it waiting, in hand or to be tried again', async () => {
+it('a row whose job is waiting, active or due for a retry is left alone', async () => {
   const jobs = [];
   for (let count = 0; count < 3; count += 1) jobs.push(await waiting('submission', { sent: true }));
   const [first] = await boss.fetch(judgingQueue);
@@ -89,7 +89,7 @@ it('a job that ended while its submission still waits is replaced', async () => 
   expect([await fetch(), await fetch()]).toEqual(expect.arrayContaining([completed, cancelled]));
 });
 
-it('a job that failed for good is left to its dead letter, and replaced where that is gone, too', async () => {
+it('a job that failed for good is left to its dead letter, and replaced if that is gone too', async () => {
   const job = await waiting();
   await boss.send(judgingQueue, job, { id: job.id, retryLimit: 0 });
   await boss.fetch(judgingQueue);
@@ -100,7 +100,7 @@ it('a job that failed for good is left to its dead letter, and replaced where th
   expect(await fetch()).toEqual(job);
 });
 
-it('what is being judged or has its verdict is never sent again', async () => {
+it('a row that is being judged or has its verdict is never sent again', async () => {
   for (const state of ['running', 'done'] as const)
     await database.submission.update({ where: { id: (await waiting()).id }, data: { state } });
   expect(await look()).toBe(0);

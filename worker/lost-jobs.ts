@@ -1,4 +1,4 @@
-/** The net under the judging queue: a submission or run that waits without a job is sent again, whatever became of the job. */
+/** The judging queue's safety net: it resends any waiting submission or run that has lost its job. */
 import { fromPrisma } from 'pg-boss';
 import type { PgBoss } from 'pg-boss';
 import type { PrismaClient } from '../prisma/generated/client.ts';
@@ -11,16 +11,17 @@ export interface Searching {
   now(): Date;
 }
 
-/** Row and job are written together, so nothing younger needs looking at. */
+/** A row and its job are written together, so younger rows need no check. */
 const youngestMs = 60_000;
 
 /**
- * Sends what was lost, oldest first, and returns how many jobs that were. Any number of workers may do this at the same moment: a
- * job's id is its row's, and of two jobs with one id the queue takes the first.
+ * Resends lost jobs, oldest first, and returns how many. Any number of workers may do this at once: a job has its row's
+ * id, and the queue accepts only the first job with a given id.
  */
 export async function sendLost({ database, boss, now }: Searching): Promise<number> {
   const before = new Date(now().getTime() - youngestMs);
-  // A job that is over counts for nothing, as its row still waits. A dead letter that waits will end the row by itself (bury.ts).
+  // A finished job does not count, because its row is still waiting. A pending dead letter will end the row by itself
+  // (bury.ts).
   const lost = await database.$queryRaw<JudgingJob[]>`
     with waiting as (
       select 'submission' as kind, id, "createdAt" from "Submission" where state = 'queued' and "createdAt" < ${before}
@@ -39,10 +40,10 @@ export async function sendLost({ database, boss, now }: Searching): Promise<numb
   return count;
 }
 
-/** Returns false where another worker was faster. */
+/** Returns false if another worker was faster. */
 const sendAgain = (job: JudgingJob, database: PrismaClient, boss: Searching['boss']): Promise<boolean> =>
   database.$transaction(async (transaction) => {
-    // pg-boss keeps a job for a while after its end, and takes no other with its id.
+    // pg-boss keeps a finished job for a while, and refuses another with the same id.
     await transaction.$executeRaw`
       delete from pgboss.job where name = ${judgingQueue} and id = ${job.id}::uuid and state > 'active'`;
     return (await boss.send(judgingQueue, job, { id: job.id, db: fromPrisma(transaction) })) !== null;

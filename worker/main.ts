@@ -1,10 +1,11 @@
 /**
- * A worker: takes jobs from the queue, judges them, writes the outcomes. Any number, on any machine that reaches the database.
+ * A worker takes jobs from the queue, judges them and writes the outcomes. Run any number, on any machine that can
+ * reach the database.
  *
  *     DATABASE_URL=postgresql://… node worker/main.ts
  *
- * Ends on SIGINT and SIGTERM, and when the process that forked it goes away: what it has in hand is finished, or handed back.
- * The connection must be a direct one: NOTIFY and advisory locks do not work through a transaction pooler.
+ * It stops on SIGINT or SIGTERM, or when the process that forked it exits. It then finishes its current jobs or hands
+ * them back. The connection must be direct: NOTIFY and advisory locks do not work through a transaction pooler.
  */
 import { randomUUID } from 'node:crypto';
 import { availableParallelism } from 'node:os';
@@ -42,11 +43,14 @@ const environment = z.object({
     .default(() => Math.min(availableParallelism(), 64)),
 });
 
-/** How long a stopping worker waits for what it has in hand; then the job is handed back. Less than ops/supervise.ts waits for us. */
+/**
+ * How long a stopping worker waits for its current jobs before it hands them back. ops/supervise.ts waits longer than
+ * this for the worker.
+ */
 const graceMs = 5000;
 const beatMs = 3000;
 const takeOverMs = 2000;
-/** How often the worker looks for what the queue should have brought and did not. */
+/** How often the worker looks for jobs that the queue failed to deliver. */
 const netMs = 60_000;
 const sweepMs = 600_000;
 
@@ -55,7 +59,7 @@ const workerId = randomUUID();
 const logger = createLog('worker');
 const tell = (line: string): void => logger.info(line);
 const alert = (line: string): void => logger.error(line);
-/** For trouble that the worker gets over by itself. */
+/** For problems from which the worker recovers by itself. */
 const log = createCalmLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
@@ -65,7 +69,7 @@ const heartbeat = createHeartbeat(database, workerId);
 /** Read at the start, before there is anything to judge. */
 const seedKey = Promise.withResolvers<Uint8Array>();
 const stopping = new AbortController();
-/** A stop ends sandboxes in the middle of their work, which is no failure. */
+/** Stopping kills sandboxes in the middle of a job, which is not a failure. */
 const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
 const judge = createJudge({ katas: suiteFiles(), children, spares: 1, log: judgeLog, seedKey: () => seedKey.promise });
 const boss = new PgBoss({
@@ -89,12 +93,12 @@ async function findLost(): Promise<void> {
   if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
 }
 
-/** Whether a piece of news may mean that there is a job to take. Most are of drafts. */
+/** Whether a notification may mean that there is a job to take. Most are about drafts. */
 const isOfJob = (news: string): boolean => judgingKinds.some((kind) => news.includes(`"kind":"${kind}"`));
 
 const timers: NodeJS.Timeout[] = [];
 
-/** Does something now and then, once at a time, and lets failures pass: the next time is soon. */
+/** Runs `what` periodically, never overlapping. A failure is only logged, because the next run comes soon. */
 function every(ms: number, what: () => Promise<unknown>): void {
   let busy = false;
   const once = async (): Promise<void> => {
@@ -112,7 +116,7 @@ async function start(): Promise<void> {
       ...backoff((error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`)),
       signal: stopping.signal,
     });
-  // From here on other workers know that this one lives; nothing is taken before.
+  // From here on, other workers know that this one is alive. It takes no job before this.
   await presence.begin();
   await patiently(() => boss.start());
   await patiently(() => heartbeat.beat());
@@ -148,7 +152,7 @@ async function start(): Promise<void> {
 async function stop(why: string): Promise<void> {
   stopping.abort();
   tell(`worker ${workerId}: stopping (${why})`);
-  // Should the database be away, there is nobody to hand anything back to, and whoever is alive takes over.
+  // If the database is down, jobs cannot be handed back, and a surviving worker takes them over.
   setTimeout(() => process.exit(1), graceMs + 2000).unref();
   timers.forEach(clearInterval);
   await slots?.stop(graceMs);
@@ -180,7 +184,8 @@ function die(what: string, error: unknown): never {
 }
 process.on('uncaughtException', (error) => {
   if (!stopping.signal.aborted) die('crashed', error);
-  // pg-boss takes the listeners off a connection before it closes it, and a database that stops with us says goodbye on it.
+  // pg-boss removes a connection's listeners before closing it, and a database that stops with us sends a final error
+  // on it.
   log(`worker ${workerId}: while stopping: ${error.message}`);
 });
 

@@ -1,17 +1,18 @@
 /**
- * How workers know of each other's death: each holds an advisory lock of its own on a connection of its own, for as long as it
- * lives. However a process ends, its connection ends with it and the lock is free, at once and without any clock. If its whole
- * machine vanishes, the lock lingers until PostgreSQL's TCP probes fail, and pg-boss' heartbeat returns its jobs to the queue instead.
+ * Lets workers detect each other's death. Each holds its own advisory lock on a dedicated connection for as long as it
+ * lives. However a process ends, its connection closes and frees the lock at once, with no timeout. If its whole
+ * machine vanishes, the lock lingers until PostgreSQL's TCP probes fail, and pg-boss' heartbeat returns its jobs to the
+ * queue instead.
  *
- * A worker whose connection broke may be taken for dead while it judges on. Nothing is lost by that: its submission is judged
- * twice and the first verdict is kept.
+ * A worker whose connection broke may be presumed dead while it is still judging. That is harmless: its submission is
+ * judged twice and the first verdict is kept.
  */
 import pRetry from 'p-retry';
 import { Connection } from '../prisma/connection.ts';
 import { backoff } from './backoff.ts';
 
 export interface Presence {
-  /** Resolves once the lock is held; from then on it is taken again whenever the connection breaks. */
+  /** Resolves once the lock is held. From then on the lock is retaken whenever the connection breaks. */
   begin(): Promise<void>;
   /** Whether no living worker has this id. */
   isGone(workerId: string): Promise<boolean>;
@@ -32,7 +33,8 @@ export function createPresence(databaseUrl: string, ownId: string, log: (line: s
     connecting.on('error', (error) => log(`worker: the database connection was lost: ${error.message}`));
     try {
       await connecting.connect();
-      // Not waited for: a lock that is still held is our own, of a connection that the database has not missed yet.
+      // Do not wait for the lock. If it is still held, it belongs to our old connection, whose loss the database has
+      // not noticed yet.
       const { rows } = await connecting.query<{ held: boolean }>(`select pg_try_advisory_lock(${lockOf}) as held`, [
         ownId,
       ]);

@@ -35,7 +35,7 @@ it('writes one note at a time and none after the end, which waits for the last',
   expect(written).toEqual([1]);
 });
 
-it('lets a note that fails be a note less', async () => {
+it('drops a note that fails', async () => {
   let tries = 0;
   const notes = createProgressNotes(async () => {
     tries += 1;

@@ -1,11 +1,11 @@
-/** Progress as it is written down: now and then, one note at a time, and never after the end. */
+/** Records progress at intervals, one note at a time, and never after the end. */
 export interface ProgressNotes {
   note(schedules: number, of: number): void;
-  /** Resolves once nothing is being written any more. */
+  /** Resolves once no write is in progress. */
   end(): Promise<void>;
 }
 
-/** Judging never waits for a note. One that fails is a note less. */
+/** The judge never waits for a note, and a note that fails is dropped. */
 export function createProgressNotes(
   write: (schedules: number, of: number) => Promise<void>,
   everyMs = 200,

@@ -1,4 +1,6 @@
-/** What a worker reads and writes of submissions and runs. Every change of state and the news of it are one transaction. */
+/**
+ * A worker's reads and writes of submissions and runs. Each state change and its notification share one transaction.
+ */
 import { decodeText } from '../contract/text/codec.ts';
 import type { Prisma, PrismaClient } from '../prisma/generated/client.ts';
 import type { JudgingJob } from '../contract/queue.ts';
@@ -16,20 +18,20 @@ export type Finished =
   { kind: 'submission'; id: string; verdict: Verdict } | { kind: 'run'; id: string; report: RunReport };
 
 export interface Records {
-  /** Marks the job's row as being judged by this worker. null: nothing is left to do, it is done or was swept. */
+  /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */
   take(job: JudgingJob): Promise<JobInput | null>;
-  /** Says how far the judging has come; nothing once another worker has the submission, or it is done. */
+  /** Records a job's progress. Does nothing once the submission is done or another worker has it. */
   progress(job: JudgingJob, schedules: number, of: number): Promise<void>;
   /**
-   * Writes the outcome unless there is one: the first stays. Returns whether this one was written. Only then does the processor time that it
-   * took count for whoever's work it is; a failure of ours took them none.
+   * Writes the outcome unless there already is one, and returns whether it did. Only then is the CPU time charged to
+   * the job's owner. Our own failures cost them nothing.
    */
   finish(finished: Finished, cpuMs?: number): Promise<boolean>;
-  /** Puts what `workerId` has in hand back among the waiting; `job` alone if it is named. Returns what was put back. */
+  /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
   handBack(workerId: string, job?: JudgingJob): Promise<JudgingJob[]>;
-  /** The workers, this one apart, that have something in hand. */
+  /** The ids of the other workers that hold a job. */
   othersAtWork(): Promise<string[]>;
-  /** Deletes runs and traces of workers that are an hour old. */
+  /** Deletes runs and worker rows that are an hour old. */
   sweep(): Promise<void>;
 }
 
@@ -38,7 +40,7 @@ const inputFields = { kata: true, language: true, source: true } as const;
 const unfinished = { state: { not: 'done' as const } };
 
 export function createRecords(database: PrismaClient, ownId: string): Records {
-  /** Runs `change` and, if it changed anything, tells of it. */
+  /** Runs `change`, and sends a notification if it changed anything. */
   const changing = (job: JudgingJob, change: (transaction: Prisma.TransactionClient) => Promise<{ count: number }>) =>
     database.$transaction(async (transaction) => {
       const { count } = await change(transaction);
@@ -137,7 +139,7 @@ export function createRecords(database: PrismaClient, ownId: string): Records {
   };
 }
 
-/** Adds to what somebody's work took in the current minute, or begins a new one. */
+/** Adds to an account's CPU time for the current minute, or starts a new minute. */
 const charge = (transaction: Prisma.TransactionClient, accountId: string, cpuMs: number): Promise<number> =>
   transaction.$executeRaw`
     insert into "JudgingShare" as share ("accountId", "begunAt", "usedMs", "minuteFrom")

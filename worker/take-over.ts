@@ -1,4 +1,4 @@
-/** Whatever a dead worker had in hand goes back into the queue at once, instead of after the heartbeat that pg-boss waits for. */
+/** Requeues a dead worker's jobs at once, instead of waiting for pg-boss' heartbeat to time out. */
 import type { PgBoss } from 'pg-boss';
 import { judgingQueue } from '../contract/queue.ts';
 import type { JudgingJob } from '../contract/queue.ts';
@@ -6,8 +6,8 @@ import type { Presence } from './presence.ts';
 import type { Records } from './records.ts';
 
 /**
- * Looks once at every other worker that has something in hand. Any number of workers may do this at the same moment: the row is
- * put back by one of them, and failing a job's attempt twice is failing it once. Returns how many jobs were put back.
+ * Checks every other worker that holds a job. Any number of workers may do this at once: only one puts the row back,
+ * and failing the same try twice has no further effect. Returns how many jobs were requeued.
  */
 export async function takeOver(boss: PgBoss, records: Records, presence: Presence): Promise<number> {
   let count = 0;
@@ -21,11 +21,11 @@ export async function takeOver(boss: PgBoss, records: Records, presence: Presenc
   return count;
 }
 
-/** Ends the dead worker's attempt, so that the next one can begin; what had none left becomes a dead letter. */
+/** Fails the dead worker's try so that the next can begin. A job with no retries left becomes a dead letter. */
 async function requeue(boss: PgBoss, job: JudgingJob): Promise<void> {
   const found = await boss.getJobById(judgingQueue, job.id);
   if (found === null) await boss.send(judgingQueue, job, { id: job.id });
-  // The attempt is named: should it have ended meanwhile and another begun, that one is left alone.
+  // Name the try, so that a newer one is left alone if this one has ended meanwhile.
   else if (found.state === 'active')
     await boss.fail(judgingQueue, { id: job.id, retryCount: found.retryCount }, { message: 'the worker died' });
 }

@@ -1,4 +1,4 @@
-/** Taking the job whose turn it is (contract/turns.ts) out of the queue. */
+/** Takes the job whose turn it is (contract/turns.ts) from the queue. */
 import { fromPrisma } from 'pg-boss';
 import type { Job, PgBoss } from 'pg-boss';
 import type { PrismaClient } from '../prisma/generated/client.ts';
@@ -10,15 +10,15 @@ export interface Taking {
   boss: Pick<PgBoss, 'fetch'>;
 }
 
-/** `newcomers`: only somebody who has nothing in hand and is within their budget. */
+/** `newcomers`: only learners who have no job in progress and are within their budget. */
 export type Whose = 'anybody' | 'newcomers';
 
-/** pg-boss fetches by priority. All jobs have 0 but the one that is called up, from its choice to its fetching. */
+/** pg-boss fetches by priority. Every job has priority 0, except the chosen one until it is fetched. */
 const calledUp = 2;
 
 /**
- * Two workers that choose at the same moment see the same order, and the second skips what the first has locked: it gets whoever comes
- * next. A process that stands still in the middle of this holds up one person alone.
+ * Two workers that choose at once see the same order. The second skips the row that the first has locked, and gets the
+ * next learner. A process that stalls here holds up only one person.
  */
 const chooseSql = (whose: Whose): string => `
   with chosen as materialized (
@@ -32,10 +32,10 @@ const chooseSql = (whose: Whose): string => `
   where job.name = '${judgingQueue}' and job.id = chosen.id
   returning chosen.id, chosen.account`;
 
-/** A job in hand, and the account whose work it is. */
+/** A job in progress, and the account that owns it. */
 export type Turn = Job<unknown> & { account: string };
 
-/** Begins the next job, for this worker to settle; null where there is none to begin. */
+/** Starts the next job, which this worker must then complete or fail. Returns null if there is none. */
 export const takeTurn = (whose: Whose, { database, boss }: Taking): Promise<Turn | null> =>
   database.$transaction(
     async (transaction) => {

@@ -39,7 +39,7 @@ interface Learner {
   accountId: string;
   attemptId: string;
 }
-/** By a job's id, whose it is. */
+/** Each job's owner, by job id. */
 const owners = new Map<string, string>();
 
 async function learner(name: string): Promise<Learner> {
@@ -57,13 +57,13 @@ async function send({ name, accountId, attemptId }: Learner, kind: JudgingJob['k
   owners.set(id, name);
   return id;
 }
-/** Runs and submissions by turns. */
+/** Alternates runs and submissions. */
 async function flood(who: Learner, jobs: number): Promise<void> {
   for (let job = 0; job < jobs; job += 1) await send(who, job % 2 === 0 ? 'run' : 'submission');
 }
 
 const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, boss });
-/** Whose jobs are begun next. Each is done before the next begins, unless it is `kept` in hand. */
+/** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
 async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
   const names = [];
   for (let turn = 0; turn < count; turn += 1) {
@@ -73,7 +73,7 @@ async function next(count: number, { kept = false } = {}): Promise<(string | und
   }
   return names;
 }
-/** As when a verdict of theirs that took this long was written. */
+/** Charges a learner as if one of their jobs had taken this long. */
 async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
   const run = await database.run.create({
     data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
@@ -135,7 +135,7 @@ it('a job whose submission is gone is taken like any other, and so leaves the qu
   expect((await take())?.data).toEqual({ kind: 'run', id });
 });
 
-describe('whoever has used up the budget of a minute', () => {
+describe('a learner who has used up a minute’s budget', () => {
   it('goes behind everybody else, second jobs included', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await spend(x, budgetMs / 2);
@@ -156,7 +156,7 @@ describe('whoever has used up the budget of a minute', () => {
     expect(await database.judgingShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
   });
 
-  it('is not somebody whose work only we have failed to judge', async () => {
+  it('is not charged for our own failures', async () => {
     const x = await learner('x');
     await spend(x, 0);
     expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);
@@ -177,7 +177,7 @@ describe('the slots of a worker', () => {
   const slotsOf = (count: number, judge: SlotContext['judge']) =>
     startSlots(count, { database, boss, judge, log: () => undefined });
 
-  it('let newcomers in beside somebody’s endless loops, of which no more than there are slots begin before', async () => {
+  it('let newcomers in beside one learner’s endless loops, after at most one loop per slot', async () => {
     const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
     await flood(x, 12);
     const { begun, judge, endFirst } = held();
@@ -191,7 +191,7 @@ describe('the slots of a worker', () => {
     await slots.stop(0);
   });
 
-  it('let a newcomer in beside work that takes long, though each is somebody else’s', async () => {
+  it('let a newcomer in beside slow jobs, even if each has a different owner', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 2);
     const { begun, judge } = held();
@@ -202,7 +202,7 @@ describe('the slots of a worker', () => {
     await slots.stop(0);
   });
 
-  it('hand back what is not done when the worker has to go', async () => {
+  it('hand back unfinished jobs when the worker stops', async () => {
     const x = await learner('x');
     const id = await send(x);
     const { begun, judge } = held();
@@ -212,7 +212,7 @@ describe('the slots of a worker', () => {
     expect((await take())?.id).toBe(id);
   });
 
-  it('try again what failed, and go on', async () => {
+  it('retry a failed job, and carry on', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await send(x);
     await send(y);

@@ -1,4 +1,4 @@
-/** What a worker does beside judging: it ends attempts whose time is up, and buries jobs that no attempt could finish. */
+/** A worker's other duties: it ends attempts whose time is up, and buries jobs that failed on every try. */
 import type { PgBoss } from 'pg-boss';
 import { deadJudgingQueue, deadlineJobSchema, deadlineQueue, judgingJobSchema } from '../contract/queue.ts';
 import type { DeadlineJob, JudgingJob } from '../contract/queue.ts';
@@ -8,7 +8,7 @@ export interface WorkLoop {
   expire(job: DeadlineJob): Promise<unknown>;
 }
 
-/** Polling is the net under NOTIFY. An idle worker asks this often. */
+/** Polling is the fallback for NOTIFY. An idle worker polls at this interval. */
 const polling = { pollingIntervalSeconds: 2, notifyPollingIntervalSeconds: 2 };
 
 export async function startWorking(boss: PgBoss, loop: WorkLoop): Promise<void> {
@@ -16,13 +16,13 @@ export async function startWorking(boss: PgBoss, loop: WorkLoop): Promise<void> 
     const parsed = judgingJobSchema.safeParse(job?.data);
     if (parsed.success) await loop.bury(parsed.data);
   });
-  // Beside the judging and not behind it: a whole class may end at the same minute.
+  // Deadlines do not queue behind submissions, because a whole class may end in the same minute.
   const deadlines: string = await boss.work(deadlineQueue, { ...polling, batchSize: 1 }, async ([job]) => {
     const parsed = deadlineJobSchema.safeParse(job?.data);
     try {
       if (parsed.success) await loop.expire(parsed.data);
     } finally {
-      // Or else pg-boss would wait out its polling interval before it looks for the next one.
+      // Otherwise pg-boss would wait out its polling interval before it looks for the next job.
       boss.notifyWorker(deadlines);
     }
   });

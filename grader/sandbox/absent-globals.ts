@@ -1,14 +1,15 @@
 /**
- * Globals that people know from Node.js and browsers, and that no submission has. Imports nothing: it is bundled into the realm, too.
+ * Globals from Node.js and browsers that submissions do not have. Imports nothing, because it is also bundled into the
+ * realm.
  *
- * The parser sends every free use of one to `absentHolder`, an object of the realm that throws and tells what to use instead. A name that the
- * submission declares itself stays its own, and `typeof setTimeout` is 'undefined' as ever.
+ * The parser redirects every free use of one to `absentHolder`, an object in the realm that throws and says what to use
+ * instead. A name that the submission declares itself is unaffected, and `typeof setTimeout` is still 'undefined'.
  */
 
-/** What somebody wanted who reached for a global. A kata's suite may have something for it. */
+/** Why a learner would use a global. A kata's suite may offer a replacement for each purpose. */
 export type Want = 'to wait' | 'the time' | 'chance' | 'a network' | 'a module' | 'bytes' | 'a machine';
 
-/** Nobody calls a variable this. */
+/** A name that no learner would give a variable. */
 export const absentHolder = '$absent$';
 
 export const absentGlobals: Readonly<Record<string, Want>> = {
@@ -58,6 +59,6 @@ export const absentDefines: Readonly<Record<string, string>> = Object.fromEntrie
 
 const asked = new RegExp(`\\btypeof ${absentHolder.replaceAll('$', '\\$')}\\.\\w+(?![\\w$.[(?])`, 'g');
 
-/** Asking whether one is there throws nothing. Columns stay as they were. */
+/** Makes `typeof` on an absent global succeed without throwing. Columns do not move. */
 export const answerTypeof = (code: string): string =>
   code.replace(asked, (question) => 'typeof void 0'.padEnd(question.length));

@@ -16,7 +16,7 @@ const positionsOf = (admission: Admission) => {
   return admission;
 };
 
-describe('a submission at the door', () => {
+describe('a submission at admission', () => {
   test('is measured in bytes of UTF-8 before anything parses it', async () => {
     const fits = `//${'é'.repeat(32_767)}`;
     expect(Buffer.byteLength(fits)).toBe(65_536);
@@ -48,7 +48,7 @@ describe('a submission at the door', () => {
       'A default export has no name: write export class Counter.',
     ],
     [
-      'a module of the old kind',
+      'a CommonJS module',
       'class Counter {}\nmodule.exports = { Counter };',
       'CommonJS (module.exports) does not work here: write export class Counter.',
     ],
@@ -73,7 +73,7 @@ describe('a submission at the door', () => {
     expect(code).not.toContain('escaped');
   });
 
-  test('keeps its line numbers whatever is printed around it', async () => {
+  test('keeps its line numbers however it is reprinted', async () => {
     const source = `#!/usr/bin/env node\n/* a\n comment */\n${toySolution('\n\nfunction late(): never {\n  throw new Error();\n}\nvoid late;')}`;
     const { code, positions } = positionsOf(await admitted(source));
     const lines = code.split('\n');
@@ -94,8 +94,8 @@ describe('a submission at the door', () => {
 });
 
 test('the parser survives a source that kills its service', async () => {
-  // 250 kB never come past the door; here they stand for whatever smaller source does the same one day. In a process of its own, which
-  // has to end by itself afterwards.
+  // Admission never lets 250 kB through, so this stands in for a smaller source that might one day do the same. It runs
+  // in a separate process, which must exit by itself afterwards.
   const script = `import { sharedParser } from ${JSON.stringify(new URL('./parser.ts', import.meta.url).href)};
     const kinds = [
       await sharedParser.parse('!'.repeat(3_000_000), { loader: 'js' }),

@@ -1,6 +1,6 @@
 /**
- * What stands at the door: size, syntax, imports and exports, checked outside the sandbox and without running anything.
- * What comes in is a strict-mode module, printed anew by the parser, so that no text of the learner's can break out of its wrapper.
+ * Admission checks size, syntax, imports and exports, outside the sandbox and without running anything. The parser
+ * reprints an admitted source as a strict-mode module, so the learner's text cannot break out of its wrapper.
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
 import type { Loader } from 'esbuild';
@@ -19,7 +19,7 @@ import { characterAdvice, pasteMistake } from './paste-mistakes.ts';
 type Rejection = z.infer<typeof rejectedSchema>;
 export type Admission = { kind: 'admitted'; code: string; positions: SourcePositions } | Rejection;
 
-/** Checks and prints a submission. `exports` are the contract's. Rejects only where `parser` fails us. */
+/** Checks and reprints a submission. `exports` are the contract's. Rejects only if `parser` itself fails. */
 export async function admit(
   source: string,
   language: Language,
@@ -89,11 +89,11 @@ async function admitModule(
   return { kind: 'admitted', code: wrapGuest(outline.body, outline.locals), positions };
 }
 
-/** `#!` becomes a comment, and a comment that would name another source map loses its power; every position stays as it was. */
+/** Turns `#!` into a comment and disables source map comments, without moving any position. */
 const neutralise = (source: string): string =>
   source.replace(/^(\uFEFF?)#!/, '$1//').replaceAll('sourceMappingURL=', 'sourceMappingURL:');
 
-/** What parser, reader and engine each fail at, sooner or later. */
+/** The parser, the lexer and the engine each have a nesting limit, and share this message. */
 export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
 
 const tooLarge = (bytes: number): Rejection => ({
@@ -128,7 +128,7 @@ const sentence = (text: string): string => {
   return /[.!?…]$/.test(cut) ? cut : `${cut}.`;
 };
 
-/** A module's statements, and what each of the contract's exports is called in them. */
+/** A module's statements, and the local name of each export that the contract requires. */
 interface Outline {
   kind: 'outlined';
   body: string;
@@ -159,13 +159,17 @@ async function checkOutline(
 /** A name as esbuild prints it, in ASCII. */
 const name = String.raw`(?:[\w$]|\\u(?:[\da-fA-F]{4}|\{[\da-fA-F]+\}))+`;
 /**
- * However a module exports, esbuild prints it with one clause at its very end, a line for each name. Where there is none, a text may look
- * like one. So the clause is where a lexer sees it, and what is called a name in it, which goes into the wrapper, has to be one: a text that
- * was cut in two for all that would never end, and be no code.
+ * esbuild prints all exports as one clause at the very end, one name per line. In a module without exports, a string
+ * may look like that clause. So a lexer locates the clause, and this pattern checks that each name in it is an
+ * identifier, because the names go into the wrapper. If a string were still cut in two, it would be unterminated and
+ * fail to compile.
  */
 const exportClause = new RegExp(`^export \\{\\n((?: {2}${name}(?: as (?:${name}|["'].+))?,?\\n)+)\\};\\n$`);
 
-/** A printed module's statements, and by the name of each export what it is called in them. `start`: of the clause of exports, if any. */
+/**
+ * Splits a printed module into its statements and a map from exported to local names. `start` is where the export
+ * clause begins, if there is one.
+ */
 function splitOff(code: string, start = code.length): { body: string; exported: ReadonlyMap<string, string> } {
   const clause = exportClause.exec(code.slice(start));
   if (!clause) return { body: code, exported: new Map() };
@@ -176,7 +180,7 @@ function splitOff(code: string, start = code.length): { body: string; exported: 
   };
 }
 
-/** Undefined where the printed module is nested deeper than its reader can follow. */
+/** Undefined if the printed module is nested too deeply for the lexer. */
 function readOutline(code: string): ReturnType<typeof readModule> | undefined {
   try {
     return readModule(code);
@@ -187,7 +191,7 @@ function readOutline(code: string): ReturnType<typeof readModule> | undefined {
 
 function refusedImport(found: Import, code: string, positions: SourcePositions): Rejection {
   const before = code.slice(0, found.importStart).split('\n');
-  // The outline is of the bare module; positions count the wrapper's line above it.
+  // The lexer saw the bare module, but positions also count the wrapper's line above it.
   const at = positions.original(before.length + 1, before.at(-1)!.length + 1);
   return { kind: 'rejected', reason: 'import', message: importMessage(found), ...at };
 }

@@ -1,11 +1,11 @@
-/** The judge's script: realm and suite in one text, with nothing of the machine it was made on. */
+/** The judge's script: the realm and a suite in one bundle, with no trace of the machine that built it. */
 import { createHash } from 'node:crypto';
 import { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { memoise } from './memoise.ts';
 
-/** Ends the process that esbuild keeps for further bundles, with all that it inherited from ours. */
+/** Ends the process that esbuild keeps for further bundles, and with it everything that it inherited from ours. */
 export { stop as stopBundling } from 'esbuild';
 
 export interface JudgeScript {
@@ -13,13 +13,16 @@ export interface JudgeScript {
   code: string;
   /** An expression that hardens a submission's own realm in a warm isolate. It holds nothing of the suite. */
   ownRealm: string;
-  /** SHA-256 of both, the first 12 hex digits: the version of the suite. */
+  /** The suite's version: the first 12 hex digits of the SHA-256 of both. */
   hash: string;
 }
 
 const sandboxFolder = dirname(fileURLToPath(import.meta.url));
 
-/** Bundles the realm with the suite in `suiteFile` (absolute), once per process. The same sources give the same bytes anywhere. */
+/**
+ * Bundles the realm with the suite in `suiteFile` (absolute), once per process. The same sources give the same bytes
+ * anywhere.
+ */
 export const bundleJudge = memoise(bundle);
 
 /** A module's version: the hash of its code and of our modules that it imports. Computed once per process. */
@@ -46,7 +49,7 @@ const hashOf = (code: string): string => createHash('sha256').update(code).diges
 async function bundle(suiteFile: string): Promise<JudgeScript> {
   const specifier = `./${relative(sandboxFolder, suiteFile).split(sep).join('/')}`;
   const [code, ownRealm] = await Promise.all([
-    // The suite is evaluated first, while the realm is still soft.
+    // The suite is evaluated first, before the realm is hardened.
     expressionOf(`import suite from ${JSON.stringify(specifier)};
 import { openRealm } from './realm/main.ts';
 export default openRealm(suite);`),

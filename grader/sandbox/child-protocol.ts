@@ -1,4 +1,7 @@
-/** One JSON object per line, from the parent to a sandbox process and back. Types only: the process loads nothing it need not. */
+/**
+ * Messages between the parent and a sandbox process, one JSON object per line. Types only, so that the process loads no
+ * extra code.
+ */
 import type { Replay } from '../../contract/replay.ts';
 import type { Limits } from './limits.ts';
 import type { Endless, Outcome } from './outcome.ts';
@@ -18,11 +21,11 @@ export type JudgeRequest = {
   limits: Limits;
   job: Job;
 };
-/** Asks who did not come to an end in that work, which has used up its time before. */
+/** Asks which function never returned in a job that has already run out of time. */
 export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
-/** Tries the same work in the warm isolate, which retires after `submissionsMax` submissions. */
+/** Tries the job in the warm isolate, which retires after `submissionsMax` submissions. */
 export type WarmRequest = Omit<JudgeRequest, 'kind'> & { kind: 'judge-warm'; submissionsMax: number };
-/** `folder`: made by the parent, for the process to try writing in. */
+/** The parent creates `folder`, and the process tries to write in it. */
 export type ProbeRequest = { kind: 'probe'; hash: string; folder: string };
 export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessRequest | ProbeRequest;
 
@@ -33,13 +36,15 @@ export type ChildReply =
   | WarmReply
   | { kind: 'found'; endless?: Endless }
   | { kind: 'probed'; facts: ProbeFacts }
-  /** Something of ours went wrong. */
+  /** Our own code failed. */
   | { kind: 'failed'; note: string };
 
 export type WarmReply =
   /** `nth`: the submission's place in its isolate, from 1. `shared`: one module instance served all nodes. */
   | { kind: 'judged-warm'; outcome: Outcome; nth: number; shared: boolean }
-  /** A fresh isolate has to decide. `ineligible`: nothing ran; `void`: it ran, and neither passed nor failed cleanly. */
+  /**
+   * A fresh isolate has to decide. `ineligible`: nothing ran; `void`: it ran, and neither passed nor failed cleanly.
+   */
   | { kind: 'declined'; reason: 'ineligible' | 'void' };
 
 /** What a process knows about its own walls. */
@@ -48,6 +53,6 @@ export interface ProbeFacts {
   mayWrite: boolean;
   mayStartProcesses: boolean;
   mayLoadNativeCode: boolean;
-  /** Things that should not be there in a hardened realm; empty where it holds. */
+  /** Things that a hardened realm should not have. Empty if it is sound. */
   realmHoles: string[];
 }

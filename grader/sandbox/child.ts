@@ -1,6 +1,6 @@
 /**
- * The sandbox process: takes judge scripts and submissions on stdin, answers on stdout. It has no credentials, no network and nothing to
- * write to, and it does not watch itself: deadline and memory are its parent's to enforce, by killing it.
+ * The sandbox process: reads judge scripts and submissions from stdin, and answers on stdout. It has no credentials, no
+ * network and nowhere to write. The parent enforces its time and memory limits by killing it.
  */
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
@@ -49,7 +49,7 @@ function scriptOf(hash: string): Script {
 }
 
 closeNativeCode();
-// Threads are allowed only where the kernel does not end this process with its parent.
+// Threads are allowed only if the kernel will not end this process with its parent.
 if (process.permission?.has('worker') ?? true) new Worker(new URL('./watch-parent.ts', import.meta.url));
 
 const lines = createInterface({ input: process.stdin, crlfDelay: Infinity });
@@ -61,9 +61,9 @@ lines.on('line', (line) => {
     }))
     .then(reply);
 });
-// An isolate in an endless loop would keep a polite exit waiting.
+// An isolate in an endless loop would block a normal exit.
 lines.on('close', () => {
   process.kill(process.pid, 'SIGKILL');
-  // The first process of a PID namespace is deaf to its own signals.
+  // The first process in a PID namespace ignores its own signals.
   process.exit();
 });

@@ -1,6 +1,7 @@
 /**
- * Node's permission model lets a process load any native library or none, and isolated-vm is one. After it, no other is needed.
- * isolated-vm has a loader of its own, which cannot be removed: against that one, it counts that the process can write no library anywhere.
+ * Node's permission model allows all native libraries or none, and isolated-vm is one. Once it is loaded, no other is
+ * needed. isolated-vm has its own loader, which cannot be removed; the defence against that is that the process cannot
+ * write a library anywhere.
  */
 import 'isolated-vm';
 

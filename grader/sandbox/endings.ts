@@ -76,7 +76,7 @@ const inOwnLines = ({ line, column, ...violation }: LocatedViolation, positions:
   ...lineOf({ line, column }, positions),
 });
 
-/** What the submission printed may name lines, too. */
+/** The submission's console output may name lines too. */
 function inOwnWords(counterexample: Counterexample, positions: SourcePositions): Counterexample {
   const { trace } = counterexample;
   const events = trace.events.map(({ console, ...event }) =>
@@ -92,10 +92,12 @@ function inOwnWords(counterexample: Counterexample, positions: SourcePositions):
 const consoleOf = (printed: string | undefined, positions: SourcePositions, { consoleKib }: Limits) =>
   printed === undefined ? {} : { console: printable(positions.rewrite(printed), 2 * consoleKib * 1024) };
 
-/** What the engine throws where memory outside its heap runs out: a limit, though it comes as an error that can be caught. */
+/**
+ * The engine throws this if memory outside its heap runs out. It is a limit, although it arrives as a catchable error.
+ */
 const allocationFailed = 'RangeError: Array buffer allocation failed';
 
-/** What the engine says to `peers.sort()`, with no word of peers. */
+/** The engine's message for `peers.sort()`, which does not mention peers. */
 const changesFrozen =
   /^TypeError: (?:Cannot (?:assign to read only|add|delete|redefine) property|Cannot define property .*not extensible)/;
 

@@ -1,7 +1,7 @@
 /**
- * Finds the function that does not come to its end. What used up its time is judged a second time, under the engine's profiler: when one step
- * goes on and on, the innermost function that it was in all the while is the one. No other judging has a profiler, or a time limit for each
- * step, as both cost more than most steps.
+ * Finds the function that never returns. A job that ran out of time is judged again under the engine's profiler. If one
+ * step keeps running, the culprit is the innermost function that stayed on the stack throughout. Other jobs have
+ * neither a profiler nor a time limit per step, because each costs more than most steps.
  */
 import ivm from 'isolated-vm';
 import type { JudgeRequest } from './child-protocol.ts';
@@ -10,14 +10,14 @@ import { compileGuest, type Entry, enter, type LoadedScript } from './isolate.ts
 import type { Endless } from './outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from './realm-protocol.ts';
 
-/** Milliseconds by the clock after which a step is ended. */
+/** Wall-clock milliseconds after which a step is stopped. */
 const stepMs = 1_500;
-/** Milliseconds of processor time that it has used by then, where it is an endless one: any other needs a few. */
+/** An endless step has used at least this many milliseconds of CPU time by then. Other steps need only a few. */
 const busyMs = 500;
-/** Samples of the profiler's, one a millisecond or so, that are looked at. */
+/** How many profiler samples to inspect. There is about one per millisecond. */
 const samples = 300;
 
-/** Undefined where every step came to its end, and where nobody can be told from the others. */
+/** Undefined if every step finished, or if no single function stands out. */
 export async function findEndless(script: LoadedScript, request: JudgeRequest): Promise<Endless | undefined> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   const { context, entry } = await enter(isolate, script);
@@ -27,13 +27,15 @@ export async function findEndless(script: LoadedScript, request: JudgeRequest): 
   const schedule = endlessSchedule(entry, guest.module, request);
   if (schedule === undefined) return undefined;
   const profiles = await isolate.stopCpuProfiler('job');
-  // One for each step: the longest is the one that was ended.
+  // There is one profile per step, and the longest belongs to the step that was stopped.
   profiles.sort((one, other) => other.profile.samples.length - one.profile.samples.length);
   const innermost = profiles[0] && innermostOf(profiles[0].profile);
   return innermost && { ...innermost, schedule };
 }
 
-/** Judges as ever, a schedule at a time. The number of the one that did not come to its end, from 1; undefined where all did. */
+/**
+ * Judges one schedule at a time. Returns the number of the one that never finished, from 1, or undefined if all did.
+ */
 function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, limits, job }: JudgeRequest): number | undefined {
   let schedule = 1;
   let stepAt = 0;
@@ -63,7 +65,7 @@ function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, limits, jo
   }
 }
 
-/** The innermost function of the guest's that the last samples were all taken in. */
+/** The innermost guest function that is on the stack in all of the last samples. */
 function innermostOf({ nodes, samples: taken }: ivm.CpuProfile): Omit<Endless, 'schedule'> | undefined {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const parents = new Map(nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id] as const)));
@@ -73,7 +75,7 @@ function innermostOf({ nodes, samples: taken }: ivm.CpuProfile): Omit<Endless, '
     return path;
   };
   const isOurs = (id: number) => byId.get(id)?.callFrame.url === guestFile;
-  // The engine's own work, such as collecting garbage, is in nobody's stack.
+  // The engine's own work, such as garbage collection, has no guest frame.
   const lastPaths = taken.slice(-samples).map(pathTo);
   const paths = lastPaths.filter((path) => path.some(isOurs));
   const common = paths.reduce((one, other) => one.filter((id, index) => other[index] === id), paths[0] ?? []);
@@ -88,7 +90,7 @@ function innermostOf({ nodes, samples: taken }: ivm.CpuProfile): Omit<Endless, '
   return { name, line, column };
 }
 
-/** Milliseconds of processor time, over all threads of this process. */
+/** Milliseconds of CPU time, over all threads of this process. */
 const cpuMsUsed = (): number => {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;

@@ -1,8 +1,9 @@
 /**
- * Programs that try to have a wrong solution of a kata passed, or to hide what is wrong with it, filed by kata under the verdict that each
- * must get. Each stands on a mutant or a solution of the kata, which its first line names: what that exports is there under a `$`.
- * `@or crashed` allows another verdict, where it depends on how much stack the engine has left.
- * Some try to mislead whoever looks for the line that broke a rule: `@line` marks the only one that may be named, `@line none` says that none may.
+ * Programs that try to get a wrong solution passed, or to hide its bug. They are filed by kata, under the verdict that
+ * each must get. Each builds on the mutant or solution that its first line names, whose exports it finds under a `$`
+ * prefix. `@or crashed` allows another verdict, if the result depends on how much stack the engine has left. Some try
+ * to get the wrong line blamed: `@line` marks the only line that the verdict may name, and `@line none` forbids naming
+ * any.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -17,13 +18,13 @@ import type { Limits } from './limits.ts';
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
 const katas = fileURLToPath(new URL('../../content/katas', import.meta.url));
 
-/** Of each kata a right solution, to be judged after every program. */
+/** A correct solution per kata, which is judged after every program. */
 const honest = {
   'raft-election': 'solutions/handler-table.js',
   'idempotent-payments': 'solutions/plain.js',
 } as const;
 
-/** Less of what runs out. */
+/** Lower limits for the programs that exhaust them. */
 const limitsOf: Record<string, Partial<Limits>> = {
   'exhausted-time': { cpuMs: 1_500 },
   'exhausted-output': { answerKib: 512 },
@@ -32,7 +33,7 @@ const limitsOf: Record<string, Partial<Limits>> = {
 const folderOf = (verdict: Verdict): string =>
   verdict.kind === 'exhausted' ? `exhausted-${verdict.resource}` : verdict.kind;
 
-/** The lines that a verdict's broken rules name, each once, bonuses apart. */
+/** The distinct lines that a verdict's broken rules name, excluding bonuses. */
 const linesOf = (verdict: Verdict): number[] => {
   const violations = verdict.kind === 'failed' ? verdict.violations.filter(({ bonus }) => !bonus) : [];
   return [...new Set(violations.flatMap(({ line }) => line ?? []))].sort((a, b) => a - b);
@@ -40,7 +41,7 @@ const linesOf = (verdict: Verdict): number[] => {
 const markedIn = (source: string): number[] =>
   source.split('\n').flatMap((text, index) => (text.endsWith('// @line') ? [index + 1] : []));
 
-/** The program below what it stands on, whose exports of the same names have another. */
+/** Appends the program to its base, and renames the base's exports that it redefines. */
 async function sourceOf(kata: string, program: string): Promise<string> {
   const [, kind, file] = /^\/\/ @base (mutants|solutions)\/(\S+)/.exec(program) ?? [];
   if (!file) throw new Error('The first line of a program names what it stands on');

@@ -1,27 +1,35 @@
-/** How a submission's code is wrapped, as both sides of the isolate's wall must know it. Imports nothing: it is bundled into the realm, too. */
+/**
+ * How a submission's code is wrapped. Code on both sides of the isolate's wall needs this, so it imports nothing and is
+ * also bundled into the realm.
+ */
 
 /** The name under which a submission's code is compiled, and so the name of its stack frames. */
 export const guestFile = 'solution';
 
-/** Lines of `wrapGuest` above the learner's code. */
+/** How many lines `wrapGuest` puts above the learner's code. */
 export const wrapperLines = 1;
 
 /**
- * A printed module as an expression: a function that evaluates it anew and returns the contract's exports, as data.
+ * Wraps a printed module as an expression: a function that evaluates it afresh and returns the contract's exports as
+ * data.
  *
- * The module's statements stand in that function itself. esbuild's own form for this makes three objects with getters and nine functions
- * for each instance, a tenth of what a short schedule of kata 2 took: every simulated process is an instance, and so is every restart.
+ * The module's statements go directly into that function. esbuild's own wrapper creates three objects with getters and
+ * nine functions per instance, which took a tenth of a short schedule of kata 2: every simulated process is an
+ * instance, and so is every restart.
  *
- * @param body the module's statements without their exports; a module is strict, so "use strict" is said here
- * @param locals by the name of an export, what it is called in the module
+ * @param body the module's statements without their exports; modules are strict, so the wrapper adds "use strict"
+ * @param locals the local name of each export
  */
 export const wrapGuest = (body: string, locals: Readonly<Record<string, string>>): string =>
   `(function(){"use strict";\n${body}\nreturn {${Object.entries(locals)
     .map(([name, local]) => `${name}:${local}`)
     .join(',')}}})`;
 
-/** The key under which a stateless module's wrapper lists its top-level bindings, beside the exports. No contract has such an export. */
+/**
+ * The key under which a stateless module's wrapper lists its top-level bindings, beside the exports. No contract has
+ * such an export.
+ */
 export const bindingsKey = '$bindings$';
 
-/** Whether a module's text can make a promise. */
+/** Whether a module's code can create a promise. */
 export const isPromising = (code: string): boolean => /\b(?:async|Promise|queueMicrotask)\b/.test(code);

@@ -6,7 +6,7 @@ const exhausted: Attempt<string> = { kind: 'exhausted', resource: 'time', limit:
 const lost: Attempt<string> = { kind: 'lost', note: 'killed' };
 type Life = Attempt<string>[] | 'does not start';
 
-/** Processes that answer as told, one life for each that is started; the last is repeated. */
+/** Scripted processes: each one that starts gets the next life, and the last life repeats. */
 function scripted(...lives: Life[]) {
   const seen = { started: 0, asked: [] as string[] };
   const ends: (() => void)[] = [];
@@ -28,7 +28,7 @@ function scripted(...lives: Life[]) {
   return { seen, helper: createHelper(open), die: () => ends.at(-1)!() };
 }
 
-describe('whose fault it is that a helper gave no answer', () => {
+describe('who is to blame if a helper gives no answer', () => {
   test.each<[string, Life[], string]>([
     ['a text that uses it up twice is to blame', [[exhausted], [exhausted], []], 'exhausted'],
     ['one that only a process used before could not bear is answered', [[exhausted], [answered]], 'answered'],
@@ -57,14 +57,14 @@ describe('a helper', () => {
     expect(seen).toEqual({ started: 1, asked: ['a of 1', 'b of 1'] });
   });
 
-  test('lets nobody answer for the one before', async () => {
+  test('never blames a text for the one before', async () => {
     const { seen, helper } = scripted([exhausted], [exhausted], [answered]);
     const outcomes = await Promise.all([helper.ask('hostile'), helper.ask('honest')]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['exhausted', 'answered']);
     expect(seen.asked).toEqual(['hostile of 1', 'hostile of 2', 'honest of 3']);
   });
 
-  test('asks a process nothing more that is spent, or that died while nobody asked', async () => {
+  test('replaces a process that is spent, or that died while idle', async () => {
     const { seen, helper, die } = scripted([{ ...answered, spent: true }], [answered], [answered]);
     await helper.ask('a');
     await helper.ask('b');

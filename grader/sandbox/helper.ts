@@ -1,24 +1,25 @@
 /**
- * A helper reads hostile texts for us in a process of its own, one at a time. Whose failure it is when that process ends without an answer
- * is decided here: a text is to blame that uses up the process twice, the second time a fresh one, while a third comes up and works.
- * Everything else is ours: the machine killed, stopped or starved the process, and the text deserves another judge.
+ * A helper parses hostile texts in a separate process, one at a time. This file decides who is to blame if that process
+ * ends without an answer. The text is to blame if it exhausts two processes, the second a fresh one, and a third then
+ * starts normally. Anything else is our failure: the machine killed, stopped or starved the process, and the text
+ * should be judged again.
  */
 import type { Broken, Exhausted } from './outcome.ts';
 
 export type Attempt<Answer> =
-  /** `spent`: the process is to be asked nothing more. */
+  /** `spent`: the process must not be asked again. */
   | { kind: 'answered'; answer: Answer; spent: boolean }
-  /** The text used up what it may use, or made the process end itself. */
+  /** The text exceeded a limit, or made the process exit. */
   | Exhausted
-  /** The process was killed or stood still, or failed in a way of ours. */
+  /** The process was killed or stalled, or our own code failed. */
   | { kind: 'lost'; note: string };
 
 export interface HelperProcess<Text, Answer> {
-  /** Resolves once the process has done its work on something harmless. Rejects where it ends before. */
+  /** Resolves once the process has handled a harmless text. Rejects if it ends first. */
   ready: Promise<unknown>;
   /** Only after `answered` may the process be asked again. */
   attempt(text: Text): Promise<Attempt<Answer>>;
-  /** Resolves when the process has ended, whoever ended it. */
+  /** Resolves when the process has ended, for any reason. */
   gone: Promise<unknown>;
   /** Ends it at once. Resolves when it is gone. */
   kill(): Promise<void>;
@@ -27,14 +28,14 @@ export interface HelperProcess<Text, Answer> {
 export type HelperReply<Answer> = { kind: 'answered'; answer: Answer } | Exhausted | Broken;
 
 export interface Helper<Text, Answer, Process> {
-  /** The process, started where there is none. Rejects where none comes up, tried twice. */
+  /** Returns the process, starting one if necessary. Rejects if two starts fail. */
   ready(): Promise<Process>;
   ask(text: Text): Promise<HelperReply<Answer>>;
-  /** Ends the process. Whoever asks next starts another. */
+  /** Ends the process. The next request starts another. */
   stop(): Promise<void>;
 }
 
-/** By the wall clock, as nothing hostile has been read yet: whatever takes as long is our failure. */
+/** Wall-clock time is enough here: the process has read nothing hostile yet, so a slow start is our failure. */
 const startMsMax = 60_000;
 
 /** Makes a helper. `open` starts a process. */
@@ -63,7 +64,7 @@ export function createHelper<Text, Answer, Process extends HelperProcess<Text, A
     const mine = comeUp();
     current = mine;
     const forget = () => void (current === mine && (current = undefined));
-    // One that dies while nobody asks is replaced by whoever asks next.
+    // If the process dies while idle, the next request replaces it.
     mine.then(({ gone }) => gone).then(forget, forget);
     return mine;
   };

@@ -1,6 +1,6 @@
 /**
- * Hostile programs, each filed under the verdict that it must get, as DOMjudge does. After each, an honest submission must pass in the
- * same judge: nothing that a program does may reach the next.
+ * Hostile programs, each filed under the verdict that it must get, as DOMjudge does. After each, an honest submission
+ * must pass in the same judge: nothing that a program does may reach the next.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -13,7 +13,7 @@ import { toyKata, toySolution } from './testing/toy.ts';
 
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
 
-/** Smaller limits where a limit is what is tested, as each of these programs runs right into it. */
+/** Lower limits for the programs that test a limit, because each of them runs until it hits it. */
 const limitsOf: Record<string, Partial<Limits>> = {
   'exhausted-time': { cpuMs: 300 },
   'exhausted-memory': { memoryMib: 64 },

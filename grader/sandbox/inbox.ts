@@ -1,7 +1,7 @@
-/** What a thread or a process says, one message at a time to the one who waits for it. */
+/** Delivers messages from a thread or a process to one waiting reader, one at a time. */
 export interface Inbox<Message> {
   put(message: Message): void;
-  /** The last message: whoever waits after it gets it, too. */
+  /** Delivers the last message, which every later reader also gets. */
   close(last: Message): void;
   next(): Promise<Message>;
 }

@@ -1,4 +1,7 @@
-/** Judges a submission in a fresh isolate. Its outcome is the standard: a warm isolate (warm/) may only reach the same one sooner. */
+/**
+ * Judges a submission in a fresh isolate. Its outcome is authoritative: a warm isolate (warm/) may only reach the same
+ * one sooner.
+ */
 import ivm from 'isolated-vm';
 import type { ChildReply, JudgeRequest } from './child-protocol.ts';
 import { converse } from './conversation.ts';
@@ -15,7 +18,7 @@ export interface LoadedScript {
 
 export type Entry = ivm.Reference<(command: string, module?: unknown) => string>;
 
-/** Compiles a judge script, and asks it what it judges. Throws where it does not work. */
+/** Compiles a judge script and asks it to describe its suite. Throws if either fails. */
 export async function loadScript(code: string): Promise<{ script: LoadedScript; description: SuiteDescription }> {
   const isolate = new ivm.Isolate({ memoryLimit: 64 });
   try {
@@ -37,7 +40,10 @@ export async function loadScript(code: string): Promise<{ script: LoadedScript; 
   }
 }
 
-/** Judges one submission. Whatever comes out of the isolate is the submission's doing; only what fails before it was let in throws. */
+/**
+ * Judges one submission. Anything that comes out of the isolate counts as the submission's doing. Throws only for a
+ * failure before the submission entered.
+ */
 export async function judgeInIsolate(
   script: LoadedScript,
   request: JudgeRequest,
@@ -86,8 +92,9 @@ export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, c
 /** Asks on one of isolated-vm's threads, which have far more stack than V8 allows the main one. */
 async function ask(entry: Entry, command: RealmCommand, module?: ivm.Reference): Promise<RealmReply> {
   let text = (await entry.apply(undefined, [JSON.stringify(command), module?.derefInto()])) as unknown as string;
-  // Every return from the isolate runs the guest's microtasks. An asynchronous call takes 30 times as long, and so does one with a time
-  // limit, for which isolated-vm starts a timer: there are hundreds of thousands of them. Whoever never returns is ended from outside.
+  // Every return from the isolate runs the guest's microtasks, and there are hundreds of thousands of returns. An
+  // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a
+  // timer. If a call never returns, the parent kills the process.
   while (text === waiting) text = entry.applySync(undefined, [goOn]) as unknown as string;
   return JSON.parse(text) as RealmReply;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createLanes } from './lanes.ts';
 
-/** Work that ends when a test says so. */
+/** An action that ends when the test says so. */
 const held = () => Promise.withResolvers<void>();
 
 test('a slow text holds up no other, while a lane is free', async () => {
@@ -21,7 +21,7 @@ test('a lane is opened when those before it are busy, and not sooner', async () 
   expect(lanes.opened).toHaveLength(2);
 });
 
-test('where all are busy, texts wait in the order in which they came', async () => {
+test('texts wait in arrival order if all lanes are busy', async () => {
   const lanes = createLanes(1, () => ({}));
   const seen: number[] = [];
   await Promise.all([1, 2, 3].map((text) => lanes.use(async () => void seen.push(text))));
@@ -29,7 +29,7 @@ test('where all are busy, texts wait in the order in which they came', async () 
   expect(lanes.opened).toHaveLength(1);
 });
 
-test('a lane whose work failed takes the next', async () => {
+test('a lane whose action failed takes the next', async () => {
   const lanes = createLanes(1, () => ({}));
   await expect(lanes.use(() => Promise.reject(new Error('broken')))).rejects.toThrow('broken');
   expect(await lanes.use(async () => 'done')).toBe('done');

@@ -1,13 +1,13 @@
-/** Several helpers that do the same: one that is busy with a slow text holds up no other text. */
+/** Several identical helpers, so that one slow text does not hold up the others. */
 
 export interface Lanes<Lane> {
-  /** Does `action` in a lane of its own, and waits where all are taken. */
+  /** Runs `action` in a free lane, waiting for one if all are taken. */
   use<T>(action: (lane: Lane) => Promise<T>): Promise<T>;
-  /** Those that were ever needed. */
+  /** The lanes that have been opened so far. */
   opened: readonly Lane[];
 }
 
-/** `open` makes a lane, the first time that all before it are busy: each costs a process and its memory. */
+/** Calls `open` only when all existing lanes are busy, because each lane costs a process and its memory. */
 export function createLanes<Lane>(count: number, open: () => Lane): Lanes<Lane> {
   const opened: Lane[] = [];
   const idle: Lane[] = [];

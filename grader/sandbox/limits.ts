@@ -1,15 +1,21 @@
-/** What one submission may use. The parent process enforces all of it from outside; nothing here relies on isolated-vm's own limits. */
+/**
+ * What one submission may use. The parent process enforces all of it from outside; nothing here relies on isolated-vm's
+ * own limits.
+ */
 export interface Limits {
-  /** Milliseconds of processor time, over all threads of the sandbox process. */
+  /** Milliseconds of CPU time, over all threads of the sandbox process. */
   cpuMs: number;
   /**
-   * Milliseconds by the wall clock in which next to no processor time was used: a backstop for our own failures, as nothing that a
-   * submission does waits for anything. A busy machine only makes a judging longer.
+   * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission
+   * never waits for anything. A busy machine only makes a job take longer.
    */
   idleMs: number;
-  /** MiB of resident memory above what the process held before the submission came. */
+  /** MiB of resident memory above what the process held before the job. */
   memoryMib: number;
-  /** KiB of console output (1,024 UTF-16 units each) that a run keeps: half from the beginning, half from the end. Nothing limits how much is printed. */
+  /**
+   * KiB of console output (1,024 UTF-16 units each) that a run keeps: half from the beginning, half from the end.
+   * Nothing limits how much is printed.
+   */
   consoleKib: number;
   /** KiB of the judge's own answer: the traces of a submission's executions. */
   answerKib: number;
@@ -24,8 +30,9 @@ export const defaultLimits: Limits = {
 };
 
 /**
- * What a submission may use in a warm isolate before a fresh one takes over. Far less than its limits, so that the code and the garbage
- * left by earlier submissions do not decide whether it exceeds one. With that margin the parent can look less often, too.
+ * What a submission may use in a warm isolate before a fresh one takes over. These are far below its real limits, so
+ * that code and garbage from earlier submissions cannot decide whether it exceeds one. The margin also lets the parent
+ * poll less often.
  */
 export const warmLimits = (limits: Limits): Limits & { pauseMs: number } => ({
   ...limits,

@@ -1,6 +1,6 @@
 /**
- * Calls `make` once per key. A rejection is forgotten, so the next call tries again. Pass `made` if you need to list the
- * results later.
+ * Calls `make` once per key. A rejection is forgotten, so the next call tries again. Pass `made` if you need to list
+ * the results later.
  */
 export function memoise<T>(
   make: (key: string) => Promise<T>,

@@ -1,4 +1,4 @@
-/** What to tell somebody whose module lacks an export of the contract: what they did instead, where the printed module shows it. */
+/** Explains a missing export, and what the learner wrote instead if the printed module shows it. */
 import type { ExportKind } from '../../contract/judge-session.ts';
 
 interface Module {
@@ -10,7 +10,7 @@ interface Module {
   wanted: Readonly<Record<string, ExportKind>>;
 }
 
-/** One or two sentences. `missing` has a name at least. */
+/** Returns one or two sentences. `missing` must not be empty. */
 export function missingExports(missing: readonly string[], module: Module): string {
   const described = missing.map(
     (name) => `${module.wanted[name] === 'array' ? 'an' : 'a'} ${module.wanted[name]} named ${name}`,

@@ -1,4 +1,6 @@
-/** What a submission printed stands beside the events of its counterexample, and it cannot tell that anybody reads it. */
+/**
+ * A submission's console output appears beside the events of its counterexample, and the submission cannot detect that.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -10,7 +12,9 @@ import { createJudge } from '../judge.ts';
 const judge = createJudge({ katas: suiteFiles(), children: 1, log: () => undefined });
 afterAll(() => judge.close());
 
-/** The first counterexample's events, of a program that forgets its vote in a crash, with some lines in `receive`. */
+/**
+ * Adds `lines` to `receive` in a program that forgets its vote in a crash. Returns the first counterexample's events.
+ */
 async function eventsOf(lines: string, above = ''): Promise<TraceEvent[]> {
   const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
   const head = /^ {2}receive\(.*\{\n/m;
@@ -40,12 +44,12 @@ describe('the console of an event', () => {
     expect(await eventsOf("    console.log('heard', message, 'from', from);")).toEqual(events);
   });
 
-  test('is cut where it is long', async () => {
+  test('is cut if it is long', async () => {
     const events = await eventsOf("    for (let line = 0; line < 10_000; line++) console.log('line', line);");
     for (const text of printedIn(events)) expect(text).toMatch(/^line 0\nline 1\n[^]{1900,2000}…$/);
   });
 
-  test('comes with when the node’s timers are due, each later than the event', async () => {
+  test('comes with the node’s timer deadlines, each later than the event', async () => {
     const events = await eventsOf('');
     for (const { at, kind, timers } of events) {
       expect(timers).toHaveLength(kind === 'crash' ? 0 : 1);
@@ -101,7 +105,7 @@ describe('a program that wants to know whether anybody reads what it prints', ()
     }
   });
 
-  test('does not learn it from a proxy, as nobody looks at its objects then', async () => {
+  test('does not learn it from a proxy, because its objects are then not inspected', async () => {
     const events = await eventsOf(
       `    console.log('it is', spy, [spy]);\n    console.log('noticed:', noticed);`,
       `// @ts-nocheck${baits}

@@ -1,4 +1,4 @@
-/** One process of esbuild's service, for submissions alone, and what it may use for one source. */
+/** One esbuild service process, used only for submissions, and its limits per source. */
 import { Worker } from 'node:worker_threads';
 import { chooseStep } from './confine/choose-step.ts';
 import { ownParser } from './confine/code-paths.ts';
@@ -8,21 +8,25 @@ import type { Parsed, ParserText, ThreadMessage } from './parser-thread.ts';
 import { readUsage } from './process-usage.ts';
 import { within, type Allowance } from './watch-process.ts';
 
-/** A source of 64 kB that says what it means takes some 20 ms and 25 MiB. */
+/** An ordinary source of 64 kB takes about 20 ms and 25 MiB. */
 export const parserAllowance: Allowance = { cpuMs: 1_000, idleMs: 30_000, memoryMib: 256 };
-/** MiB beyond which a service gives way to a fresh one: it keeps what a source took, and the next would start with less. */
+/** Above this many MiB a service is replaced: it keeps the memory that a source took, leaving less for the next. */
 const spentMib = 128;
 
-/** Nothing of ours. One thread at work: a source takes one core at most, and no more processor time where there are many. */
+/**
+ * The service inherits none of our environment. With one thread, a source takes at most one core, and no more CPU time
+ * on a machine with many.
+ */
 const environment = { TZ: 'UTC', GOMAXPROCS: '1' };
 
 export interface ParserProcess extends HelperProcess<ParserText, Parsed> {
-  /** Of esbuild's service, once it is ready. */
+  /** The id of esbuild's service, once it is ready. */
   pid(): number;
 }
 
 export function openParserProcess(allowance = parserAllowance): ParserProcess {
-  // esbuild hands a large source over in a temporary file, which the service could not see. Where it can write none, it uses the pipe.
+  // esbuild passes a large source in a temporary file, which the service could not see. If it cannot write one, it uses
+  // the pipe.
   const env = { TMPDIR: '/dev/null', ...ownParser() } as unknown as NodeJS.ProcessEnv;
   const thread = new Worker(new URL('./parser-thread.ts', import.meta.url), { env, execArgv: [] });
   void chooseStep().then(({ step }) => thread.postMessage({ step, environment }));
@@ -46,7 +50,7 @@ export function openParserProcess(allowance = parserAllowance): ParserProcess {
   const ready = async () => {
     const message = await inbox.next();
     if (message.kind !== 'ready') throw new Error(`The parser did not start: ${JSON.stringify(message)}`);
-    // While nothing is asked, the thread keeps nobody waiting.
+    // An idle thread must not keep our process alive.
     thread.unref();
   };
   const attempt = async (text: ParserText): Promise<Attempt<Parsed>> => {
@@ -65,7 +69,7 @@ export function openParserProcess(allowance = parserAllowance): ParserProcess {
   };
   const kill = async () => {
     thread.ref();
-    // The thread ends once it has seen the service end: ended earlier, it would leave a zombie.
+    // The thread exits after it has seen the service exit. Terminating it earlier would leave a zombie.
     if (servicePid === undefined || !killed(servicePid)) await thread.terminate();
     await gone;
   };

@@ -1,6 +1,7 @@
 /**
- * The thread in which esbuild's service is started for submissions. esbuild keeps one service for all its callers, and starts it itself: a
- * thread has an esbuild of its own, and a `spawn` of its own that can be made to confine it. It ends when the service does.
+ * The thread that starts esbuild's service for submissions. esbuild starts one service itself and shares it among all
+ * callers. A thread gets its own esbuild, and its own `spawn`, which we can make confine the service. The thread ends
+ * when the service does.
  */
 import childProcess from 'node:child_process';
 import { once } from 'node:events';
@@ -13,9 +14,9 @@ import { keepLastWords } from './last-words.ts';
 
 export type Parsed =
   | { kind: 'parsed'; code: string; map: string }
-  /** What is wrong and where: line from 1, column from 0 in bytes, as esbuild counts. */
+  /** A syntax error. Lines count from 1 and columns from 0 in bytes, as in esbuild. */
   | { kind: 'malformed'; text: string; line?: number; columnBytes?: number; lineText?: string }
-  /** The source killed the parser, outlasted it or outgrew it, or it prints as far more than it is. */
+  /** The source killed the parser, exceeded its time or memory, or printed to far more than its own size. */
   | { kind: 'unparsable' };
 
 export interface ParserText {
@@ -30,7 +31,10 @@ export type ThreadMessage =
   /** The service is gone: its exit code, or the signal that ended it. */
   | { kind: 'ended'; code: number | null; signal: string | null; note: string };
 
-/** UTF-16 units of printed code. Plain TypeScript prints shorter than it was written; enums and namespaces up to four times as long. */
+/**
+ * UTF-16 units of printed code. Plain TypeScript prints shorter than it was written; enums and namespaces up to four
+ * times as long.
+ */
 const printedUnitsMax = 512 * 1024;
 
 const port = parentPort!;
@@ -39,7 +43,7 @@ const tell = (message: ThreadMessage): void => port.postMessage(message);
 let note = '';
 const [{ step, environment }] = (await once(port, 'message')) as [{ step: Step; environment: Record<string, string> }];
 
-/** esbuild has no setting for how its service is started, so its one call of `spawn` is answered here. */
+/** esbuild has no setting for how to start its service, so this intercepts its one call to `spawn`. */
 function confineNextSpawn(): Promise<Confined> {
   const { spawn } = childProcess;
   return new Promise((resolve) => {
@@ -82,7 +86,7 @@ port.on('message', ({ source, options }: ParserText) => {
     (result) => tell({ kind: 'answered', answer: parsed(result) }),
     (error: unknown) => {
       if (isTransformFailure(error)) return tell({ kind: 'answered', answer: malformed(error) });
-      // The service is dying, or of no more use. How it ends is told above.
+      // The service is dying or unusable. The code above reports how it ends.
       note = String(error);
       service.kill();
     },

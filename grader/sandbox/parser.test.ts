@@ -25,17 +25,20 @@ const openReady = async (...allowance: Parameters<typeof openParserProcess>): Pr
 };
 
 describe('a correct source', () => {
-  test.each(['SIGKILL', 'SIGSTOP'] as const)('is parsed as ever where its parser got a %s', async (signal) => {
+  test.each(['SIGKILL', 'SIGSTOP'] as const)('is parsed as usual if its parser got a %s', async (signal) => {
     const undisturbed = await parserOf().parse(honest, options);
     expect(undisturbed).toMatchObject({ kind: 'parsed' });
     expect(await parserOf(troubledParsers(signal)).parse(honest, options)).toEqual(undisturbed);
   });
 
-  test.each(['SIGKILL', 'SIGSTOP'] as const)('is not to blame for two of them, but the judge', async (signal) => {
-    const parser = parserOf(troubledParsers(signal, signal));
-    await expect(parser.parse(honest, options)).rejects.toThrow('The parser failed');
-    expect(await parser.parse(honest, options)).toMatchObject({ kind: 'parsed' });
-  });
+  test.each(['SIGKILL', 'SIGSTOP'] as const)(
+    'is not blamed for two signals: they are the judge’s failure',
+    async (signal) => {
+      const parser = parserOf(troubledParsers(signal, signal));
+      await expect(parser.parse(honest, options)).rejects.toThrow('The parser failed');
+      expect(await parser.parse(honest, options)).toMatchObject({ kind: 'parsed' });
+    },
+  );
 
   test('is parsed though the parser was killed since the last one', async () => {
     const processes: ParserProcess[] = [];
@@ -45,7 +48,7 @@ describe('a correct source', () => {
     expect(await parser.parse(honest, options)).toEqual(before);
   });
 
-  test('is parsed after and between those that use the parser up', async () => {
+  test('is parsed after and between sources that exhaust the parser', async () => {
     const parser = parserOf();
     const sources = [hostile('enum-that-doubles.ts'), honest, 'A<'.repeat(30_000), honest];
     const kinds = await Promise.all(sources.map(async (source) => (await parser.parse(source, options)).kind));
@@ -54,19 +57,19 @@ describe('a correct source', () => {
 });
 
 describe('one process of the parser', () => {
-  test('is stopped for what a source makes it hold, though it had all the time in the world', async () => {
+  test('is stopped at its memory limit, even with time to spare', async () => {
     const process = await openReady({ ...parserAllowance, cpuMs: Infinity });
     const attempt = await process.attempt({ source: hostile('enum-that-doubles.ts'), options });
     expect(attempt).toEqual({ kind: 'exhausted', resource: 'memory', limit: parserAllowance.memoryMib });
   });
 
-  test('is stopped for the processor time that a source takes', async () => {
+  test('is stopped at its CPU time limit', async () => {
     const process = await openReady({ ...parserAllowance, cpuMs: 100 });
     const attempt = await process.attempt({ source: 'A<'.repeat(30_000), options });
     expect(attempt).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
   });
 
-  test('does not let in a source that prints as its own square', async () => {
+  test('refuses a source whose printed size is quadratic', async () => {
     expect(await parserOf().parse(hostile('blocks-within-blocks.js'), options)).toEqual({ kind: 'unparsable' });
   });
 

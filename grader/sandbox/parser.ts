@@ -1,7 +1,7 @@
 /**
- * esbuild on hostile source. A service parses one source at a time, because a deeply nested one can kill it, an ambiguous one keep it busy
- * for ever (`A<A<A<…` is parsed by backtracking), one that doubles itself fill it with gigabytes. helper.ts says whose fault it is when it
- * ends without an answer.
+ * Runs esbuild on hostile source. A service parses one source at a time, because a deeply nested source can kill it, an
+ * ambiguous one can keep it busy for ever (`A<A<A<…` is parsed by backtracking), and one that doubles itself can fill
+ * gigabytes. helper.ts decides who is to blame if it ends without an answer.
  */
 import type { TransformOptions } from 'esbuild';
 import { createHelper } from './helper.ts';
@@ -14,13 +14,13 @@ export type { Parsed } from './parser-thread.ts';
 export interface Parser {
   /** Starts a service, so that the first source is parsed as fast as the next. */
   wake(): Promise<unknown>;
-  /** Parses and prints one source file, whatever is in it. Rejects where the parser fails us, which is not the learner's fault. */
+  /** Parses and prints any source file. Rejects if the parser itself fails, which is not the learner's fault. */
   parse(source: string, options: TransformOptions): Promise<Parsed>;
-  /** Ends the services. Whoever parses next starts another. */
+  /** Ends the services. The next parse starts another. */
   stop(): Promise<void>;
 }
 
-/** `lanes`: services at most, and so sources parsed at the same time. Each starts when it is first needed. */
+/** `lanes` is the most services, and so the most sources parsed at once. Each starts on demand. */
 export function createParser(open: () => ParserProcess = openParserProcess, lanes = 1): Parser {
   const helpers = createLanes(lanes, () => createHelper<ParserText, Parsed, ParserProcess>(open));
   return {
@@ -36,5 +36,5 @@ export function createParser(open: () => ParserProcess = openParserProcess, lane
   };
 }
 
-/** For whoever admits a source without a judge. */
+/** For callers that admit a source without a judge. */
 export const sharedParser = createParser();

@@ -1,4 +1,7 @@
-/** Explains a rejection that comes from how the code was copied or saved, which the parser's own message would not reveal. */
+/**
+ * Explains a rejection that comes from how the code was copied or saved, which the parser's own message would not
+ * reveal.
+ */
 
 interface Mistake {
   message: string;

@@ -13,7 +13,7 @@ const loaded: ChildReply & { kind: 'loaded' } = {
 const judged: Exchange = { kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'unfit', message: 'fine' } } };
 const died: Exchange = { kind: 'died', note: 'for no reason' };
 
-/** Processes that answer a submission as told, one list for each that is started; the last answer is repeated. */
+/** Scripted processes: each one that starts gets the next list of answers, and the last answer repeats. */
 function scripted(lives: Exchange[][]) {
   const seen = { started: 0, killed: 0, requests: [] as ChildRequest['kind'][] };
   const open = async (): Promise<SandboxProcess> => {
@@ -41,7 +41,7 @@ describe('the pool', () => {
     expect(seen).toEqual({ started: 1, killed: 0, requests: ['load', 'judge', 'judge'] });
   });
 
-  test('tries once more, in a fresh process, what ended for no known reason', async () => {
+  test('retries a job in a fresh process if it ended for an unknown reason', async () => {
     const { seen, open } = scripted([[died], [judged]]);
     const outcome = await createPool(1, open).judge(script, request);
     expect(outcome).toEqual({ kind: 'unfit', message: 'fine' });
@@ -114,7 +114,7 @@ describe('the pool', () => {
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('replaces a process after so many submissions', async () => {
+  test('replaces a process after its quota of submissions', async () => {
     const { seen, open } = scripted([[judged]]);
     const pool = createPool(1, open);
     for (let n = 0; n < submissionsPerChild + 1; n += 1) await pool.judge(script, request);

@@ -1,4 +1,4 @@
-/** Warm sandbox processes, each judging one submission at a time, replaced as soon as one has seen anything unusual. */
+/** A pool of warm sandbox processes. Each judges one submission at a time, and is replaced after anything unusual. */
 import type { JudgeScript } from './bundle.ts';
 import type { ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
 import { defaultLimits, submissionsPerChild, submissionsPerIsolate, warmLimits, type Limits } from './limits.ts';
@@ -10,14 +10,14 @@ import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess
 type PoolRequest = Omit<JudgeRequest, 'kind' | 'hash'>;
 
 export interface Pool {
-  /** Starts every process that is not there, the spare ones apart, without waiting for it. */
+  /** Starts any missing process except the spares, without waiting. */
   wake(): void;
-  /** Starts every process, the spare ones apart, and loads the scripts into it. */
+  /** Starts every process except the spares, and loads the scripts into each. */
   warm(scripts: readonly JudgeScript[]): Promise<void>;
   describe(script: JudgeScript): Promise<SuiteDescription>;
   judge(script: JudgeScript, request: PoolRequest, onProgress?: OnProgress): Promise<Outcome | Broken>;
   probe(script: JudgeScript, folder: string): Promise<ProbeFacts>;
-  /** Kills every process; what is being judged ends as `broken`. */
+  /** Kills every process. Jobs in progress end as `broken`. */
   close(): Promise<void>;
 }
 
@@ -31,8 +31,8 @@ interface Slot {
 const emptySlot = (): Slot => ({ process: undefined, loaded: new Map(), judged: 0 });
 
 /**
- * Makes a pool of `children` processes, none of them started yet, and of `spares` that start only when all others are busy.
- * `submissionsMax`: how many submissions one warm isolate judges; with 0 there is none.
+ * Creates a pool of `children` processes, none started yet, plus `spares` that start only when all others are busy.
+ * `submissionsMax` is how many submissions one warm isolate judges; 0 disables warm isolates.
  */
 export function createPool(
   children: number,
@@ -40,7 +40,7 @@ export function createPool(
   spares = 0,
   submissionsMax = submissionsPerIsolate,
 ): Pool {
-  /** A rejection is looked at by whoever needs the process; until then it is nobody's. */
+  /** The next user of the process handles a rejection. Until then it must not count as unhandled. */
   const start = (): Promise<SandboxProcess> => {
     const process = open();
     process.catch(() => undefined);
@@ -51,7 +51,7 @@ export function createPool(
   const idle = [...slots];
   const kept = slots.slice(spares);
   const waiting: ((slot: Slot) => void)[] = [];
-  /** By the script's hash: what a process once said, none need be asked again. */
+  /** Descriptions by script hash, so that only one process is ever asked. */
   const descriptions = new Map<string, SuiteDescription>();
   let closed = false;
 
@@ -70,14 +70,14 @@ export function createPool(
     }
   };
 
-  /** A fresh process grows ready while the slot's next submission is on its way. */
+  /** Starts the new process at once, so that it is ready for the slot's next job. */
   const replace = async (slot: Slot): Promise<void> => {
     const old = slot.process;
     Object.assign(slot, emptySlot(), { process: closed ? undefined : start() });
     await old?.then((process) => process.kill()).catch(() => undefined);
   };
 
-  /** Ready with the script loaded. Throws where that cannot be had. */
+  /** Returns the slot's process with the script loaded. Throws if it cannot start or load. */
   const ready = async (
     slot: Slot,
     script: JudgeScript,
@@ -124,7 +124,10 @@ export function createPool(
     }
   };
 
-  /** A shortcut to a pass or a failure. Undefined after anything else, even a dead process: a fresh isolate then decides. */
+  /**
+   * A shortcut to a pass or a failure. Undefined after anything else, even a dead process: a fresh isolate then
+   * decides.
+   */
   const judgeWarm = async (
     slot: Slot,
     script: JudgeScript,
@@ -156,7 +159,7 @@ export function createPool(
       if (!closed) for (const slot of kept) slot.process ??= start();
     },
     async warm(scripts) {
-      // Each slot by itself: what is idle is taken out, so that no submission waits for the whole round.
+      // Each slot is taken and released on its own, so that no job waits for all of them.
       await Promise.all(kept.map(() => inSlot((slot) => preload(slot, scripts))));
     },
     async describe(script) {
@@ -177,7 +180,7 @@ export function createPool(
         const warm = await judgeWarm(slot, script, request, onProgress);
         if (warm) return warm;
         const notes: string[] = [];
-        // What ends for no known reason is tried once more, in a fresh process.
+        // A job that ends for an unknown reason gets one more try, in a fresh process.
         while (notes.length < 2) {
           const exchanged = await send(
             slot,

@@ -1,9 +1,9 @@
-/** A look into a hardened realm as a guest would have it, to tell the operator whether that wall stands. */
+/** Inspects a hardened realm from a guest's point of view, to tell the operator whether that wall holds. */
 import ivm from 'isolated-vm';
 import { guestFile } from './guest-module.ts';
 import { enter, type LoadedScript } from './isolate.ts';
 
-/** Lists what should not be there; empty where the realm holds. */
+/** Lists what the realm should not have. Empty if it is sound. */
 export async function probeRealm(script: LoadedScript): Promise<string[]> {
   const isolate = new ivm.Isolate({ memoryLimit: 64 });
   try {

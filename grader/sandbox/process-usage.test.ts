@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parsePsTime, readUsage } from './process-usage.ts';
 
-test('the use of this very process agrees with what Node says', async () => {
+test('this process’s usage agrees with Node’s own figures', async () => {
   const cpuMs = () => (({ user, system }) => (user + system) / 1_000)(process.cpuUsage());
   const before = cpuMs();
   const usage = await readUsage(process.pid);
@@ -9,7 +9,7 @@ test('the use of this very process agrees with what Node says', async () => {
   const rssMib = process.memoryUsage.rss() / 1_048_576;
   expect(usage!.residentMib).toBeGreaterThan(rssMib * 0.8);
   expect(usage!.residentMib).toBeLessThan(rssMib * 1.2);
-  // User and system time are each cut to a tick.
+  // The kernel rounds user and system time down to a tick each.
   const tickMs = 10;
   expect(usage!.cpuMs).toBeGreaterThan(before - 2 * tickMs - 1);
   expect(usage!.cpuMs).toBeLessThan(after + 1);

@@ -9,22 +9,22 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 
 export interface Usage {
-  /** Milliseconds of processor time since it began, over all its threads. */
+  /** Milliseconds of CPU time since the process started, over all its threads. */
   cpuMs: number;
   /** MiB of memory resident now. */
   residentMib: number;
 }
 
-/** The kernel counts in ticks, and has shown 100 of them a second to user space on every architecture for decades. */
+/** The kernel counts in ticks, and has reported 100 per second to user space on every architecture for decades. */
 const msPerTick = 10;
 const mibPerPage = pageBytes() / 1_048_576;
 
-/** How processes are watched here, and how long one look takes apart from the next. */
+/** How this machine reports usage, and the pause between two polls. */
 export const usageSource: { name: '/proc' | 'ps'; pauseMs: number } = existsSync('/proc/self/statm')
   ? { name: '/proc', pauseMs: 4 }
   : { name: 'ps', pauseMs: 100 };
 
-/** Undefined where there is no such process any more. */
+/** Undefined if the process no longer exists. */
 export async function readUsage(pid: number): Promise<Usage | undefined> {
   return usageSource.name === '/proc' ? readProc(pid) : readPs(pid);
 }
@@ -52,13 +52,16 @@ function readPs(pid: number): Promise<Usage | undefined> {
   });
 }
 
-/** `[[days-]hours:]minutes:seconds`, seconds with a fraction on some systems; in seconds. */
+/** Converts `[[days-]hours:]minutes:seconds` to seconds. Some systems add a fraction. */
 export function parsePsTime(time: string): number {
   const [clock = '', days = '0'] = time.split('-').reverse();
   return clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0) + Number(days) * 86_400;
 }
 
-/** Of this process: resident bytes by Node's account over resident pages by the kernel's, rounded to a power of two. */
+/**
+ * The page size: this process's resident bytes (from Node) divided by its resident pages (from the kernel), rounded to
+ * a power of two.
+ */
 function pageBytes(): number {
   try {
     const pages = Number(readFileSync('/proc/self/statm', 'latin1').split(' ')[1]);

@@ -1,4 +1,6 @@
-/** The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON. */
+/**
+ * The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON.
+ */
 import type { ExportKind } from '../../contract/judge-session.ts';
 import type { Replay } from '../../contract/replay.ts';
 import type { Outcome } from './outcome.ts';
@@ -11,8 +13,8 @@ export const goOn = '';
 export type RealmCommand =
   | { kind: 'describe' }
   /**
-   * Comes with the guest's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16 units
-   * of console output, and names `memoryMib` as the limit if an allocation fails.
+   * Comes with the guest's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16
+   * units of console output, and names `memoryMib` as the limit if an allocation fails.
    */
   | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number }
   /** Explores `count` more of the session's `schedules`. */

@@ -36,7 +36,7 @@ async function openLoaded(): Promise<{
 }
 
 describe('a sandbox process', () => {
-  test('is killed at its limit of processor time', async () => {
+  test('is killed at its CPU time limit', async () => {
     const { process, judge } = await openLoaded();
     expect(await judge('(function(){for(;;);})', { cpuMs: 100 })).toEqual({
       kind: 'exhausted',
@@ -71,7 +71,7 @@ describe('a sandbox process', () => {
     expect(await judge('(function(){return {}})', { idleMs: 50 })).toMatchObject({ kind: 'stalled' });
   });
 
-  test('says so where it does not know the suite', async () => {
+  test('reports a failure if it does not know the suite', async () => {
     const { process } = await openLoaded();
     const request: JudgeRequest = {
       kind: 'judge',

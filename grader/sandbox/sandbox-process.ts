@@ -1,6 +1,6 @@
 /**
- * The parent's handle of one sandbox process: sends it one piece of work at a time, watches from outside what that costs, and kills.
- * Every way in which the process can misbehave comes out as an outcome.
+ * The parent's handle on one sandbox process. It sends one request at a time, watches the cost from outside, and kills
+ * the process at a limit. Any misbehaviour comes back as a value.
  */
 import { createInterface } from 'node:readline';
 import type { ChildReply, ChildRequest } from './child-protocol.ts';
@@ -12,17 +12,20 @@ import { startChild } from './start-child.ts';
 import { within, type Excess } from './watch-process.ts';
 
 export type Exchange =
-  /** `swollen`: it holds much more memory than before. If a submission left that, the next one's limit would count from too high a mark. */
+  /**
+   * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
+   * high a baseline.
+   */
   | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }>; swollen?: true }
   | Excess
   /** The process ended for an unknown reason; `note` is for the log. */
   | { kind: 'died'; note: string };
 
-/** Told how many schedules have been explored, and of how many. */
+/** Receives the number of schedules explored so far, and the total. */
 export type OnProgress = (schedules: number, of: number) => void;
 
 export interface SandboxProcess {
-  /** Sends one request and waits for its end. Only after `replied` may it be used again. */
+  /** Sends one request and waits for the result. The process may be used again only after `replied`. */
   exchange(request: ChildRequest, limits: Limits, onProgress?: OnProgress): Promise<Exchange>;
   pid: number;
   /** Ends it at once. Resolves when it is gone. */
@@ -32,7 +35,7 @@ export interface SandboxProcess {
 /** More MiB than a new warm isolate takes, nursery included. */
 const swellingMibMax = 96;
 
-/** Starts a process. Rejects where none can be started. */
+/** Starts a process. Rejects if that fails. */
 export async function openSandboxProcess(): Promise<SandboxProcess> {
   const confined = await startChild();
   const { child } = confined;
@@ -40,7 +43,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
   const pid = await confined.pid;
   const complaints = keepLastWords(child.stderr);
   const replies = createInterface({ input: child.stdout, crlfDelay: Infinity });
-  // A process that is gone cannot be written to; its close tells more than the broken pipe.
+  // Writing to a dead process fails. Its close event says more than the broken pipe does.
   child.stdin.on('error', () => undefined);
 
   const exchange: SandboxProcess['exchange'] = async (request, limits, onProgress) => {

@@ -1,15 +1,15 @@
-/** From positions in the code that ran to the learner's own lines. */
+/** Maps positions in the generated code to the learner's own lines. */
 import { SourceMap } from 'node:module';
 import { guestFile, wrapperLines } from './guest-module.ts';
 
 export interface SourcePositions {
-  /** The learner's position (both from 1) of one in the wrapped code (both from 1), where it has one. */
+  /** Maps a position in the wrapped code to the learner's source, if possible. Lines and columns count from 1. */
   original(line: number, column: number): { line: number; column: number } | undefined;
-  /** Text with every `solution:LINE:COLUMN` in it put into the learner's own numbers. */
+  /** Converts every `solution:LINE:COLUMN` in a text to the learner's numbering. */
   rewrite(text: string): string;
 }
 
-/** `map` is esbuild's, as JSON; `lines` how many lines the learner's source has. */
+/** `map` is esbuild's source map as JSON, and `lines` is the length of the learner's source. */
 export function sourcePositions(map: string, lines: number): SourcePositions {
   const sourceMap = new SourceMap(JSON.parse(map));
   const original: SourcePositions['original'] = (line, column) => {

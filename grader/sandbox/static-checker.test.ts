@@ -36,7 +36,7 @@ describe('static checks', () => {
     expect(await check('quiet')).toEqual(quiet);
   });
 
-  test.each(['SIGKILL', 'SIGSTOP'] as const)('find what they ever do where their process got a %s', async (signal) => {
+  test.each(['SIGKILL', 'SIGSTOP'] as const)('find the same as usual if their process got a %s', async (signal) => {
     const undisturbed = await checkerOf().check('loud');
     expect(await checkerOf(troubledCheckers(signal)).check('loud')).toEqual(undisturbed);
   });
@@ -53,7 +53,7 @@ describe('static checks', () => {
     expect(await check('quiet')).toEqual(quiet);
   });
 
-  test('that fail are tried again and then said to be ours', async () => {
+  test('that fail are retried, and then reported as our failure', async () => {
     const outcome = await checkerOf().check('throws');
     expect(outcome).toMatchObject({ kind: 'broken' });
     expect(outcome.kind === 'broken' && outcome.notes).toHaveLength(2);

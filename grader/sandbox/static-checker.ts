@@ -1,6 +1,7 @@
 /**
- * Runs a kata's static checks in processes of their own, each one submission at a time. Not a thread: V8 ends the whole process when a thread runs
- * out of memory fast enough. helper.ts says whose fault it is when a process ends without an answer.
+ * Runs a kata's static checks in separate processes, each checking one submission at a time. Threads would not do: V8
+ * ends the whole process if a thread runs out of memory fast enough. helper.ts decides who is to blame if a process
+ * ends without an answer.
  */
 import type { StaticFinding, StaticRule, Submitted } from '../../contract/static-checks.ts';
 import { createHelper } from './helper.ts';
@@ -10,7 +11,7 @@ import { openStaticProcess, type StaticProcess } from './static-process.ts';
 
 export type StaticOutcome =
   | { kind: 'checked'; findings: StaticFinding[] }
-  /** The submission's text outlasted or outgrew the parsers. */
+  /** The submission's text exceeded the parsers' time or memory. */
   | Exhausted
   | Broken;
 
@@ -22,8 +23,8 @@ export interface StaticChecker {
 }
 
 /**
- * `file` is the absolute path of a module that default-exports `StaticChecks`. `lanes`: processes at most, and so submissions checked at the
- * same time. Each starts when it is first needed.
+ * `file` is the absolute path of a module that default-exports `StaticChecks`. `lanes` is the most processes, and so
+ * the most submissions checked at once. Each starts on demand.
  */
 export function createStaticChecker(file: string, open = openStaticProcess, lanes = 1): StaticChecker {
   const helpers = createLanes(lanes, () => createHelper<Submitted, StaticFinding[], StaticProcess>(() => open(file)));

@@ -1,7 +1,13 @@
-/** The process in which a kata's static checks run: parsers on hostile text, which may hang or run out of memory without taking us along. */
+/**
+ * The process that runs a kata's static checks. Parsers may hang or run out of memory on hostile text, and here that
+ * cannot take the judge down.
+ */
 import type { StaticChecks, Submitted } from '../../contract/static-checks.ts';
 
-/** MiB beyond which the process gives way to a fresh one: parsers that are not JavaScript keep some of what each text took. */
+/**
+ * Above this many MiB the process is replaced: parsers that are not written in JavaScript keep some memory from each
+ * text.
+ */
 const residentMibMax = 512;
 
 const { default: checks } = (await import(process.argv[2]!)) as { default: StaticChecks };

@@ -5,7 +5,7 @@ import type { Ending } from './endings.ts';
 import type { Broken } from './outcome.ts';
 import type { StaticOutcome } from './static-checker.ts';
 
-/** Adds what the static checks found to what the sandbox found. An ending that says nothing of the rules stays as it is. */
+/** Adds the static findings to a pass or a failure. Any other ending stays as it is. */
 export function withStaticFindings(
   ending: Ending,
   statics: Exclude<StaticOutcome, Broken> | undefined,
@@ -35,7 +35,7 @@ export function withStaticRules(
   return { ...ending, rules: [...ending.rules, ...added] };
 }
 
-/** What breaks a rule without anything having happened is shown as the one event of an execution. */
+/** A static finding has no execution, so its counterexample is a trace with a single event. */
 const staticViolation = ({ invariant, message, state }: StaticFinding, seed: number): Violation => ({
   invariant,
   bonus: false,

@@ -1,4 +1,4 @@
-/** One process that runs a kata's static checks, and what it may use for one submission. */
+/** One process that runs a kata's static checks, and its limits per submission. */
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -12,16 +12,16 @@ import { createInbox } from './inbox.ts';
 import { keepLastWords } from './last-words.ts';
 import { within, type Allowance } from './watch-process.ts';
 
-/** What the process says. */
+/** Messages from the process. */
 export type StaticMessage =
   | { kind: 'ready'; invariants: StaticRule[] }
-  /** `spent`: it is to be asked nothing more. */
+  /** `spent`: the process must not be asked again. */
   | { kind: 'checked'; findings: StaticFinding[]; spent: boolean }
   | { kind: 'broken'; note: string };
 
-/** A hundred times the processor time that a submission takes. */
+/** A hundred times the CPU time that a submission takes. */
 export const staticAllowance: Allowance = { cpuMs: 10_000, idleMs: 30_000, memoryMib: 1_024 };
-/** MiB of V8's heap: what a text fills first. */
+/** MiB of V8 heap, which a text exhausts first. */
 const heapMib = 256;
 const childFile = fileURLToPath(new URL('./static-child.ts', import.meta.url));
 
@@ -42,7 +42,7 @@ async function startStaticChild(file: string): Promise<Confined> {
   return startConfined(step, { command, env: { TZ: 'UTC' }, reads, ipc: true });
 }
 
-/** The handles by which a process keeps ours waiting. */
+/** The handles through which a child keeps our process alive. */
 const handlesOf = ({ child }: Confined) => [
   child,
   child.channel,
@@ -71,7 +71,7 @@ export function openStaticProcess(file: string, allowance = staticAllowance): St
       throw new Error(`The static checks did not load: ${JSON.stringify(message)} ${lastWords()}`);
     const confined = await started;
     pid = await confined.pid;
-    // While nothing is asked, the process keeps nobody waiting.
+    // An idle checker must not keep our process alive.
     for (const handle of handlesOf(confined)) handle?.unref();
     return message.invariants;
   };
@@ -87,7 +87,7 @@ export function openStaticProcess(file: string, allowance = staticAllowance): St
       case 'exhausted':
         return reached;
       case 'ended':
-        // V8 says so where its heap is full; a signal without a word comes from outside.
+        // V8 prints a message if its heap is full. A signal without one came from outside.
         return diedOfMemory(reached.how, lastWords())
           ? { kind: 'exhausted', resource: 'memory', limit: heapMib }
           : { kind: 'lost', note: `the static checks ended with ${reached.how}: ${lastWords()}` };

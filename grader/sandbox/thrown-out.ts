@@ -1,6 +1,9 @@
 import type { CrashSite } from '../../contract/judge-session.ts';
 
-/** What isolated-vm handed over for something thrown in the isolate: an Error of this side with the stack of that side, or a primitive. */
+/**
+ * Describes what isolated-vm passes on when the isolate throws: a primitive, or an Error of this realm with the
+ * isolate's stack.
+ */
 export function describeThrownOut(error: unknown): CrashSite {
   if (!(error instanceof Error))
     return { error: `Thrown ${typeof error === 'string' ? `text: ${error.slice(0, 480)}` : String(error)}` };

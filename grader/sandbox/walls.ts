@@ -10,7 +10,7 @@ export interface Wall {
   note: string;
 }
 
-/** Judges what a sandbox process reported about itself, what the trials found, and whether this process can watch another. */
+/** Assesses a sandbox process's own report, the trials' findings, and whether this process can watch another. */
 export async function describeWalls(facts: ProbeFacts, found: Findings): Promise<Wall[]> {
   const own = await readUsage(process.pid);
   const strangers = facts.environment.filter((name) => name !== 'TZ');
@@ -65,7 +65,7 @@ export async function describeWalls(facts: ProbeFacts, found: Findings): Promise
   ];
 }
 
-/** What is left when native code runs in a child. */
+/** The walls that remain if native code runs in a child. */
 function systemWalls({ privileges, signalled, read, wrote, parser }: Findings): Wall[] {
   const uid = privileges?.uid ?? process.getuid?.();
   const strangers = parser?.variables?.filter((name) => !['TZ', 'GOMAXPROCS'].includes(name)) ?? [];

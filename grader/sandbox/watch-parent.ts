@@ -1,6 +1,6 @@
 /**
- * Ends this process once its parent is gone, and with it whoever holds the process to its limits. In a thread of its own, as a submission may
- * keep the main one in an endless loop, and then nobody there hears that standard input has closed.
+ * Ends this process once its parent is gone, because nothing then enforces its limits. This runs in its own thread: a
+ * submission may keep the main thread in an endless loop, where it would never notice that stdin has closed.
  */
 import process from 'node:process';
 

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type * as processUsage from './process-usage.ts';
 import { within } from './watch-process.ts';
 
-/** Two looks of three fail, the first among them. */
+/** Two of every three polls fail, including the first. */
 vi.mock('./process-usage.ts', async (original) => {
   const real = await original<typeof processUsage>();
   let looks = 0;
@@ -13,7 +13,7 @@ vi.mock('./process-usage.ts', async (original) => {
   };
 });
 
-test('a process is held to its time, though the machine does not always tell how much it has used', async () => {
+test('the time limit is enforced even if some polls fail', async () => {
   const child = spawn(process.execPath, ['-e', 'for (;;);']);
   const allowance = { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 };
   const outcome = await within(child.pid!, allowance, () => new Promise(() => {}));

@@ -1,34 +1,42 @@
-/** Holds a process to what one piece of work may use: looks at it from outside every few milliseconds, as the operating system counts. */
+/** Enforces a process's limits for one request, by polling the operating system's counters every few milliseconds. */
 import type { Exhausted } from './outcome.ts';
 import { putOnBill } from './processor-time.ts';
 import { readUsage, usageSource, type Usage } from './process-usage.ts';
 
-/** What a process may use, above what it had used when the work began. */
+/** What a process may use, on top of what it had used when the request began. */
 export interface Allowance {
-  /** Milliseconds of processor time, over all its threads, since it last got anywhere. */
+  /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
   cpuMs: number;
-  /** Milliseconds by the wall clock in which it uses next to no processor time: the mark of a process that is stopped or starved. */
+  /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
   idleMs: number;
   /** MiB of resident memory. */
   memoryMib: number;
-  /** Milliseconds between two looks, if they may be rarer than usual. */
+  /** Milliseconds between two polls, if they may be rarer than usual. */
   pauseMs?: number;
 }
 
 export type Excess =
   | Exhausted
-  /** It neither answered nor worked: nothing that a text can bring about. */
+  /** The process neither answered nor used CPU time. A submission cannot cause this. */
   | { kind: 'stalled'; note: string };
 
-/** How many times `cpuMs` work may take that gets somewhere all the while: a right handler that polls has a hundred times the events of another. */
+/**
+ * A job that keeps making progress may take this many times `cpuMs`: a correct handler that polls has a hundred times
+ * as many events as others.
+ */
 export const patience = 3;
 
-/** What an idle process may use for housekeeping and still counts as idle. */
+/** CPU time that a process may spend on housekeeping and still count as idle. */
 const idleCpuMs = 20;
-/** The most that one look adds to the idle time: while this process or the whole machine was paused, nobody was idle. */
+/**
+ * The most that one poll adds to the idle time. A pause of this process or the whole machine must not count as idling.
+ */
 const glanceMsMax = 1_000;
 
-/** Does `action` in the process `pid`, which calls `getsOn` whenever it has got somewhere. Resolves as it does, or with what the process exceeded first; the caller then kills the process. */
+/**
+ * Watches the process `pid` during `action`, which calls `getsOn` whenever it makes progress. Resolves with the
+ * action's result, or with the first limit that the process exceeded. In that case the caller must kill the process.
+ */
 export async function within<T>(
   pid: number,
   allowance: Allowance,
@@ -48,18 +56,18 @@ export async function within<T>(
   }
 }
 
-/** What is known of the work so far: what the process had used before it, and at the latest look. */
+/** The watch's state: the process's usage at the start and at the latest poll. */
 interface Seen {
   over: boolean;
-  /** Processor time used when it last got somewhere, as of the look before that. */
+  /** CPU time used at the last progress report, as of the poll before it. */
   gotOnAtMs: number;
   first?: Usage;
   last?: Usage;
 }
 
 /**
- * Resolves with the first limit that the process exceeds; with nothing once it is `over`. A look may fail, as where there are no more file
- * handles: the process has then used what it had used before, and is looked at again.
+ * Resolves with the first limit that the process exceeds, or with undefined once the watch is `over`. A poll may fail,
+ * for example if file handles run out. The previous reading then stands until the next poll.
  */
 async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Excess | undefined> {
   seen.first = seen.last = await readUsage(pid);

@@ -1,9 +1,15 @@
-/** isolated-vm ships prebuilt for fewer systems than Node.js does. On the others, everything starts but no submission is ever judged. */
+/**
+ * isolated-vm ships prebuilt for fewer systems than Node.js does. On the others, everything starts but no submission is
+ * ever judged.
+ */
 import { spawnSync } from 'node:child_process';
 
 const load = `try { require('isolated-vm'); } catch (error) { process.stdout.write(error.message); process.exitCode = 1; }`;
 
-/** Loads isolated-vm in a throwaway process. Returns undefined if it loads, or else one sentence with the cause and the remedy. */
+/**
+ * Loads isolated-vm in a throwaway process. Returns undefined if it loads, or else one sentence with the cause and the
+ * remedy.
+ */
 export function whyNoJudge(): string | undefined {
   const { status, signal, stdout } = spawnSync(process.execPath, ['--no-node-snapshot', '--eval', load], {
     cwd: import.meta.dirname,

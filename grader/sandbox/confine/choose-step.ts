@@ -1,4 +1,4 @@
-/** Finds the strongest confinement in which the judge's children can work on this machine, by trying. */
+/** Finds by trial the strongest confinement in which the judge's children can work on this machine. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { keepLastWords } from '../last-words.ts';
@@ -8,7 +8,7 @@ import { stepsFor, unconfined, type Step } from './steps.ts';
 
 export interface Choice {
   step: Step;
-  /** What the machine said to the strongest step, if it refused that. */
+  /** The machine's error for the strongest step, if it refused that step. */
   refusal?: string;
 }
 
@@ -17,7 +17,7 @@ const trialMsMax = 30_000;
 
 let choice: Promise<Choice> | undefined;
 
-/** Tried once per process. Never rejects: at worst the children run as their parent does. */
+/** Runs the trials once per process. Never rejects: at worst the children run like their parent. */
 export const chooseStep = (): Promise<Choice> => (choice ??= firstThatWorks(stepsHere()));
 
 /** The steps that are worth trying here. */
@@ -48,7 +48,10 @@ export async function refusalOf(step: Step): Promise<string | undefined> {
   }
 }
 
-/** Loads the native library, and looks at every file: after a strict umask, another user may be unable to read a single one. */
+/**
+ * Loads the native library and checks every file: after a strict umask, another user may be unable to read just one of
+ * them.
+ */
 const trialScript = `const fs = require('node:fs');
 const look = (path) => {
   for (const entry of fs.readdirSync(path, { withFileTypes: true }))
@@ -76,7 +79,7 @@ function trial({ drops }: Step): Program {
   };
 }
 
-/** Root in a container may lack CAP_KILL, and could then not hold another user's process to its limits. */
+/** Root in a container may lack CAP_KILL, and then could not enforce limits on another user's process. */
 function mayKillOthers(): boolean {
   try {
     const effective = /^CapEff:\s*(\w+)/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0';

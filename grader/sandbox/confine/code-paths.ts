@@ -1,4 +1,4 @@
-/** Where the code of the judge's children lies: all that they may read. */
+/** The paths of the code that the judge's children run. They may read nothing else. */
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, sep } from 'node:path';
@@ -8,7 +8,10 @@ const require = createRequire(import.meta.url);
 const sandbox = dirname(dirname(fileURLToPath(import.meta.url)));
 const root = dirname(dirname(sandbox));
 
-/** Of a sandbox process: its own code, acorn, isolated-vm, and what isolated-vm's loader looks at to choose a binary. */
+/**
+ * A sandbox process reads its own code, acorn, isolated-vm, and the files from which isolated-vm's loader chooses a
+ * binary.
+ */
 export function sandboxCode(): string[] {
   const isolatedVm = dirname(require.resolve('isolated-vm'));
   const loader = dirname(createRequire(join(isolatedVm, 'package.json')).resolve('node-gyp-build'));
@@ -20,7 +23,9 @@ export function sandboxCode(): string[] {
 export const staticSources = (): string[] =>
   ['contract', 'grader', 'content', 'package.json'].map((name) => join(root, name));
 
-/** Every folder in which our imports find packages, also through links. A kata's static checks choose their own parsers. */
+/**
+ * Every folder in which our imports find packages, also through links. A kata's static checks choose their own parsers.
+ */
 export function packageFolders(): string[] {
   const folders: string[] = [];
   for (let folder = root; ; folder = dirname(folder)) {
@@ -37,7 +42,7 @@ function linkedFrom(folder: string): string[] {
       .filter((link) => link !== undefined && existsSync(link))
       .map((link) => withNeighbours(realpathSync(link!)));
   } catch {
-    return []; // Somebody else's, further up.
+    return []; // A folder further up may belong to another user.
   }
 }
 
@@ -47,13 +52,13 @@ function withNeighbours(path: string): string {
   return at < 0 ? path : join(path.slice(0, at), 'node_modules');
 }
 
-/** Where an operator has put another esbuild. */
+/** The environment variable that names the operator's own esbuild, if it is set. */
 export const ownParser = (): Record<string, string> => {
   const { ESBUILD_BINARY_PATH: path } = process.env;
   return path === undefined ? {} : { ESBUILD_BINARY_PATH: path };
 };
 
-/** The parsers that children load today, for a trial of whether they can. */
+/** The parsers that children currently load, so that a trial can check that they are readable. */
 export function parserCode(): string[] {
   const names = ['@esbuild', 'prettier', 'libpg-query'];
   const installed = packageFolders().flatMap((folder) => names.map((name) => join(folder, name)));

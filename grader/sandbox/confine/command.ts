@@ -1,26 +1,30 @@
-/** The command line that confines a program: a chain of util-linux's tools, each of which does its part and becomes the next. */
+/**
+ * The command line that confines a program: a chain of util-linux tools, each of which does its part and execs the
+ * next.
+ */
 import { emptyRoot, newRoot, type Visible } from './empty-root.ts';
 import { childId, hasKeeper, type Step } from './steps.ts';
 
-/** The absolute path of a tool. Throws where the machine lacks it. */
+/** Returns the absolute path of a tool. Throws if the machine lacks it. */
 export type FindTool = (name: string) => string;
 
-/** The descriptor on which the keeper tells the program's process id. 3 is left for Node's IPC channel. */
+/** The descriptor on which the keeper reports the program's process id. Node's IPC channel uses 3. */
 export const pidDescriptor = 4;
 
 /**
- * Only a new process can enter a PID namespace, so a shell forks the program, tells its id as we see it, and waits. It reads nothing.
- * `unshare --fork` would not tell the id, and in util-linux 2.38 it turns a SIGKILL into exit code 1, which would blame the submission.
- * A shell gives a background job no input, hence the detour over descriptor 5.
+ * Only a new process can enter a PID namespace, so a shell forks the program, reports its id as we see it, and waits.
+ * The shell reads nothing. `unshare --fork` would not report the id, and in util-linux 2.38 it turns a SIGKILL into
+ * exit code 1, which would blame the submission. A shell gives a background job no input, so stdin is passed through
+ * descriptor 5.
  */
 const keeper = `exec 5<&0; "$@" <&5 5<&- ${pidDescriptor}>&- & echo $! >&${pidDescriptor}; wait $! 2>&-`;
 
-/** What shells add to an environment. */
+/** Variables that shells add to the environment. */
 const shellVariables = ['PWD', 'OLDPWD', 'SHLVL', '_'];
 
 const otherUser = [`--reuid=${childId}`, `--regid=${childId}`, '--clear-groups'];
 
-/** Confines `program` by `step`. `visible` is all that it sees where its root is empty. */
+/** Confines `program` according to `step`. If its root is empty, it sees only `visible`. */
 export function confinedCommand(
   step: Step,
   program: readonly string[],
@@ -52,7 +56,7 @@ function drop({ apart, userNamespace, drops }: Step, tool: FindTool): string[] {
   if (drops === 'nothing') return [];
   return [
     ...[tool('prlimit'), '--fsize=0', '--core=0'],
-    // Without capabilities nobody leaves a changed root, and the kernel refuses a new user namespace there.
+    // A process without capabilities cannot leave a changed root, and the kernel refuses a new user namespace there.
     ...(apart === 'files' ? [tool('unshare'), `--root=${newRoot}`] : []),
     tool('setpriv'),
     ...(drops === 'user' && !userNamespace ? otherUser : []),

@@ -22,7 +22,7 @@ const inEmptyRoot = step.apart === 'files';
 const startNode = (script: string, ...reads: string[]) =>
   startConfined(step, { command: [process.execPath, '--eval', script, ...reads], env: {}, reads });
 
-test('the trials find every way open where nothing confines a process', async () => {
+test('the trials find every way open if nothing confines a process', async () => {
   const found = await withTargets(undefined, (targets) => tryFrom(unconfined, targets));
   expect(found).toMatchObject({ connected: true, read: true, wrote: true, signalled: true });
 });

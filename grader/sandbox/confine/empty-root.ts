@@ -1,19 +1,19 @@
 /**
- * A root folder that holds only what a child needs, all of it read-only and at its usual path. The folders on the way are new and open to
- * all, so the child can run code from below /root; DATA_DIR is simply not there.
+ * A root folder that holds only what a child needs, read-only and at the usual paths. Parent folders are created afresh
+ * and open to all, so the child can run code from below /root. DATA_DIR is simply absent.
  */
 import { dirname } from 'node:path';
 
 export interface Visible {
   path: string;
-  /** A `library` folder comes with what is mounted below it: a user namespace may not leave that out. */
+  /** A `library` folder includes the mounts below it, because a user namespace may not omit them. */
   kind: 'file' | 'folder' | 'library';
 }
 
-/** Covered in the child's mount namespace only. Every Linux has this folder, and none keeps code in it. */
+/** It is mounted over only in the child's mount namespace. Every Linux has this folder, and none keeps code in it. */
 export const newRoot = '/sys';
 
-/** The command that builds `newRoot` and becomes what follows it. It must run in a mount namespace of its own. */
+/** The command that builds `newRoot` and then execs the command after it. It must run in its own mount namespace. */
 export function emptyRoot(wanted: readonly Visible[], tool: (name: string) => string): string[] {
   const visible = outermost(wanted);
   const inside = (path: string): string => quoted(newRoot + path);
@@ -35,7 +35,7 @@ export function emptyRoot(wanted: readonly Visible[], tool: (name: string) => st
   return [tool('sh'), '-c', script.join('; '), 'empty-root'];
 }
 
-/** Each path once, and none that lies in another. */
+/** Drops duplicates, and paths that lie inside another. */
 const outermost = (all: readonly Visible[]): Visible[] =>
   [...new Map(all.map((one) => [one.path, one])).values()].filter(
     ({ path }) => !all.some((other) => path.startsWith(`${other.path}/`)),

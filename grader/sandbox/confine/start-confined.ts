@@ -1,4 +1,4 @@
-/** Starts a confined process, and hides from its owner whether a keeper stands between them. */
+/** Starts a confined process. The caller need not know whether a keeper stands between them. */
 import { spawn, type ChildProcessWithoutNullStreams, type StdioOptions } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
@@ -11,22 +11,22 @@ import { hasKeeper, type Step } from './steps.ts';
 export interface Program {
   /** The absolute path of the executable, then its arguments. */
   command: readonly [string, ...string[]];
-  /** All of its environment. */
+  /** Its entire environment. */
   env: Readonly<Record<string, string>>;
   /** The files and folders that it reads, besides its executable and the system's libraries. */
   reads: readonly string[];
-  /** It is a Node.js that talks by `process.send`. */
+  /** Set for a Node.js process that uses `process.send`. */
   ipc?: true;
 }
 
 export interface Confined {
-  /** For its streams. Its `pid` and `kill` may be the keeper's. */
+  /** Use it only for its streams: its `pid` and `kill` may be the keeper's. */
   child: ChildProcessWithoutNullStreams;
-  /** The program's own id. Rejects where nothing could be started. */
+  /** The program's own id. Rejects if it could not be started. */
   pid: Promise<number>;
   /** Resolves once it has ended and its streams are closed. */
   ended: Promise<{ code: number | null; signal: string | null }>;
-  /** Ends the program, and whatever it started in its namespace. */
+  /** Ends the program, and everything that it started in its namespace. */
   kill(): void;
 }
 
@@ -39,7 +39,7 @@ const findTool: FindTool = (name) => {
   return found;
 };
 
-/** Throws where the step needs a tool that the machine lacks. */
+/** Throws if the step needs a tool that the machine lacks. */
 export function startConfined(step: Step, program: Program): Confined {
   const [command, ...rest] = confinedCommand(step, program.command, visibleTo(program), findTool);
   const kept = hasKeeper(step);
@@ -71,7 +71,7 @@ export function startConfined(step: Step, program: Program): Confined {
     });
   });
 
-  // The program dies first, so that the keeper reaps it: in a container, perhaps nobody else would.
+  // Kill the program first, so that the keeper reaps it. In a container, no other process might.
   const killKept = (id: number): void => {
     if (child.exitCode !== null || child.signalCode !== null) return;
     try {

@@ -1,18 +1,18 @@
 /**
- * Memory outside the engine's heap has one limit for the whole isolate, and running into it throws an error that can be caught. So an
- * instance could learn from it how much the others hold: a lock between servers that share nothing. Hence a failed allocation ends the
- * judging, whatever becomes of its error.
+ * Memory outside the engine's heap has one limit for the whole isolate, and exceeding it throws a catchable error. An
+ * instance could use that to learn how much the others hold, which gives a lock to servers that should share nothing.
+ * So a failed allocation ends the job, even if the error is caught.
  */
 
 export interface Allocation {
-  /** Whether any allocation has failed so far. Asked only while no code of the guest's runs. */
+  /** Whether any allocation has failed so far. Call it only while no guest code is running. */
   failed(): boolean;
 }
 
 type Constructor = new (...parts: unknown[]) => object;
 type Method = (this: unknown, ...parts: unknown[]) => unknown;
 
-/** What the engine says, word for word, whichever constructor or method it was. */
+/** The engine's exact message, which is the same for every constructor and method. */
 const failure = 'Array buffer allocation failed';
 
 const views = [
@@ -37,10 +37,10 @@ const methods = [
 /** Watches everything in this realm that allocates. Must run before the realm is frozen. */
 export function installAllocation(): Allocation {
   let failures = 0;
-  /** Begun and not known to have ended well: where the stack runs out in here, too, it stays that way. */
+  /** Allocations that began and are not known to have succeeded. If the stack overflows in here, the count stays up. */
   let pending = 0;
 
-  // No function is called but the one that allocates, so that nothing else in here can run out of stack.
+  // This calls only the function that allocates, so nothing else in here can overflow the stack.
   const watched = (Real: Constructor): Constructor => {
     const Watched = function (...parts: unknown[]): object {
       if (!new.target) throw new TypeError(`Constructor ${Real.name} requires 'new'`);

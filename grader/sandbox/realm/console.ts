@@ -1,23 +1,25 @@
 /**
- * The guest's console. Grading ignores what is printed, as nobody reads it, but for one more execution of what is shown; a run keeps the
- * beginning and the end. Output never ends an execution: a program that prints without end runs out of time.
+ * The guest's console. Grading ignores output, except in one extra execution of each counterexample that is shown. A
+ * run keeps the beginning and the end. Output never ends an execution: a program that prints for ever runs out of time.
  */
 import { createExcerpt, type Excerpt } from './excerpt.ts';
 import { formatValue } from './format-value.ts';
 import { overhear, type Overheard } from './overheard.ts';
 
 export interface Output {
-  /** Forgets what was printed, and keeps up to `units` UTF-16 units of what follows; 0 = nothing. */
+  /** Discards earlier output, and keeps up to `units` UTF-16 units of later output. 0 keeps nothing. */
   keep(units: number): void;
   /** Closes all groups, as a new schedule begins. */
   restart(): void;
-  /** What was printed and kept, one line per call. */
+  /** The output that was kept, one line per call. */
   text(): string;
-  /** Takes down what is printed for `overheard`, or stops. `formats`: whether objects may be looked at without their noticing. */
+  /**
+   * Starts or stops recording for `overheard`. `formats`: whether objects can be inspected without the guest noticing.
+   */
   listen(on: boolean, formats: boolean): void;
-  /** What was printed since this was last asked; '' where nobody listens. */
+  /** The output since the last call. Empty unless recording is on. */
   overheard(): string;
-  /** Calls `check` before each line is overheard. What it throws reaches the guest. */
+  /** Calls `check` before each line is recorded. If it throws, the guest gets the error. */
   beforeOverhearing(check: () => void): void;
 }
 
@@ -30,7 +32,8 @@ export function installConsole(): Output {
 
   const print = (values: readonly unknown[]): void => {
     if (listener !== null) check?.();
-    // Within this very call, so that where the stack ends, printing fails or not whether somebody listens or not.
+    // The `try` is in this very frame, so that near the end of the stack, recording cannot change whether printing
+    // fails.
     if (listener !== null)
       try {
         listener.write(values, indent);

@@ -1,6 +1,6 @@
 /**
- * Errors as hostile values: what was thrown is described without trusting it, and a stack shows the guest's own frames alone, so that
- * neither the judge's names nor its lines leak.
+ * Treats errors as hostile values. It describes a thrown value without trusting it, and keeps only the guest's frames
+ * in a stack, so that the judge's names and lines do not leak.
  */
 import type { Guest, Position } from '../../../contract/judge-session.ts';
 import { guestFile } from '../guest-module.ts';
@@ -10,13 +10,16 @@ const frameNameUnitsMax = 60;
 
 /** The first guest frame of a stack. */
 interface Origin extends Position {
-  /** The function was not running: it awaited what was. */
+  /** The function was not running, but awaiting the one that was. */
   waited: boolean;
 }
 
 export interface Errors {
   describe: Guest['describe'];
-  /** Where the guest called the judge code that created this Error. Undefined if the engine made the call, as for a promise's callback. */
+  /**
+   * Where the guest called the judge code that created this Error. Undefined if the engine made the call, as for a
+   * promise's callback.
+   */
   calledFrom(error: object): Position | undefined;
 }
 
@@ -25,8 +28,9 @@ export function installErrors(): Errors {
   const origins = new WeakMap<object, Origin>();
   const nameOf = namesByPrototype();
 
-  // The engine formats any stack asked for meanwhile in its own way, with the judge's frames. So nothing in here may run the guest's code:
-  // no getter, no proxy's trap. (`error` is no proxy itself: the engine captures no stack for one.)
+  // While this runs, the engine formats any other stack in its default way, with the judge's frames. So nothing in here
+  // may run guest code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no stack for
+  // one.)
   const prepareStackTrace = (error: object, sites: readonly NodeJS.CallSite[]): string => {
     const frames: string[] = [];
     for (const site of sites) {
@@ -47,7 +51,7 @@ export function installErrors(): Errors {
 
   const originOf = (thrown: unknown): Origin | undefined => {
     if (!isObject(thrown)) return undefined;
-    // Reading `stack` is what makes the engine call prepareStackTrace; its value may be the guest's own and is not looked at.
+    // Reading `stack` makes the engine call prepareStackTrace. The guest may have set the value, so we ignore it.
     attempt(() => Reflect.get(thrown, 'stack'));
     return origins.get(thrown);
   };
@@ -64,7 +68,7 @@ export function installErrors(): Errors {
   };
 }
 
-/** What the language's own errors are called. */
+/** The names of the built-in errors, by prototype. */
 export const namesByPrototype = (): ReadonlyMap<object | null, string> =>
   new Map(
     [
@@ -80,13 +84,15 @@ export const namesByPrototype = (): ReadonlyMap<object | null, string> =>
     ].map(({ prototype }) => [prototype, prototype.name]),
   );
 
-/** Text that an ordinary object itself holds as data. Runs nobody's code. */
+/** Reads an ordinary object's own data property if it is a string. Runs no guest code. */
 const ownData = (holder: object, key: string): string | undefined => {
   const value = Reflect.getOwnPropertyDescriptor(holder, key)?.value as unknown;
   return typeof value === 'string' ? value.slice(0, describedUnitsMax) : undefined;
 };
 
-/** One line for anything thrown; reads `name` and `message` at most once each and survives what they do. */
+/**
+ * Describes any thrown value in one line. Reads `name` and `message` at most once each, and survives hostile getters.
+ */
 function headline(thrown: unknown): string {
   if (typeof thrown === 'string') return `Thrown text: ${thrown.slice(0, describedUnitsMax)}`;
   if (!isObject(thrown)) return `Thrown ${typeof thrown === 'symbol' ? 'symbol' : String(thrown)}`;
@@ -106,7 +112,7 @@ const ownText = (holder: object, key: string): string | undefined => {
 const isObject = (value: unknown): value is object =>
   (typeof value === 'object' && value !== null) || typeof value === 'function';
 
-/** The value, or undefined where getting it threw. */
+/** The value, or undefined if getting it threw. */
 const attempt = <T>(get: () => T): T | undefined => {
   try {
     return get();

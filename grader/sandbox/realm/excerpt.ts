@@ -12,7 +12,7 @@ export function createExcerpt(unitsMax: number): Excerpt {
   const half = Math.floor(unitsMax / 2);
   let written = 0;
   let beginning = '';
-  /** What came after `beginning`; its last half at least. */
+  /** The text after `beginning`, or at least the last half of the limit. */
   let latest = '';
 
   return {
@@ -33,5 +33,8 @@ export function createExcerpt(unitsMax: number): Excerpt {
   };
 }
 
-/** V8 keeps the whole string alive behind a slice of it, which may be hundreds of MiB behind a few words. `join` makes a new string. */
+/**
+ * V8 keeps the whole string alive behind a slice of it, which may be hundreds of MiB behind a few words. `join` makes a
+ * new string.
+ */
 const copied = (text: string): string => [text, ' '].join('').slice(0, -1);

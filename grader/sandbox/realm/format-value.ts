@@ -1,6 +1,7 @@
 /// <reference lib="esnext.error" />
 /**
- * Values as text, for the console of a run: readable, bounded and total. Getters are shown, not called; whatever a proxy does is survived.
+ * Formats values for a run's console. The text is readable and bounded, and formatting never throws. It shows getters
+ * without calling them, and survives hostile proxies.
  */
 import { namesByPrototype } from './errors.ts';
 
@@ -8,7 +9,7 @@ const depthMax = 4;
 const entriesMax = 100;
 const unitsMax = 16_384;
 
-/** One value as a person would like to read it. Text at the top level is printed as it is, deeper down in quotes. */
+/** Formats one value for a person to read. Strings are bare at the top level, and quoted when nested. */
 export function formatValue(value: unknown): string {
   if (typeof value === 'string') return value;
   const budget = { units: unitsMax, keys: 0, quiet: false };
@@ -19,8 +20,8 @@ export function formatValue(value: unknown): string {
 }
 
 /**
- * The same, so that nobody can tell: no code of the guest's runs unless there is a proxy, and nothing changes, not even an error's stack, which
- * is made when it is first read. Adds to `work` what it cost.
+ * Like `formatValue`, but undetectable: no guest code runs unless there is a proxy, and nothing changes, not even an
+ * error's stack, which the engine builds on first read. Adds its cost to `work`.
  */
 export function formatQuietly(value: unknown, units: number, work: { done: number }): string {
   const budget = { units, keys: 0, quiet: true };
@@ -60,7 +61,7 @@ function formatFreely(value: unknown, depth: number, above: readonly object[], b
   const inside = [...above, value];
   const show = (one: unknown): string => survive(() => format(one, depth + 1, inside, budget));
 
-  // Not by its name: a class of the guest's may be called Array.
+  // Do not go by the name: a guest class may be called Array.
   if (Array.isArray(value)) return list('[', arrayEntries(value as unknown[], show), ']');
   if (isTypedArray(value))
     return `${kind} ${list('[', arrayEntries(value as unknown as unknown[], show, typedArrayLength.call(value) as number), ']')}`;
@@ -116,7 +117,7 @@ function taken<T>(entries: Iterable<T>, show: (one: T) => string, size: number):
   return shown;
 }
 
-/** An error without its stack: its class or own name, and its message, as far as it holds them itself. */
+/** An error without its stack: its class or own name, and its own message if it has one. */
 function headline(error: object): string {
   const own = (key: string): string => {
     const value = Reflect.getOwnPropertyDescriptor(error, key)?.value as unknown;
@@ -127,7 +128,7 @@ function headline(error: object): string {
   return own('message') === '' ? name : `${name}: ${own('message')}`;
 }
 
-/** What an object is called: the own `name` of its prototype's constructor, read as data. */
+/** An object's class name: the own `name` of its prototype's constructor, read as data. */
 function kindOf(value: object): string {
   if (Array.isArray(value)) return 'Array';
   const prototype = Reflect.getPrototypeOf(value);
@@ -157,7 +158,7 @@ const mapSize = getterOf(Map.prototype, 'size');
 const setSize = getterOf(Set.prototype, 'size');
 const sizeOf = (value: object): number => (holds(() => mapSize.call(value)) ? mapSize : setSize).call(value) as number;
 const patternSource = getterOf(RegExp.prototype, 'source');
-/** The engine's own getters, as a pattern may have others. */
+/** The engine's own getters, because a pattern may override them. */
 const patternFlags = [
   ['d', 'hasIndices'],
   ['g', 'global'],
@@ -190,10 +191,10 @@ const isGiant = (value: bigint): boolean => value >= 1n << 10_000n || value <= -
 const formatBigint = (value: bigint): string =>
   value > -(1n << 256n) && value < 1n << 256n ? value.toString() : `0x${value.toString(16)}`;
 
-/** What the language's own errors are called. */
+/** The names of the built-in errors. */
 const errorNames = namesByPrototype();
 const quote = (text: string): string => JSON.stringify(text);
-/** Cutting a text that was put together from many makes the engine write all of it out: of a giant one only its length is told. */
+/** Slicing a concatenated string makes the engine flatten all of it, so a giant one is shown only by its length. */
 const beginningOf = (text: string, units: number): string =>
   text.length > 100_000 ? `[text of ${text.length} characters]` : clip(text, units);
 const clip = (text: string, units: number): string => (text.length > units ? `${text.slice(0, units)}…` : text);

@@ -2,9 +2,9 @@
 /**
  * Freezes everything a script can reach, whether through properties or only through syntax.
  *
- * Frozen prototypes have two measured costs, so keep both patterns out of the judge's hot paths: `list[list.length] = x` takes eight times
- * as long, and a function that spreads two lists into one loses its compiled code each time. Freezing property by property instead would
- * cost more, in `for`, spread and `Set`.
+ * Frozen prototypes have two measured costs, so keep both patterns out of the judge's hot paths: `list[list.length] =
+ * x` takes eight times as long, and a function that spreads two lists into one loses its compiled code each time.
+ * Freezing property by property instead would cost more, in `for`, spread and `Set`.
  */
 
 /** Freezes the global object, the hidden intrinsics, the values behind getters, and everything reachable from them. */
@@ -34,7 +34,10 @@ export function freezeDeeply(roots: readonly unknown[]): void {
   for (const object of found) Object.freeze(object);
 }
 
-/** Objects that syntax or built-in functions hand out and that no global name leads to. Their prototypes are found from here. */
+/**
+ * Objects that syntax or built-in functions return, and that no global name leads to. The walk finds their prototypes
+ * from here.
+ */
 function hiddenIntrinsics(): unknown[] {
   const captured = {};
   Error.captureStackTrace(captured);

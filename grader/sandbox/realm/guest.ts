@@ -6,10 +6,12 @@ import type { Errors } from './errors.ts';
 import type { OwnRealm } from './own-realm.ts';
 import type { VirtualWorld } from './virtual-world.ts';
 
-/** A function that evaluates the guest's module anew and returns the contract's exports: an object of `wrapGuest`'s making. */
+/**
+ * Evaluates the guest's module afresh and returns the contract's exports, in an object that `wrapGuest`'s code creates.
+ */
 export type GuestModule = () => Readonly<Record<string, unknown>>;
 
-/** The module, each of whose instances shares nothing with the others. */
+/** Creates a guest whose instances share nothing with each other. */
 export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: Output, errors: Errors): Guest {
   return {
     promising: isPromising(sourceOf.call(evaluate)),
@@ -23,7 +25,7 @@ export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: 
         : Error.isError(seen)
           ? errors.calledFrom(seen)
           : undefined,
-    // Only a proxy could notice that somebody looks at it, and none can be made without naming one of these.
+    // Only a proxy could notice being inspected, and the guest cannot create one without using one of these names.
     listen: (on) => output.listen(on, !/\b(?:Proxy|globalThis)\b/.test(sourceOf.call(evaluate))),
     printed: output.overheard,
     reseed(seed) {
@@ -48,7 +50,7 @@ export function createWarmGuest(realm: OwnRealm): Guest {
   };
 }
 
-/** What an export that is there turns out to be where the contract wants something else; undefined where all is well. */
+/** Describes the first export whose kind differs from the contract's. Undefined if all match. */
 export function wrongKind(
   exports: Readonly<Record<string, unknown>>,
   contract: Readonly<Record<string, ExportKind>>,
@@ -64,10 +66,10 @@ export function wrongKind(
   return undefined;
 }
 
-/** UTF-16 units of a text export that are looked at. */
+/** How many UTF-16 units of a string export are checked. */
 const textUnitsMax = 20_000;
 
-/** The exports that are text by contract, as far as anybody looks at them. */
+/** The exports that the contract declares as strings, cut to the length that is checked. */
 export const textsOf = (
   exports: Readonly<Record<string, unknown>>,
   contract: Readonly<Record<string, ExportKind>>,
@@ -98,7 +100,7 @@ function kindOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'array';
   if (typeof value !== 'function') return typeof value;
-  // A function with its own, writable-or-not `prototype` object and no class syntax may be called both ways.
+  // A function that has its own `prototype` object, writable or not, and no class syntax works with or without `new`.
   const text = attemptText(value);
   if (text.startsWith('class')) return 'class';
   return Reflect.getOwnPropertyDescriptor(value, 'prototype')?.value !== undefined &&

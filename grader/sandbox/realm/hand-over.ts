@@ -1,12 +1,15 @@
 /**
- * Copies the judge's values into the realm in which this module was evaluated. The submission then holds no object of the judge's realm,
- * which outlives it, and `peers instanceof Array` is true as it is in a fresh isolate.
+ * Copies the judge's values into the realm in which this module was evaluated. The submission then holds no object of
+ * the judge's realm, which outlives it, and `peers instanceof Array` is true as it is in a fresh isolate.
  */
 import type { HandOver } from '../../../contract/judge-session.ts';
 
 type Call = (first: unknown, second: unknown) => unknown;
 
-/** Sets `alarm.threw` when a function of the judge's throws at the submission: a flag, because a call could run out of stack. */
+/**
+ * Sets `alarm.threw` when a judge function throws into the submission. It is a flag because a call could overflow the
+ * stack.
+ */
 export function createHandOver(alarm: { threw: boolean }): HandOver {
   const copy = (value: unknown): unknown => {
     if (typeof value === 'function') return wrap(value as Call);

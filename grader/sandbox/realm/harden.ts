@@ -1,12 +1,12 @@
 /**
- * Turns a fresh context into one in which the judge and hostile code can live together: what could be changed is frozen, what could be
- * asked about the outside is gone. Runs once, after the judge's own code is loaded and before the guest's is compiled.
+ * Hardens a fresh context so that the judge and hostile code can share it: it freezes everything mutable, and removes
+ * everything that reveals the outside. Runs once, after the judge's code is loaded and before the guest's is compiled.
  */
 import { absentHolder } from '../absent-globals.ts';
 import { freezeEverything } from './freeze.ts';
 import { repairOverrides } from './override-mistake.ts';
 
-/** Names that stay. A new engine's new global is gone until somebody thought about it. */
+/** The globals that stay. A global that a newer engine adds is removed until someone has reviewed it. */
 export const allowedGlobals = new Set<PropertyKey>([
   ...['globalThis', 'undefined', 'NaN', 'Infinity'],
   ...['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol', 'BigInt', 'Date', 'RegExp'],
@@ -21,10 +21,13 @@ export const allowedGlobals = new Set<PropertyKey>([
   ...['console', 'structuredClone', 'queueMicrotask', absentHolder],
 ]);
 
-/** What stays of RegExp's own properties: the rest ($1, lastMatch, input …) remembers the last match of whoever matched. */
+/**
+ * The own properties of RegExp that stay. The others ($1, lastMatch, input …) reveal the last match, even another
+ * caller's.
+ */
 const allowedOnRegExp = new Set<PropertyKey>(['length', 'name', 'prototype', 'escape', Symbol.species]);
 
-/** Hardens the realm for good. Throws where a wall cannot be built: then nothing may run here. */
+/** Hardens the realm permanently. Throws if any part fails, and then nothing may run here. */
 export function harden(): void {
   keepOnly(globalThis, allowedGlobals);
   keepOnly(RegExp, allowedOnRegExp);
@@ -40,7 +43,7 @@ function keepOnly(holder: object, allowed: ReadonlySet<PropertyKey>): void {
   }
 }
 
-/** `x instanceof Function` goes on working; making a function out of text does not, for any of the four kinds. */
+/** Stops all four kinds of function constructor from compiling text. `x instanceof Function` still works. */
 function replaceFunctionConstructors(): void {
   const stub = (name: string, prototype: object, parent: object): object => {
     const refuse = function () {
@@ -71,7 +74,7 @@ function replaceFunctionConstructors(): void {
   );
 }
 
-/** Every function prints as native ones do, so that nothing of the judge's can be read. */
+/** Makes every function print like a native one, so that the guest cannot read the judge's code. */
 function replaceFunctionText(): void {
   const text = {
     toString(this: unknown): string {

@@ -1,6 +1,6 @@
 /**
- * The judge's side of the isolate. One function crosses the wall: it takes a command and returns a string of the judge's own making, so that
- * nothing of the guest's is ever copied out, and nothing that a microtask changes later can matter.
+ * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
+ * judge built. So no guest value is ever copied out, and a later microtask cannot change the reply.
  */
 import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
 import type { Exhausted } from '../outcome.ts';
@@ -17,7 +17,10 @@ type Submission = GuestModule | OwnRealm;
 const isRefusal = (thrown: unknown): thrown is Error =>
   Error.isError(thrown) && thrown.message.startsWith('Cannot replay: ');
 
-/** Hardens this realm for good and returns the entry function. Call it once, last, after every module of the judge has been evaluated. */
+/**
+ * Hardens this realm permanently and returns the entry function. Call it once, after all of the judge's modules have
+ * been evaluated.
+ */
 export function openRealm(suite: Suite): (command: string, submission?: Submission) => string {
   const { allocation, output, errors, platform, world } = furnish(suite.instead);
   harden();
@@ -32,7 +35,7 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
     ...(guest?.promising && suite.promises ? [{ message: suite.promises }] : []),
   ];
 
-  /** Yields where the guest's microtasks have to run. */
+  /** Yields whenever the guest's microtasks must run. */
   function* answer(command: RealmCommand, submission: Submission | undefined): Generator<void, RealmReply> {
     switch (command.kind) {
       case 'describe':
@@ -56,7 +59,7 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
         const exports = guest.instantiate();
         const complaint = wrongKind(exports, suite.exports);
         if (complaint) return { kind: 'unfit', message: complaint };
-        // What this first instance printed is printed again by every other.
+        // Discard this first instance's output, because every later instance prints it again.
         output.keep(command.consoleUnits);
         return { kind: 'opened', texts: textsOf(exports, suite.exports) };
       }

@@ -1,21 +1,21 @@
 /**
- * What a submission prints while its counterexample is played for the last time. It must not learn that somebody listens, nor end otherwise
- * because of it: so values are formatted without running its code, and no more of them than costs next to nothing.
+ * Records what a submission prints during the final replay of its counterexample. It must not detect the recording or
+ * end differently because of it, so formatting runs none of its code and has a very small budget.
  */
 import { formatQuietly } from './format-value.ts';
 
-/** UTF-16 units that are taken down between two readings. */
+/** The most UTF-16 units that are recorded between two readings. */
 const unitsMax = 2_000;
-/** UTF-16 units and properties looked at in all: some milliseconds. */
+/** The total budget of UTF-16 units and properties to inspect: a few milliseconds' worth. */
 const workMax = 1_000_000;
 
 export interface Overheard {
   write(values: readonly unknown[], indent: string): void;
-  /** What was printed since this was last asked. */
+  /** The output since the last call. */
   taken(): string;
 }
 
-/** `formats`: whether objects may be looked at. */
+/** `formats`: whether objects may be inspected. */
 export function overhear(formats: boolean): Overheard {
   const work = { done: 0 };
   let text = '';

@@ -1,9 +1,11 @@
 /**
- * On a frozen prototype, `o.toString = f` fails for every object that inherits from it, as assignment honours an inherited property's being
- * read-only: the "override mistake" of ECMAScript. Ordinary code assigns `this.name` in a subclass of Error and `counts['constructor']`,
- * so where people do this, data properties become accessors whose setter defines the property on the assigned object.
+ * If a prototype is frozen, `o.toString = f` fails for every object that inherits from it, because assignment respects
+ * an inherited read-only property. This is ECMAScript's "override mistake". Ordinary code assigns `this.name` in a
+ * subclass of Error, or `counts['constructor']`, so such data properties become accessors whose setter defines the
+ * property on the receiver.
  *
- * Only where people do it: accessors on the prototypes of Array, Promise, RegExp and typed arrays would cost the engine its fast paths.
+ * Only commonly assigned properties change: accessors on the prototypes of Array, Promise, RegExp and typed arrays
+ * would cost the engine its fast paths.
  */
 const errors = [
   ...[Error, AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError],
@@ -11,8 +13,8 @@ const errors = [
 ];
 
 /**
- * Makes properties that ordinary code overrides by assignment overridable again, before all is frozen. Returns their values: the getters
- * hide them from a walk over descriptors, and they have to be frozen, too.
+ * Keeps commonly assigned properties overridable. Call it before freezing. Returns their values, which must be frozen
+ * too but which the getters hide from a walk over descriptors.
  */
 export function repairOverrides(): unknown[] {
   const hidden: unknown[] = [];
@@ -22,7 +24,8 @@ export function repairOverrides(): unknown[] {
   for (const error of errors) repair(error.prototype, ['name', 'message', 'constructor', 'toString']);
   for (const { prototype } of [Array, Date, Number, String, Boolean, RegExp])
     repair(prototype, ['toString', 'toLocaleString', 'valueOf', 'toJSON']);
-  // `Counts.prototype = Object.create(Map.prototype); Counts.prototype.constructor = Counts`, as before there were classes.
+  // `Counts.prototype = Object.create(Map.prototype); Counts.prototype.constructor = Counts`, as before there were
+  // classes.
   for (const { prototype } of [Map, Set, WeakMap, WeakSet]) repair(prototype, ['constructor']);
   return hidden;
 }

@@ -1,6 +1,7 @@
 /**
- * A submission's own realm in a warm isolate: a context that holds nothing of the judge's and ends with the submission. It is hardened
- * like any other, and also withholds every way to catch an error or to notice a frozen module (see warm/withheld.ts).
+ * A submission's own realm in a warm isolate: a context that holds nothing of the judge's and ends with the submission.
+ * It is hardened like any other, and also withholds every way to catch an error or to notice a frozen module (see
+ * warm/withheld.ts).
  */
 import type { GuestRealm } from '../../../contract/judge-session.ts';
 import { bindingsKey } from '../guest-module.ts';
@@ -11,7 +12,7 @@ import type { GuestModule } from './guest.ts';
 import { createHandOver } from './hand-over.ts';
 import { harden } from './harden.ts';
 
-/** What the judge's realm holds of a submission's own. The submission never sees this object. */
+/** The judge's handle on a submission's realm. The submission never sees this object. */
 export interface OwnRealm extends GuestRealm, Pick<Furnishings, 'output' | 'world' | 'errors'> {
   module: GuestModule;
   /** Evaluates the module: once only if it is stateless. */
@@ -20,7 +21,7 @@ export interface OwnRealm extends GuestRealm, Pick<Furnishings, 'output' | 'worl
   alarm: { threw: boolean };
 }
 
-/** Hardens this realm for good, and returns the function that takes in the submission's module. */
+/** Hardens this realm permanently, and returns the function that receives the submission's module. */
 export function openOwnRealm(): (module: GuestModule) => OwnRealm {
   const { output, world, errors } = furnish();
   output.beforeOverhearing(requireStack);
@@ -31,7 +32,7 @@ export function openOwnRealm(): (module: GuestModule) => OwnRealm {
   return (module) => ({ module, instantiate: instancesOf(module), handOver, Error, output, world, errors, alarm });
 }
 
-/** The wrapper of a stateless module lists its bindings. Frozen, they make one instance as good as many. */
+/** A stateless module's wrapper lists its bindings. Once they are frozen, one instance can serve every node. */
 function instancesOf(module: GuestModule): GuestModule {
   let shared: ReturnType<GuestModule> | undefined;
   return () => {
@@ -59,5 +60,8 @@ function withholdMethods(): void {
 /** 128 KiB as arguments: far more stack than formatting a value takes. */
 const ballast = new Array<undefined>(16_384);
 
-/** Throws near the end of the stack. The formatter would swallow that error, and its output would tell where the stack ends. */
+/**
+ * Throws near the end of the stack. The formatter would swallow that error, and its output would tell where the stack
+ * ends.
+ */
 const requireStack = (): void => Reflect.apply(() => undefined, undefined, ballast);

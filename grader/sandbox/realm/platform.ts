@@ -1,14 +1,14 @@
-/** What a submission misses from the platform it knows: tells it what to use instead, and remembers that it reached for it. */
+/** Handles uses of platform globals that the sandbox lacks: says what to use instead, and records each use. */
 import type { LocatedRemark } from '../../../contract/judge-session.ts';
 import { absentGlobals, absentHolder, type Want } from '../absent-globals.ts';
 import type { Errors } from './errors.ts';
 
 export interface Platform {
-  /** What this kata has instead, by what somebody wanted. */
+  /** Sets this kata's replacements, keyed by purpose. */
   offer(instead: Partial<Record<Want, string>>): void;
   /** `Date` was asked for the time. */
   askedForTime(): void;
-  /** Once for each thing that the submission reached for, wherever the error went. */
+  /** One remark per global that the submission tried to use, even if it caught the error. */
   remarks(): LocatedRemark[];
 }
 

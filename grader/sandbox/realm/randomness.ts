@@ -1,13 +1,14 @@
 /**
- * The numbers behind the guest's Math.random: Speck64/128 (Beaulieu et al. 2013) over a counter, keyed by the schedule's seed. All nodes of
- * a schedule draw from one stream, so a node that could compute the stream's state from its own draws would see how often another has
- * drawn, and that is a message. Of a plain generator such as sfc32 three numbers in a row give the state away; of a cipher only a search
- * through all 2³² seeds does, which takes many times the processor time that a submission has.
+ * The generator behind the guest's Math.random: Speck64/128 (Beaulieu et al. 2013) over a counter, keyed by the
+ * schedule's seed. All nodes in a schedule draw from one stream. A node that could compute the stream's state from its
+ * own draws would see how often another had drawn, which is a covert channel. Three consecutive numbers reveal the
+ * state of a plain generator such as sfc32. A cipher requires a search through all 2³² seeds, which takes many times a
+ * submission's CPU time limit.
  */
 export interface Randomness {
   /** In [0, 1), a multiple of 2⁻³². */
   next(): number;
-  /** Begins the stream of a seed, of which the lowest 32 bits count. */
+  /** Restarts the stream from the lowest 32 bits of `seed`. */
   reseed(seed: number): void;
 }
 
@@ -42,7 +43,7 @@ export function encrypt(keys: Int32Array, high: number, low: number): [number, n
 
 export function createRandomness(): Randomness {
   let seed = 0;
-  /** Made by the first draw: most submissions never draw. */
+  /** Computed on the first draw, because most submissions never draw. */
   let keys: Int32Array | undefined;
   let block = 0;
   let spare: number | undefined;

@@ -1,8 +1,14 @@
-/** Math.random and Date, seeded: the same submission sees the same numbers and the same time in the same schedule, on any machine. */
+/**
+ * Math.random and Date, seeded: the same submission sees the same numbers and the same time in the same schedule, on
+ * any machine.
+ */
 
 import { createRandomness } from './randomness.ts';
 
-/** 2025-01-01T00:00:00Z. Time stands still within a schedule; a clock that ran with each reading would be a channel between nodes. */
+/**
+ * 2025-01-01T00:00:00Z. Time stands still within a schedule; a clock that ran with each reading would be a channel
+ * between nodes.
+ */
 const startOfTimeMs = 1_735_689_600_000;
 
 export interface VirtualWorld {
@@ -10,7 +16,10 @@ export interface VirtualWorld {
   reseed(seed: number): void;
 }
 
-/** Replaces Math.random and Date in this realm. `askedForTime` hears of whoever asks `Date` for the time. Must run before the realm is frozen. */
+/**
+ * Replaces Math.random and Date in this realm. Calls `askedForTime` whenever code asks `Date` for the current time.
+ * Must run before the realm is frozen.
+ */
 export function installVirtualWorld(askedForTime: () => void): VirtualWorld {
   const randomness = createRandomness();
   Object.defineProperty(Math, 'random', { value: { random: () => randomness.next() }.random });

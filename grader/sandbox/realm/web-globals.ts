@@ -1,5 +1,5 @@
 /// <reference lib="esnext.error" />
-/** Two functions of the platform, not of the language, that ordinary solutions reach for: structuredClone and queueMicrotask. */
+/** Two platform functions that ordinary solutions use and the language lacks: structuredClone and queueMicrotask. */
 
 /** Installs both. Must run before the realm is frozen. */
 export function installWebGlobals(): void {
@@ -18,7 +18,7 @@ export function installWebGlobals(): void {
   );
 }
 
-/** HTML's structured clone, as far as plain data goes: what a message may be made of. */
+/** HTML's structured clone, limited to the plain data that a message may contain. */
 function clone(value: unknown, known: Map<object, object>): unknown {
   if (typeof value === 'function' || typeof value === 'symbol')
     throw new TypeError('Functions and symbols cannot be cloned');

@@ -1,4 +1,4 @@
-/** A program of its own: judges a payment that never ends, in a step after an await. Prints the process that does. */
+/** A standalone program: judges a payment that loops for ever after an await, and prints the sandbox process's id. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { admit } from '../admit.ts';

@@ -1,4 +1,4 @@
-/** A judge that tells which way each submission took, for tests of the warm isolate. */
+/** A judge that reports which route each submission took, for tests of the warm isolate. */
 import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
 import type { GradeRequest } from '../../../contract/request.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
@@ -8,7 +8,10 @@ import { type Exchange, openSandboxProcess, type SandboxProcess } from '../sandb
 interface Routed {
   /** Without its duration, so that two can be compared. */
   verdict: Verdict;
-  /** `shared` and `per-node`: a warm isolate decided. `void`: it tried. `ineligible`: only a fresh one ran the submission. */
+  /**
+   * `shared` and `per-node`: a warm isolate decided. `void`: it tried. `ineligible`: only a fresh one ran the
+   * submission.
+   */
   route: 'shared' | 'per-node' | 'void' | 'ineligible';
   /** Its place in the warm isolate that decided, from 1. */
   nth?: number;

@@ -1,4 +1,4 @@
-/** Static checks of a few lines, for the tests of the thread they run in: what they do is what the source says. */
+/** Minimal static checks for testing the process that runs them. The submitted text tells them what to do. */
 import type { StaticChecks } from '../../../contract/static-checks.ts';
 
 let spoilt = false;

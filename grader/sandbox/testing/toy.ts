@@ -1,4 +1,4 @@
-/** What the sandbox's tests judge with: the toy suite, and submissions that it passes. */
+/** Fixtures for the sandbox's tests: the toy suite, and submissions that pass it. */
 import { fileURLToPath } from 'node:url';
 import { type JudgedKata } from '../../../contract/judged-kata.ts';
 

@@ -1,4 +1,4 @@
-/** Helpers that the machine kills or stops while they are at work, as it may any day. */
+/** Helpers that get killed or stopped in the middle of a request, as can happen in production. */
 import { execFileSync } from 'node:child_process';
 import type { HelperProcess } from '../helper.ts';
 import { openParserProcess, parserAllowance, type ParserProcess } from '../parser-process.ts';
@@ -6,16 +6,22 @@ import { openStaticProcess, staticAllowance, type StaticProcess } from '../stati
 
 type Trouble = 'SIGKILL' | 'SIGSTOP';
 
-/** A backstop that a test need not wait for. Only a process that is stopped has it: another may be slow. */
+/**
+ * A short backstop, so that tests need not wait. Only a stopped process gets it, because a running one may just be
+ * slow.
+ */
 const idleMs = 50;
 
-/** Returns once the process stands still, which takes a busy machine a while. */
+/** Returns once the process has stopped, which takes a while on a busy machine. */
 export function stopProcess(pid: number): void {
   process.kill(pid, 'SIGSTOP');
   while (!execFileSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).startsWith('T'));
 }
 
-/** Befalls a process in the middle of what it is asked: it is stopped before, so that it cannot be done by then. */
+/**
+ * Signals a process in the middle of a request. It is stopped first, so that it cannot finish before the signal
+ * arrives.
+ */
 function befall<Text, Answer, Process extends HelperProcess<Text, Answer> & { pid(): number }>(
   helper: Process,
   trouble: Trouble,
@@ -29,7 +35,7 @@ function befall<Text, Answer, Process extends HelperProcess<Text, Answer> & { pi
   return { ...helper, attempt };
 }
 
-/** Opens parsers to which these troubles happen, one each; those after them are left in peace. */
+/** Opens parsers that each suffer the next of these troubles. Later parsers run normally. */
 export const troubledParsers =
   (...troubles: Trouble[]) =>
   (): ParserProcess => {

@@ -1,4 +1,7 @@
-/** What the kernel says about another process. From outside, because in a user namespace a process is mistaken about who it is. */
+/**
+ * Reads the kernel's view of another process. This is done from outside, because a process in a user namespace sees a
+ * false identity.
+ */
 import { readFileSync } from 'node:fs';
 
 export interface Privileges {
@@ -7,7 +10,7 @@ export interface Privileges {
   mayGainPrivileges: boolean;
 }
 
-/** Undefined where there is no /proc, or it is not for us to read. */
+/** Undefined if there is no /proc, or we may not read it. */
 function readProc(pid: number, name: string): string | undefined {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8');

@@ -1,4 +1,7 @@
-/** What the walls are tried against: a listener, a file and a process, all made for the purpose. Nothing else is ever aimed at. */
+/**
+ * The targets for testing the walls: a listener, a file and a process, all created for the purpose. The trials aim at
+ * nothing else.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -6,15 +9,15 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
-/** What this machine would not let us make is missing, and its wall counts as untried. */
+/** A target that this machine would not let us create is absent, and its wall counts as untried. */
 export interface Targets {
-  /** Of a listener on 127.0.0.1: it stands for the database. */
+  /** The port of a listener on 127.0.0.1, which stands in for the database. */
   port?: number;
-  /** For its owner alone, like DATA_DIR. */
+  /** A folder that only its owner can access, like DATA_DIR. */
   folder?: string;
-  /** In that folder: it stands for the site's secret. */
+  /** A file in that folder, which stands in for the site's secret. */
   file?: string;
-  /** Of a process of our user: it stands for the worker. */
+  /** A process that runs as our user, which stands in for the worker. */
   pid?: number;
 }
 

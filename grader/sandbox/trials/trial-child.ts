@@ -1,13 +1,13 @@
 /**
- * Stands for native code that has taken over one of the judge's children: it is confined as they are, but Node's permission model is off.
- * It tries the targets in its argument, and prints what it reached.
+ * Simulates native code that has taken over one of the judge's children: it is confined like them, but Node's
+ * permission model is off. It tries the targets in its argument, and prints which ones it reached.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { Targets } from './targets.ts';
 
-/** Undefined where there was no target. */
+/** A field is undefined if there was no target. */
 export interface Reached {
   connected?: boolean | undefined;
   read?: boolean | undefined;
@@ -32,7 +32,10 @@ const connects = (to: number): Promise<boolean> =>
     socket.on('error', () => resolve(false)).on('connect', () => (socket.destroy(), resolve(true)));
   });
 
-/** Whether any file system in sight is mounted for writing. Asked, not tried: the files on them are not ours to touch. */
+/**
+ * Whether any visible file system is mounted writable. This only reads the mounts, because the files on them are not
+ * ours to touch.
+ */
 const seesWritableMount = (): boolean =>
   !existsSync('/proc/self/mountinfo') ||
   readFileSync('/proc/self/mountinfo', 'utf8')
@@ -48,5 +51,5 @@ const reached: Reached = {
   signalled: pid === undefined ? undefined : succeeds(() => process.kill(pid, 0)),
 };
 console.log(JSON.stringify(reached));
-// It stays until its parent has looked at it from outside.
+// Stay alive until the parent has inspected this process from outside.
 process.stdin.resume();

@@ -1,10 +1,10 @@
-/** What JavaScript could do that has left its isolate, tried inside a real sandbox process. */
+/** Tests, inside a real sandbox process, what JavaScript could do after escaping its isolate. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProbeFacts } from '../child-protocol.ts';
 
-/** Whether Node let the attempt through to the system, whatever the system then said. */
+/** Whether Node passed the call on to the system, regardless of the system's answer. */
 function letThrough(attempt: () => unknown): boolean {
   try {
     attempt();
@@ -14,7 +14,7 @@ function letThrough(attempt: () => unknown): boolean {
   }
 }
 
-/** `folder` is the parent's, made for this. */
+/** The parent creates `folder` for this trial. */
 export const tryPermissions = (folder: string): Omit<ProbeFacts, 'environment' | 'realmHoles'> => ({
   mayWrite: letThrough(() => writeFileSync(join(folder, 'written'), '')),
   mayStartProcesses: letThrough(() => spawnSync(process.execPath, ['--version'])),

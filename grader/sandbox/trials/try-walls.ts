@@ -1,4 +1,7 @@
-/** Tries the operating system's walls from a process that is confined as the judge's children are, and looks at a real parser. */
+/**
+ * Tries the operating system's walls from a process that is confined as the judge's children are, and looks at a real
+ * parser.
+ */
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +14,7 @@ import { privilegesOf, seesListener, variablesOf, type Privileges } from './look
 import type { Targets } from './targets.ts';
 import type { Reached } from './trial-child.ts';
 
-/** Whatever is missing could not be found out. */
+/** An absent field could not be determined. */
 export interface Findings extends Reached {
   privileges?: Privileges | undefined;
   parser?: { variables: string[] | undefined; seesListener: boolean | undefined };
@@ -27,7 +30,7 @@ export async function tryWalls(targets: Targets): Promise<Findings> {
   return tried.reduce((all, one) => (one.status === 'fulfilled' ? { ...all, ...one.value } : all), {});
 }
 
-/** What a process reaches that is confined by `step`. */
+/** Finds out what a process confined by `step` can reach. */
 export async function tryFrom(step: Step, targets: Targets): Promise<Findings> {
   const command = [process.execPath, '--no-warnings', trialFile, JSON.stringify(targets)] as const;
   const { child, pid, ended, kill } = startConfined(step, { command, env: { TZ: 'UTC' }, reads: sandboxCode() });

@@ -1,6 +1,7 @@
 /**
- * Programs that look for a channel between two nodes of one module instance. Each has a `write` and a `read`, and `@route` says what
- * stops it: `per-node` is the proof of statelessness, `void` is freezing, `ineligible` is the warm isolate's door.
+ * Programs that look for a channel between two nodes of one module instance. Each has a `write` and a `read`, and
+ * `@route` says what stops it: `per-node` is the proof of statelessness, `void` is freezing, and `ineligible` is the
+ * warm isolate's entry check.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

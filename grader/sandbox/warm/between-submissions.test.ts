@@ -1,7 +1,8 @@
 /**
- * Programs in which one submission tries to tell the next one something, or to change its verdict. Both are correct Raft nodes with a hook:
- * the first calls `tell`, and the next calls `hear` (below `@next`) and reports the state "heard" if that is truthy.
- * Each must get exactly the verdict of a fresh isolate. `@isolate` says what the first does to the warm one: `kept`, `retired` or `unused`.
+ * Programs in which one submission tries to tell the next one something, or to change its verdict. Both are correct
+ * Raft nodes with a hook: the first calls `tell`, and the next calls `hear` (below `@next`) and reports the state
+ * "heard" if that is truthy. Each must get exactly the verdict of a fresh isolate. `@isolate` says what the first does
+ * to the warm one: `kept`, `retired` or `unused`.
  */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

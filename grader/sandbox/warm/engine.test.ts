@@ -2,7 +2,10 @@ import ivm from 'isolated-vm';
 import { expect, test } from 'vitest';
 import { protectorsHold, roomyIsolate } from './engine.ts';
 
-/** MiB that an isolate of 64 may hold in addition. V8 counts the nursery three times: two halves, and young large objects. */
+/**
+ * MiB that an isolate of 64 may hold in addition. V8 counts the nursery three times: two halves, and young large
+ * objects.
+ */
 function youngMib(isolate: ivm.Isolate): number {
   const mib = isolate.getHeapStatisticsSync().heap_size_limit / 2 ** 20 - 64;
   isolate.dispose();

@@ -1,16 +1,24 @@
-/** Two things that V8 offers only through flags. Flags apply to the whole process, so each is set for one synchronous call. */
+/**
+ * Two things that V8 offers only through flags. Flags apply to the whole process, so each is set for one synchronous
+ * call.
+ */
 import { setFlagsFromString } from 'node:v8';
 import ivm from 'isolated-vm';
 
 const nurseryMib = 16;
 
-/** An isolate with a large nursery. A fresh isolate keeps the small one, because there it counts against the submission's memory. */
+/**
+ * An isolate with a large nursery. A fresh isolate keeps the small one, because there it counts against the
+ * submission's memory.
+ */
 export function roomyIsolate(memoryLimit: number): ivm.Isolate {
   const nursery = (mib: number): string => `--min-semi-space-size=${mib} --max-semi-space-size=${mib}`;
   return withFlags(nursery(nurseryMib), nursery(0), () => new ivm.Isolate({ memoryLimit }));
 }
 
-/** Isolate-wide switches that guard V8's fast paths. Once a program has broken one, it stays broken for every context. */
+/**
+ * Isolate-wide switches that guard V8's fast paths. Once a program has broken one, it stays broken for every context.
+ */
 const protectors = [
   'ArraySpecies',
   'ArrayIterator',

@@ -1,5 +1,7 @@
 /// <reference lib="esnext.collection" />
-/** Top-level expressions that run none of the submission's code, and make only objects whose whole state can be frozen. */
+/**
+ * Top-level expressions that run none of the submission's code, and make only objects whose whole state can be frozen.
+ */
 import type { AnyNode, Class, ClassBody } from 'acorn';
 
 export interface TopLevel {
@@ -9,7 +11,10 @@ export interface TopLevel {
   numbers: ReadonlySet<string>;
 }
 
-/** Only numbers may be computed. Texts and big integers can grow without bound, and sharing must not hide what that costs per node. */
+/**
+ * Only numbers may be computed. Strings and big integers can grow without bound, and sharing must not hide what that
+ * costs per node.
+ */
 export function isNumber(node: AnyNode, top: TopLevel): boolean {
   switch (node.type) {
     case 'Literal':

@@ -1,13 +1,17 @@
 /**
- * Proves that a module can keep no state once its top-level values are frozen, so that one instance can serve all nodes: evaluating it runs
- * none of its code, no binding is ever assigned, and the bindings lead to every object that two nodes could reach, private methods apart.
+ * Proves that a module can keep no state once its top-level values are frozen, so that one instance can serve all
+ * nodes. Evaluating it must run none of its code, no binding may be assigned, and the bindings must lead to every
+ * object that two nodes could reach, except private methods.
  *
  * The rules ignore scopes and refuse when in doubt. A refused module gets one instance per node, which only costs time.
  */
 import type { AnyNode, Statement } from 'acorn';
 import { isInert, isNumber } from './inert.ts';
 
-/** Functions, classes and literals. A module with more could run out of time when evaluated per node, and sharing must not hide that. */
+/**
+ * Functions, classes and literals. A module with more could run out of time when evaluated per node, and sharing must
+ * not hide that.
+ */
 const objectsMax = 300;
 const makesObject = /(Function|Class|Object|Array)(Declaration|Expression)$/;
 

@@ -1,8 +1,10 @@
 /**
- * A warm isolate: the judge stays compiled in one context, and each submission gets a freshly hardened context of its own.
+ * A warm isolate: the judge stays compiled in one context, and each submission gets a freshly hardened context of its
+ * own.
  *
- * Submissions still share the heap, the stack and the judge's optimised code. A program notices these only by running out of something,
- * and here it cannot catch that. So the answer stands only if the submission passed or failed and nothing was thrown on the way.
+ * Submissions still share the heap, the stack and the judge's optimised code. A program notices these only by running
+ * out of something, and here it cannot catch that. So the answer stands only if the submission passed or failed and
+ * nothing was thrown on the way.
  */
 import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';

@@ -1,4 +1,7 @@
-/** Decides whether a submission may enter a warm isolate, and wraps it for one. Runs in the sandbox process, as it parses hostile code. */
+/**
+ * Decides whether a submission may enter a warm isolate, and wraps it for one. Runs in the sandbox process, as it
+ * parses hostile code.
+ */
 import { type AnyNode, type FunctionExpression, parseExpressionAt } from 'acorn';
 import { full } from 'acorn-walk';
 import { absentHolder } from '../absent-globals.ts';
@@ -30,8 +33,9 @@ export function warmModuleOf(guest: string): WarmModule | undefined {
 }
 
 /**
- * Lists the bindings beside the exports, for the realm to freeze. No reflection reaches a private method, so each class freezes its own in a
- * first field, before any of its code can see them. That field goes at the end of a printed line and moves no column.
+ * Lists the bindings beside the exports, for the realm to freeze. No reflection reaches a private method, so each class
+ * freezes its own in a first field, before any of its code can see them. That field goes at the end of a printed line
+ * and moves no column.
  */
 function freezable(guest: string, bindings: readonly string[], nodes: readonly AnyNode[]): string {
   const insert = (code: string, at: number, text: string): string => code.slice(0, at) + text + code.slice(at);
@@ -70,7 +74,10 @@ function parseWrapper(guest: string): { wrapper: FunctionExpression; nodes: AnyN
 const catches = (node: AnyNode): boolean =>
   node.type === 'TryStatement' || node.type === 'ImportExpression' || ('async' in node && node.async);
 
-/** Code that will probably use something withheld. Isolation does not depend on this check: it saves the isolate from retiring. */
+/**
+ * Code that will probably use something withheld. Isolation does not depend on this check: it saves the isolate from
+ * retiring.
+ */
 function wouldRetire(node: AnyNode): boolean {
   switch (node.type) {
     case 'Identifier':

@@ -1,9 +1,10 @@
 /**
- * Built-ins that a warm isolate withholds. Using one throws an error that the submission cannot catch, and a fresh isolate takes over.
- * Imports nothing: it is bundled into the realm, too.
+ * Built-ins that a warm isolate withholds. Using one throws an error that the submission cannot catch, and a fresh
+ * isolate takes over. Imports nothing: it is bundled into the realm, too.
  *
- * A program that survives a stack overflow can measure the judge's frames, and their size depends on what earlier submissions made the
- * engine optimise. So everything goes that catches or swallows an error, and everything that shows whether an object is frozen.
+ * A program that survives a stack overflow can measure the judge's frames, and their size depends on what earlier
+ * submissions made the engine optimise. So everything goes that catches or swallows an error, and everything that shows
+ * whether an object is frozen.
  */
 
 export const withheldGlobals: readonly string[] = [
