@@ -2,12 +2,11 @@
  * The kata's contract as the language service sees it: importable as './<slug>', and compared with what the solution exports.
  * Text in, text out; the texts are handed to the worker as extra libraries.
  */
-import { type Language } from '../../../contract/languages.ts';
+import { fileNameIn, type Language } from '../../../contract/languages.ts';
 
 /** Where everything lives in the language service's imagined file system; one folder per language, so that './solution' is never two files. */
 export const folderOf = (language: Language): string => `file:///${language}`;
-export const solutionPath = (language: Language): string =>
-  `${folderOf(language)}/solution.${language === 'typescript' ? 'ts' : 'js'}`;
+export const solutionPath = (language: Language): string => `${folderOf(language)}/${fileNameIn(language, 'solution')}`;
 export const contractPath = (language: Language, slug: string): string => `${folderOf(language)}/${slug}.d.ts`;
 export const checkPath = (language: Language): string => `${folderOf(language)}/contract-check.ts`;
 export const globalsPath = (language: Language): string => `${folderOf(language)}/globals.d.ts`;

@@ -1,8 +1,8 @@
 /** Makes Prettier the formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the caret. Client only. */
 import type { Formatted } from '../../../content/source/format-source.ts';
-import { languageSchema } from '../../../contract/languages.ts';
+import { languages, type Language } from '../../../contract/languages.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';
-import { monaco } from './monaco.ts';
+import { editedAs, monaco } from './monaco.ts';
 
 /** Serves the workbench's models. `counted` names the function whose length the judge limits, if there is one. */
 export function provideFormatter(counted: string | null, onReport: (report: FormatReport) => void): monaco.IDisposable {
@@ -12,7 +12,7 @@ export function provideFormatter(counted: string | null, onReport: (report: Form
     worker?.terminate();
     worker = null;
   };
-  const ask = (source: string, language: string) =>
+  const ask = (source: string, language: Language) =>
     new Promise<FormatOutcome>((resolve) => {
       worker ??= new Worker(new URL('./format.worker.ts', import.meta.url), { type: 'module', name: 'format' });
       worker.onerror = (event) => {
@@ -28,20 +28,23 @@ export function provideFormatter(counted: string | null, onReport: (report: Form
       worker.postMessage({ source, language, counted }, [port2]);
     });
 
-  const solutions = languageSchema.options.map((language) => ({ language, scheme: 'file' }));
-  const provider = monaco.languages.registerDocumentFormattingEditProvider(solutions, {
+  const providerFor = (language: Language): monaco.languages.DocumentFormattingEditProvider => ({
     async provideDocumentFormattingEdits(model) {
       const [source, range] = [model.getValue(), model.getFullModelRange()];
       onReport({ outcome: { kind: 'formatting' }, source });
-      const outcome = await ask(source, model.getLanguageId());
+      const outcome = await ask(source, language);
       // If the learner types or moves the caret meanwhile, Monaco drops the edit, and this report never applies.
       onReport({ outcome, source: outcome.kind === 'formatted' ? outcome.source : source });
       return outcome.kind === 'formatted' ? [{ range, text: outcome.source }] : [];
     },
   });
+  const providers = languages.map((language) => {
+    const solutions = { language: editedAs(language), scheme: 'file' };
+    return monaco.languages.registerDocumentFormattingEditProvider(solutions, providerFor(language));
+  });
   return {
     dispose() {
-      provider.dispose();
+      for (const provider of providers) provider.dispose();
       stop();
     },
   };

@@ -1,5 +1,5 @@
 /** TypeScript beside the editor: what it is told about a kata, and what it answers about a solution. Client only. */
-import { type Language } from '../../../contract/languages.ts';
+import { languageRecords, languages, type Language } from '../../../contract/languages.ts';
 import {
   checkPath,
   checkText,
@@ -11,7 +11,7 @@ import {
   solutionPath,
   type Diagnostic,
 } from './contract.ts';
-import { monaco, typescript } from './monaco.ts';
+import { monaco, typescript, type MonacoId } from './monaco.ts';
 import type { TypeState } from './type-state.ts';
 
 /** A kata as the language service needs to know it. */
@@ -33,12 +33,33 @@ const shared = {
   skipLibCheck: true,
 };
 
-/** Tells both language services about the kata. Call it before a model of that kata is made. */
+interface Service {
+  defaults: typescript.LanguageServiceDefaults;
+  compilerOptions: typescript.CompilerOptions;
+  getWorker: typeof typescript.getTypeScriptWorker;
+}
+
+const services: Readonly<Record<MonacoId, Service>> = {
+  typescript: {
+    defaults: typescript.typescriptDefaults,
+    compilerOptions: shared,
+    getWorker: typescript.getTypeScriptWorker,
+  },
+  javascript: {
+    defaults: typescript.javascriptDefaults,
+    // JSDoc types are optional in JavaScript: a missing annotation is fine, but a wrong type is an error.
+    compilerOptions: { ...shared, checkJs: true, noImplicitAny: false },
+    getWorker: typescript.getJavaScriptWorker,
+  },
+};
+
+const serviceOf = (language: Language): Service => services[languageRecords[language].monacoId];
+
+/** Gives the kata's contract to every language service. Call it before creating a model for that kata. */
 export function teachContract({ slug, api }: KataContract): void {
-  typescript.typescriptDefaults.setCompilerOptions({ ...shared });
-  // JavaScript says its types in JSDoc or not at all: a missing annotation is no problem, a wrong type is.
-  typescript.javascriptDefaults.setCompilerOptions({ ...shared, checkJs: true, noImplicitAny: false });
-  for (const [language, defaults] of services) {
+  for (const language of languages) {
+    const { defaults, compilerOptions } = serviceOf(language);
+    defaults.setCompilerOptions(compilerOptions);
     defaults.setEagerModelSync(true);
     defaults.setExtraLibs([
       { content: api, filePath: contractPath(language, slug) },
@@ -48,17 +69,10 @@ export function teachContract({ slug, api }: KataContract): void {
   }
 }
 
-const services: readonly (readonly [Language, typescript.LanguageServiceDefaults])[] = [
-  ['typescript', typescript.typescriptDefaults],
-  ['javascript', typescript.javascriptDefaults],
-];
-
 /** Asks the worker about the solution as it stands. Rejects where the worker cannot answer. */
 export async function examine(language: Language, { slug, api }: KataContract): Promise<TypeState> {
   const uri = monaco.Uri.parse(solutionPath(language));
-  const workerOf = await (language === 'typescript'
-    ? typescript.getTypeScriptWorker()
-    : typescript.getJavaScriptWorker());
+  const workerOf = await serviceOf(language).getWorker();
   const worker = await workerOf(uri);
   const path = uri.toString();
   const [syntactic, semantic, contract] = await Promise.all([

@@ -44,8 +44,15 @@ describe('lines added and removed', () => {
   });
 
   it('are the whole middle where comparing would cost more than is allowed', () => {
-    expect(sizes('a\nb\nc\nd', 'a\nx\nb\nd', 1)).toEqual({ added: 2, removed: 2 });
+    expect(sizes('a\nb\nc\nd', 'a\nc\nb\nd', 1)).toEqual({ added: 2, removed: 2 });
+    expect(sizes('a\nb\nc\nd', 'a\nc\nb\nd')).toEqual({ added: 1, removed: 1 });
     expect(sizes('a\nb\nc\nd', 'a\nx\nb\nd')).toEqual({ added: 1, removed: 1 });
+  });
+
+  it('are all lines of a long source that was reversed, but exact if only its ends changed', () => {
+    const lines = Array.from({ length: 10_000 }, (_, line) => String(line));
+    expect(sizes(lines.join('\n'), lines.toReversed().join('\n'))).toEqual({ added: 10_000, removed: 10_000 });
+    expect(sizes(lines.join('\n'), ['first', ...lines, 'last'].join('\n'))).toEqual({ added: 2, removed: 0 });
   });
 });
 

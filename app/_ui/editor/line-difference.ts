@@ -1,9 +1,7 @@
-/**
- * What changed between the source that was judged and the source as it stands, line by line: how much, and where a judged line is now.
- * A longest common subsequence, after common ends are cut off; sources are at most 64 KiB.
- */
+/** Compares two sources line by line: how much changed, and where an old line is now. Sources are at most 64 KiB. */
+import { diffArrays } from 'diff';
 
-/** Above this many cells the middle is taken as rewritten: a learner who changed that much needs no exact figure. */
+/** The default work limit. A learner who changed more than it covers needs no exact figure. */
 const cellsMaxForOne = 4_000_000;
 
 export interface LineDifference {
@@ -17,8 +15,8 @@ export interface LineDifference {
 }
 
 /**
- * Compares two sources. Line ends are \n or \r\n; which of the two makes no difference. `cellsMax` bounds the work, about 4 ns a cell:
- * where many pairs are compared at once, fewer must do.
+ * Compares two sources, treating \n and \r\n alike. `cellsMax` limits the cells of the edit graph that the search may visit, so pass
+ * less when comparing many pairs. Beyond the limit, everything between the first and the last change counts as rewritten.
  */
 export function compareLines(before: string, after: string, cellsMax = cellsMaxForOne): LineDifference {
   const a = before.split(/\r?\n/);
@@ -52,22 +50,29 @@ function keptLines(a: readonly string[], b: readonly string[], cellsMax: number)
 
 function matchMiddle(a: readonly string[], b: readonly string[], cellsMax: number): number[] {
   const matched = new Array<number>(a.length).fill(-1);
-  const width = b.length + 1;
-  if ((a.length + 1) * width > cellsMax) return matched;
-  // lengths[i * width + j]: the longest common subsequence of a[i…] and b[j…].
-  const lengths = new Uint32Array((a.length + 1) * width);
-  for (let i = a.length - 1; i >= 0; i--)
-    for (let j = b.length - 1; j >= 0; j--)
-      lengths[i * width + j] =
-        a[i] === b[j]
-          ? lengths[(i + 1) * width + j + 1]! + 1
-          : Math.max(lengths[(i + 1) * width + j]!, lengths[i * width + j + 1]!);
-  for (let i = 0, j = 0; i < a.length && j < b.length;) {
-    if (a[i] === b[j]) matched[i++] = j++;
-    else if (lengths[(i + 1) * width + j]! >= lengths[i * width + j + 1]!) i++;
-    else j++;
+  const [from, to] = [sharedLines(a, b), sharedLines(b, a)];
+  const maxEditLength = editsMax(from.length + to.length, cellsMax);
+  const [before, after] = [from.map((index) => a[index]!), to.map((index) => b[index]!)];
+  let [i, j] = [0, 0];
+  for (const { added, removed, count } of diffArrays(before, after, { maxEditLength }) ?? []) {
+    if (added) j += count;
+    else if (removed) i += count;
+    else for (let left = count; left > 0; left--) matched[from[i++]!] = to[j++]!;
   }
   return matched;
+}
+
+/**
+ * Myers's search compares at most lines × edits pairs, and extends about edits² / 2 paths at a far higher price each, so both count.
+ * Unlike a timeout, a limit on edits gives the same answer on every machine.
+ */
+const editsMax = (lines: number, cellsMax: number): number =>
+  Math.floor(Math.min(cellsMax / lines, Math.sqrt(cellsMax / 8)));
+
+/** Indexes of the lines that also occur in `others`. No other line can match, so leaving them out makes a rewrite cheap to compare. */
+function sharedLines(lines: readonly string[], others: readonly string[]): number[] {
+  const known = new Set(others);
+  return [...lines.keys()].filter((index) => known.has(lines[index]!));
 }
 
 /** Between two kept lines, `removed` lines became `added` ones: the larger of both were edited. */

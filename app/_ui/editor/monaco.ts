@@ -39,37 +39,70 @@ import 'monaco-editor/features/unicodeHighlighter/register.js';
 import 'monaco-editor/features/wordHighlighter/register.js';
 import 'monaco-editor/features/wordOperations/register.js';
 import 'monaco-editor/features/wordPartOperations/register.js';
-import { conf, language } from 'monaco-editor/languages/definitions/typescript/typescript.js';
+import * as typescriptSyntax from 'monaco-editor/languages/definitions/typescript/typescript.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
+import { languageRecords, languages, type Language, type LanguageRecord } from '../../../contract/languages.ts';
 import { startWorker } from './start-worker.ts';
 
+export type MonacoId = LanguageRecord['monacoId'];
+
+const typescriptWorker = (name: string) =>
+  new Worker(new URL('./typescript.worker.ts', import.meta.url), { type: 'module', name });
+const editorWorker = () =>
+  new Worker(new URL('./editor.worker.ts', import.meta.url), { type: 'module', name: 'editor' });
+
+/** Monaco labels a language service's worker with the language's id. Any other label asks for the editor's own worker. */
+const serviceWorkers: Readonly<Record<MonacoId, (name: string) => Worker>> = {
+  typescript: typescriptWorker,
+  javascript: typescriptWorker,
+};
+const isMonacoId = (label: string): label is MonacoId => Object.hasOwn(serviceWorkers, label);
+
 self.MonacoEnvironment = {
-  getWorker(_moduleId, label) {
-    return startWorker(() =>
-      label === 'typescript' || label === 'javascript'
-        ? new Worker(new URL('./typescript.worker.ts', import.meta.url), { type: 'module', name: label })
-        : new Worker(new URL('./editor.worker.ts', import.meta.url), { type: 'module', name: 'editor' }),
-    );
-  },
+  getWorker: (_moduleId, label) =>
+    startWorker(() => (isMonacoId(label) ? serviceWorkers[label](label) : editorWorker())),
 };
 
-/** Monaco's tokenizer knows no calls; a name before a parenthesis is one. Keywords keep precedence: `if (` is none. */
+/** Monaco's tokenizer does not recognise calls, so this rule marks a name before a parenthesis. Keywords win: `if (` is no call. */
 const call: monaco.languages.IMonarchLanguageRule = [
   /#?[a-z_$][\w$]*(?=\s*\()/,
   { cases: { '@keywords': 'keyword', '@default': 'function' } },
 ];
-const tokenizer = { ...language.tokenizer, common: [call, ...language.tokenizer.common!] };
+
+interface Syntax {
+  configuration: monaco.languages.LanguageConfiguration;
+  tokens: monaco.languages.IMonarchLanguage;
+}
+
+const { tokenizer } = typescriptSyntax.language;
+const typescriptWithCalls: Syntax = {
+  configuration: typescriptSyntax.conf,
+  tokens: { ...typescriptSyntax.language, tokenizer: { ...tokenizer, common: [call, ...tokenizer.common!] } },
+};
+
+const syntaxes: Readonly<Record<MonacoId, Syntax>> = {
+  typescript: typescriptWithCalls,
+  javascript: typescriptWithCalls,
+};
+
+/** The Monaco language for a source that the learner edits. */
+export const editedAs = (language: Language): MonacoId => languageRecords[language].monacoId;
 
 /**
- * Of sources that are only read: coloured in the same way, and known to no language service, which would examine what nobody is writing
- * and which some sources can overturn (a quarter of a million prefix operators overflow TypeScript's stack).
+ * The Monaco language for a read-only source: the same colours, but no language service. Checking such a source is wasted work, and
+ * some sources crash the service (a quarter of a million prefix operators overflow TypeScript's stack).
  */
-export const readLanguage = 'source-to-read';
+export const readAs = (language: Language): string => `${editedAs(language)}-to-read`;
 
-for (const id of ['typescript', 'javascript', readLanguage]) {
-  monaco.languages.register({ id });
-  monaco.languages.setLanguageConfiguration(id, conf);
-  monaco.languages.setMonarchTokensProvider(id, { ...language, tokenizer });
+for (const language of languages) {
+  const { configuration, tokens } = syntaxes[editedAs(language)];
+  const { line, block } = languageRecords[language].comments;
+  const comments: monaco.languages.CommentRule = { lineComment: line, blockComment: block ? [...block] : null };
+  for (const id of [editedAs(language), readAs(language)]) {
+    monaco.languages.register({ id });
+    monaco.languages.setLanguageConfiguration(id, { ...configuration, comments });
+    monaco.languages.setMonarchTokensProvider(id, tokens);
+  }
 }
 
 export { monaco, typescript };

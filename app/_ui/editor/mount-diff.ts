@@ -2,7 +2,7 @@
 import 'monaco-editor/features/diffEditor/register.js';
 import { type Language } from '../../../contract/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
-import { monaco, readLanguage } from './monaco.ts';
+import { editedAs, monaco, readAs } from './monaco.ts';
 import { refusePaste } from './no-paste.ts';
 import { keepTypedLines } from './typed-lines.ts';
 
@@ -31,8 +31,8 @@ const sideBySidePx = 720;
 
 export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHandle {
   const stopTheme = followTheme();
-  const code = options.editable ? options.language : readLanguage;
-  const language = options.language === 'markdown' ? 'plaintext' : code;
+  const idOf = options.editable ? editedAs : readAs;
+  const language = options.language === 'markdown' ? 'plaintext' : idOf(options.language);
   const original = monaco.editor.createModel(options.left, language);
   const modified = monaco.editor.createModel(options.right, language);
   const editor = monaco.editor.createDiffEditor(container, {

@@ -6,9 +6,10 @@ import type { FormatReport } from './format-report.ts';
 import { provideFormatter } from './formatter.ts';
 import { examine, teachContract, type KataContract } from './language-service.ts';
 import { compareLines } from './line-difference.ts';
-import { monaco } from './monaco.ts';
+import { editedAs, monaco } from './monaco.ts';
 import { appearance, chosenAppearance, followTheme } from './appearance.ts';
 import { refusePaste } from './no-paste.ts';
+import { revealLine } from './reveal-line.ts';
 import type { EditorSettings } from './settings.ts';
 import { takeText } from './take-text.ts';
 import type { TypeState } from './type-state.ts';
@@ -89,7 +90,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   const makeModel = (language: Language) => {
     const uri = monaco.Uri.parse(solutionPath(language));
     monaco.editor.getModel(uri)?.dispose();
-    const model = monaco.editor.createModel(options.sources[language], language, uri);
+    const model = monaco.editor.createModel(options.sources[language], editedAs(language), uri);
     model.updateOptions({ tabSize: 2, insertSpaces: true });
     model.onDidChangeContent(() => taking || changed(language));
     models.set(language, model);
@@ -183,19 +184,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
         isRewriting: () => taking || formatting,
       }),
     stopVim: vim.stop,
-    reveal(line, column) {
-      const model = modelOf(shown);
-      const lineNumber = Math.min(Math.max(line, 1), model.getLineCount());
-      const startColumn = column ?? (model.getLineFirstNonWhitespaceColumn(lineNumber) || 1);
-      editor.setSelection({
-        startLineNumber: lineNumber,
-        startColumn,
-        endLineNumber: lineNumber,
-        endColumn: model.getLineMaxColumn(lineNumber),
-      });
-      editor.revealLineInCenterIfOutsideViewport(lineNumber);
-      editor.focus();
-    },
+    reveal: (line, column) => revealLine(editor, modelOf(shown), line, column),
     remark(language, remarks) {
       const model = modelOf(language);
       const markers = remarks.filter(({ line }) => line <= model.getLineCount());

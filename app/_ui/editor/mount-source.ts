@@ -1,7 +1,8 @@
 /** Monaco as a reader of one source, as tall as it is. Client only; loaded lazily by source-view.tsx. Whatever the source holds is drawn by the reader's own browser, and control characters as what they are. */
 import { type Language } from '../../../contract/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
-import { monaco, readLanguage } from './monaco.ts';
+import { monaco, readAs } from './monaco.ts';
+import { revealLine } from './reveal-line.ts';
 
 export interface SourceOptions {
   source: string;
@@ -18,7 +19,7 @@ export interface SourceHandle {
 
 export function mountSource(container: HTMLElement, { source, language, label }: SourceOptions): SourceHandle {
   const stopTheme = followTheme();
-  const model = monaco.editor.createModel(source, language === null ? 'plaintext' : readLanguage);
+  const model = monaco.editor.createModel(source, language === null ? 'plaintext' : readAs(language));
   const editor = monaco.editor.create(container, {
     ...appearance(),
     ariaLabel: label,
@@ -38,14 +39,7 @@ export function mountSource(container: HTMLElement, { source, language, label }:
     scrollbar: { ...appearance().scrollbar, alwaysConsumeMouseWheel: false },
   });
   return {
-    reveal(line, column) {
-      const lineNumber = Math.min(Math.max(line, 1), model.getLineCount());
-      const startColumn = column ?? (model.getLineFirstNonWhitespaceColumn(lineNumber) || 1);
-      const endColumn = model.getLineMaxColumn(lineNumber);
-      editor.setSelection({ startLineNumber: lineNumber, startColumn, endLineNumber: lineNumber, endColumn });
-      editor.revealLineInCenterIfOutsideViewport(lineNumber);
-      editor.focus();
-    },
+    reveal: (line, column) => revealLine(editor, model, line, column),
     dispose() {
       stopTheme();
       editor.dispose();

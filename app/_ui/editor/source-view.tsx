@@ -1,8 +1,8 @@
 'use client';
 /** A source to be read: as tall as it is, up to a limit. The options are read once; another `key` makes another one. */
-import { useEffect, useRef, useState } from 'react';
 import { Button } from '../button.tsx';
 import type { SourceHandle, SourceOptions } from './mount-source.ts';
+import { useMounted } from './use-mounted.ts';
 
 interface SourceViewProps {
   options: SourceOptions;
@@ -13,31 +13,10 @@ interface SourceViewProps {
 const linePx = 20;
 const aroundPx = 30;
 
+const load = async () => (await import('./mount-source.ts')).mountSource;
+
 export function SourceView({ options, onReady }: SourceViewProps) {
-  const container = useRef<HTMLDivElement>(null);
-  const mount = useRef({ options, onReady });
-  useEffect(() => {
-    mount.current = { options, onReady };
-  });
-  const [state, setState] = useState<'loading' | 'ready' | 'failed'>('loading');
-  const [tries, setTries] = useState(0);
-  useEffect(() => {
-    let gone = false;
-    let handle: SourceHandle | null = null;
-    import('./mount-source.ts').then(
-      ({ mountSource }) => {
-        if (gone || !container.current) return;
-        handle = mountSource(container.current, mount.current.options);
-        setState('ready');
-        mount.current.onReady?.(handle);
-      },
-      () => !gone && setState('failed'),
-    );
-    return () => {
-      gone = true;
-      handle?.dispose();
-    };
-  }, [tries]);
+  const { container, state, retry } = useMounted(load, options, onReady);
   const lines = options.source.split(/\r\n|\r|\n/).length;
   return (
     <div className="source-view" style={{ height: lines * linePx + aroundPx }} aria-busy={state === 'loading'}>
@@ -45,8 +24,7 @@ export function SourceView({ options, onReady }: SourceViewProps) {
       {state === 'failed' && (
         <p className="note note-ochre m-4" role="alert">
           <span>
-            <b>Couldn’t display the source.</b> Your work is safe.{' '}
-            <Button onClick={() => (setState('loading'), setTries(tries + 1))}>Try again</Button>
+            <b>Couldn’t display the source.</b> Your work is safe. <Button onClick={retry}>Try again</Button>
           </span>
         </p>
       )}

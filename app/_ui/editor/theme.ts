@@ -28,10 +28,11 @@ export function colourReader(root: HTMLElement): { colourOf: ColourOf; dark: boo
   return { colourOf: (token) => colours.get(token)!, dark };
 }
 
-const tokens = [
-  'panel', 'sunken', 'raised', 'hover', 'line', 'line-strong', 'ink', 'ink-2', 'ink-3', 'ai', 'ai-fill', 'ai-soft', 'on-fill', 'shu',
-  'shu-mark', 'ochre-mark', 'held', 'code-keyword', 'code-string', 'code-number', 'code-type', 'code-function',
-]; // prettier-ignore
+const surfaces = ['panel', 'sunken', 'raised', 'hover', 'line', 'line-strong'];
+const inks = ['ink', 'ink-2', 'ink-3', 'on-fill'];
+const accents = ['ai', 'ai-fill', 'ai-soft', 'shu', 'shu-mark', 'ochre-mark', 'held'];
+const syntax = ['code-keyword', 'code-string', 'code-number', 'code-type', 'code-function'];
+const tokens = [...surfaces, ...inks, ...accents, ...syntax];
 
 const luminance = (hex: string): number =>
   (0.299 * parseInt(hex.slice(1, 3), 16) +

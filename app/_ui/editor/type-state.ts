@@ -1,4 +1,5 @@
 /** What the language service said last about the solution, in its own answer; nothing is claimed before it has answered. */
+import { counted } from '../../../contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
 
 export type TypeState =
@@ -8,15 +9,13 @@ export type TypeState =
   /** The worker did not start or died: ours, and no hindrance to submitting. */
   | { kind: 'unavailable' };
 
-const plural = (count: number, word: string) => `${count} ${word}${count === 1 ? '' : 's'}`;
-
 /** The words of the editor's foot. */
 export function describeTypes(state: TypeState): string {
   switch (state.kind) {
     case 'starting':
       return 'TypeScript starting';
     case 'ready':
-      return `TypeScript ready, ${plural(state.problems, 'problem')}`;
+      return `TypeScript ready, ${counted(state.problems, 'problem')}`;
     case 'unavailable':
       return 'TypeScript unavailable';
   }

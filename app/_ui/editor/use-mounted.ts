@@ -1,0 +1,47 @@
+/** Loads one of the mount-*.ts modules lazily, mounts its view in a container, and disposes of the view on unmount. */
+import { useEffect, useRef, useState, type RefObject } from 'react';
+
+type Mount<Options, Handle> = (container: HTMLElement, options: Options) => Handle;
+
+interface Mounted {
+  container: RefObject<HTMLDivElement | null>;
+  state: 'loading' | 'ready' | 'failed';
+  retry(): void;
+}
+
+/** Reads `options` and `onReady` once, when the module arrives. `load` must be stable: a new function mounts the view again. */
+export function useMounted<Options, Handle extends { dispose(): void }>(
+  load: () => Promise<Mount<Options, Handle>>,
+  options: Options,
+  onReady?: (handle: Handle) => void,
+): Mounted {
+  const container = useRef<HTMLDivElement>(null);
+  const latest = useRef({ options, onReady });
+  useEffect(() => {
+    latest.current = { options, onReady };
+  });
+  const [state, setState] = useState<Mounted['state']>('loading');
+  const [tries, setTries] = useState(0);
+  useEffect(() => {
+    let gone = false;
+    let handle: Handle | null = null;
+    load().then(
+      (mount) => {
+        if (gone || !container.current) return;
+        handle = mount(container.current, latest.current.options);
+        setState('ready');
+        latest.current.onReady?.(handle);
+      },
+      () => !gone && setState('failed'),
+    );
+    return () => {
+      gone = true;
+      handle?.dispose();
+    };
+  }, [load, tries]);
+  const retry = () => {
+    setState('loading');
+    setTries(tries + 1);
+  };
+  return { container, state, retry };
+}
