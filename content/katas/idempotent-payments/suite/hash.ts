@@ -1,9 +1,22 @@
 /** `environment.hash`: SHA-256 of a value's canonical JSON. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalText } from './canonical-json.ts';
 import { bodies } from './schedule.ts';
-import { sha256 } from './sha256.ts';
 
-const hashOfJson = (json: string): string => sha256(canonicalText(JSON.parse(json)));
+/** The isolate has no TextEncoder, but percent-encoding is UTF-8 too. It rejects lone surrogates, which JSON has already escaped. */
+function utf8(json: string): Uint8Array {
+  const binary = unescape(encodeURIComponent(json));
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < bytes.length; index++) bytes[index] = binary.charCodeAt(index);
+  return bytes;
+}
+
+function hashOfJson(json: string): string {
+  const bytes = utf8(canonicalText(JSON.parse(json)));
+  // The one-shot `sha256(bytes)` branches on a module-level flag. Servers must share no state, so each hash gets its own instance.
+  return bytesToHex(sha256.create().update(bytes).digest());
+}
 
 /**
  * The hash of every request body, in both orders of its members. The table never grows: a hit needs less stack than a miss, so a cache
