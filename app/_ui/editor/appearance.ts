@@ -1,15 +1,15 @@
-/** Monaco in the page's own type and colours. Client only. */
+/** Styles Monaco with the page's font and colours. Client only. */
 import { forcedTheme, readSystemColours } from './forced-theme.ts';
 import { monaco } from './monaco.ts';
 import { defaultFontSize, lineHeightOf, type EditorSettings } from './settings.ts';
 import { colourReader, editorTheme, themeName } from './theme.ts';
 
-/** How every editor of the site looks. */
+/** The options that all of the site's editors share. */
 export function appearance(): monaco.editor.IStandaloneEditorConstructionOptions {
   const root = getComputedStyle(document.documentElement);
   return {
     theme: themeName,
-    // `followTheme` does that.
+    // `followTheme` detects high contrast instead.
     autoDetectHighContrast: false,
     accessibilitySupport: 'auto',
     automaticLayout: true,
@@ -47,7 +47,10 @@ export const chosenAppearance = ({ fontSize, wordWrap }: EditorSettings): monaco
   wrappingIndent: 'indent',
 });
 
-/** Gives Monaco the page's colours, now and whenever the scheme or forced colours change; the returned function ends that. */
+/**
+ * Gives Monaco the page's colours, and updates them when the scheme or forced colours change. Returns a function that
+ * stops the updates.
+ */
 export function followTheme(): () => void {
   const forced = matchMedia('(forced-colors: active)');
   const theme = () => {

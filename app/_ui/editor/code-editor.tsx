@@ -1,11 +1,14 @@
 'use client';
-/** The place of the editor on the page: as high before Monaco has arrived as after. */
+/** The editor's container. It has the same height before and after Monaco loads. */
 import { useEffect, useImperativeHandle, useRef, useState, type Ref } from 'react';
 import { Button } from '../button.tsx';
 import type { EditorHandle, EditorOptions } from './mount-editor.ts';
 
 export interface CodeEditorProps {
-  /** Asked for once, when Monaco has arrived: that is when the drafts are there, too. Null where the page has gone meanwhile. */
+  /**
+   * Called once, after Monaco has loaded. Resolves when the drafts are ready too, or to null if the page has closed
+   * meanwhile.
+   */
   options: () => Promise<EditorOptions | null>;
   onReady(handle: EditorHandle): void;
   ref?: Ref<{ focus(): void }>;

@@ -1,17 +1,20 @@
 /**
- * The kata's contract as the language service sees it: importable as './<slug>', and compared with what the solution exports.
- * Text in, text out; the texts are handed to the worker as extra libraries.
+ * Presents the kata's contract to the language service, so that a solution can import it as './<slug>' and have its
+ * exports checked against it. These functions only produce text, which the worker receives as extra libraries.
  */
 import { fileNameIn, type Language } from '../../../contract/languages.ts';
 
-/** Where everything lives in the language service's imagined file system; one folder per language, so that './solution' is never two files. */
+/**
+ * Paths in the language service's virtual file system. Each language has its own folder, so './solution' is never
+ * ambiguous.
+ */
 export const folderOf = (language: Language): string => `file:///${language}`;
 export const solutionPath = (language: Language): string => `${folderOf(language)}/${fileNameIn(language, 'solution')}`;
 export const contractPath = (language: Language, slug: string): string => `${folderOf(language)}/${slug}.d.ts`;
 export const checkPath = (language: Language): string => `${folderOf(language)}/contract-check.ts`;
 export const globalsPath = (language: Language): string => `${folderOf(language)}/globals.d.ts`;
 
-/** What the sandbox offers beyond ECMAScript itself. There is no DOM and no Node in it. */
+/** The sandbox's globals beyond ECMAScript. It has no DOM and no Node APIs. */
 export const sandboxGlobals = `interface Console {
   /** Printed next to the verdict or run, with its line number. */
   log(...values: unknown[]): void;
@@ -24,7 +27,7 @@ declare const console: Console;
 declare function structuredClone<Value>(value: Value): Value;
 `;
 
-/** Names of the values (not the types) that a contract says a solution exports, in its order. */
+/** The names of the values (not the types) that the contract requires a solution to export, in order. */
 export function exportedNames(contract: string): string[] {
   const declarations = contract.matchAll(
     /^export declare (?:abstract class|class|function|const|let) ([A-Za-z_$][\w$]*)/gm,
@@ -33,8 +36,8 @@ export function exportedNames(contract: string): string[] {
 }
 
 /**
- * A contract to stand in for one that is hidden: the types that the signatures name, and nothing of what they are. So the language
- * service takes the imports for what they are and tells nothing that is to be remembered.
+ * A stand-in for a hidden contract: it declares each type that the signatures import as `any`. The imports then
+ * resolve, but the language service reveals nothing that the learner should recall from memory.
  */
 export function standInContract(slug: string, signatures: string): string {
   const imports = signatures.matchAll(/^import type \{([^}]*)\} from '\.\/([\w-]+)';/gm);
@@ -49,26 +52,29 @@ export function standInContract(slug: string, signatures: string): string {
 /** Lines before the first name's line in `checkText`. */
 const preambleLines = 1;
 
-/** A module that compiles exactly if the solution exports what the contract says: line n + 1 is about the n-th name. */
+/** A module that compiles only if the solution's exports match the contract. Line n + 1 checks the nth name. */
 export function checkText(slug: string, names: readonly string[]): string {
   const lines = names.map((name) => `export const ${name}: typeof import('./${slug}').${name} = solution.${name};`);
   return [`import * as solution from './solution';`, ...lines, ''].join('\n');
 }
 
-/** What the language service says about one position of a file. */
+/** One message from the language service. */
 export interface Diagnostic {
   code: number;
-  /** Of its first line, from 0. */
+  /** The line on which it starts, from 0. */
   line: number;
   message: string;
 }
 
 export type ContractProblem = { kind: 'missing'; name: string } | { kind: 'differs'; name: string; message: string };
 
-/** “Property does not exist” (2339, 2551 with a suggestion) and “is not a module” (2306): nothing of that name is exported. */
+/**
+ * These codes mean a missing export: “Property does not exist” (2339, or 2551 with a suggestion) and “is not a module”
+ * (2306).
+ */
 const missingCodes = new Set([2339, 2551, 2306]);
 
-/** Reads the diagnostics of `checkText` as sentences about exports, one per name at most. */
+/** Turns the diagnostics for `checkText` into problems with exports, at most one per name. */
 export function readContractProblems(names: readonly string[], diagnostics: readonly Diagnostic[]): ContractProblem[] {
   if (diagnostics.some(({ code, line }) => line < preambleLines && missingCodes.has(code)))
     return names.map((name) => ({ kind: 'missing', name }));

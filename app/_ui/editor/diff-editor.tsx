@@ -1,5 +1,5 @@
 'use client';
-/** The place of a diff editor on the page. The options are read once; another `key` makes another one. */
+/** The container for a diff editor. It reads its options once, so change its `key` to apply new ones. */
 import { Button } from '../button.tsx';
 import type { DiffHandle, DiffOptions } from './mount-diff.ts';
 import { useMounted } from './use-mounted.ts';

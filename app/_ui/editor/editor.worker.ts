@@ -1,5 +1,5 @@
-/** Monaco's own background work (diffs, word completion), as a worker of its own. */
+/** The worker for Monaco's own background tasks (diffs, word completion). */
 import 'monaco-editor/editor/editor.worker.js';
 
-// It has arrived: start-worker.ts waits for this.
+// Tells start-worker.ts that the script has loaded.
 self.postMessage('here');

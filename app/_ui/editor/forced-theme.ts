@@ -1,4 +1,7 @@
-/** The editor under forced colours, such as Windows' contrast themes. Monaco opts out of them, so its theme has to follow them. */
+/**
+ * The editor under forced colours, such as Windows' contrast themes. Monaco opts out of them, so its theme has to
+ * follow them.
+ */
 import type { editor } from 'monaco-editor/editor/editor.api.js';
 import { isDark, toHex } from './theme.ts';
 

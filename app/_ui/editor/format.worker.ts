@@ -1,4 +1,4 @@
-/** Runs Prettier off the page's thread. Each question brings its own port for the answer. */
+/** Runs Prettier off the page's thread. Each request carries its own port for the reply. */
 import { languageSchema } from '../../../contract/languages.ts';
 import '../zod-without-eval.ts';
 import { z } from 'zod';

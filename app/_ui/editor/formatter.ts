@@ -1,4 +1,7 @@
-/** Makes Prettier the formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the caret. Client only. */
+/**
+ * Makes Prettier the formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the
+ * caret. Client only.
+ */
 import type { Formatted } from '../../../content/source/format-source.ts';
 import { languages, type Language } from '../../../contract/languages.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';

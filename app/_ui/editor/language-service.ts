@@ -1,4 +1,4 @@
-/** TypeScript beside the editor: what it is told about a kata, and what it answers about a solution. Client only. */
+/** Gives a kata's contract to the editor's TypeScript service, and asks it about a solution. Client only. */
 import { languageRecords, languages, type Language } from '../../../contract/languages.ts';
 import {
   checkPath,
@@ -14,7 +14,7 @@ import {
 import { monaco, typescript, type MonacoId } from './monaco.ts';
 import type { TypeState } from './type-state.ts';
 
-/** A kata as the language service needs to know it. */
+/** The parts of a kata that the language service needs. */
 export interface KataContract {
   slug: string;
   /** The text of its api.d.ts. */
@@ -25,7 +25,8 @@ const shared = {
   target: typescript.ScriptTarget.ESNext,
   module: typescript.ModuleKind.ESNext,
   moduleResolution: typescript.ModuleResolutionKind.NodeJs,
-  // The file's full name: of 'es2024' the worker cannot tell the kind, and with allowJs takes it for JavaScript.
+  // Use the full file name: the worker cannot infer a file type from 'es2024', and with allowJs treats it as
+  // JavaScript.
   lib: ['lib.es2024.d.ts'],
   strict: true,
   noEmit: true,
@@ -69,7 +70,7 @@ export function teachContract({ slug, api }: KataContract): void {
   }
 }
 
-/** Asks the worker about the solution as it stands. Rejects where the worker cannot answer. */
+/** Asks the worker to check the current solution. Rejects if the worker cannot answer. */
 export async function examine(language: Language, { slug, api }: KataContract): Promise<TypeState> {
   const uri = monaco.Uri.parse(solutionPath(language));
   const workerOf = await serviceOf(language).getWorker();

@@ -1,4 +1,6 @@
-/** Counts the lines of a function as the judge does, beside the typing: Prettier takes some milliseconds. */
+/**
+ * Counts a function's lines as the judge does. It runs in a worker because Prettier takes long enough to delay typing.
+ */
 import { languageSchema } from '../../../contract/languages.ts';
 import '../zod-without-eval.ts';
 import { z } from 'zod';

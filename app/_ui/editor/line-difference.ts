@@ -7,23 +7,24 @@ const cellsMaxForOne = 4_000_000;
 export interface LineDifference {
   /** Lines changed, added or removed; a changed line counts once. */
   edited: number;
-  /** Lines of `after` that `before` has not, and the other way round; a changed line counts in both. */
+  /** The number of lines that only `after` has, and that only `before` has. A changed line counts in both. */
   added: number;
   removed: number;
-  /** Where line `line` (from 1) of `before` is in `after`; null where it was changed or removed. */
+  /** Maps a line of `before` to its line in `after`, both from 1. Null if it was changed or removed. */
   lineNow(line: number): number | null;
 }
 
 /**
- * Compares two sources, treating \n and \r\n alike. `cellsMax` limits the cells of the edit graph that the search may visit, so pass
- * less when comparing many pairs. Beyond the limit, everything between the first and the last change counts as rewritten.
+ * Compares two sources, treating \n and \r\n alike. `cellsMax` limits the cells of the edit graph that the search may
+ * visit, so pass less when comparing many pairs. Beyond the limit, everything between the first and the last change
+ * counts as rewritten.
  */
 export function compareLines(before: string, after: string, cellsMax = cellsMaxForOne): LineDifference {
   const a = before.split(/\r?\n/);
   const b = after.split(/\r?\n/);
   const kept = keptLines(a, b, cellsMax);
   const same = kept.filter((to) => to >= 0).length;
-  // What holds nothing has no line to lose, though splitting it gives one.
+  // An empty text has no lines, although splitting it gives one.
   const changed = (text: string, lines: number): number => (text === '' ? 0 : lines - same);
   return {
     edited: countEdited(kept, a.length, b.length),
@@ -33,7 +34,7 @@ export function compareLines(before: string, after: string, cellsMax = cellsMaxF
   };
 }
 
-/** For each index of `a` its index in `b`, or −1. Ascending where not −1. */
+/** Maps each index in `a` to its index in `b`, or to −1 if the line is gone. The matches ascend. */
 function keptLines(a: readonly string[], b: readonly string[], cellsMax: number): number[] {
   const kept = new Array<number>(a.length).fill(-1);
   let start = 0;
@@ -63,19 +64,22 @@ function matchMiddle(a: readonly string[], b: readonly string[], cellsMax: numbe
 }
 
 /**
- * Myers's search compares at most lines × edits pairs, and extends about edits² / 2 paths at a far higher price each, so both count.
- * Unlike a timeout, a limit on edits gives the same answer on every machine.
+ * Myers's search compares at most lines × edits pairs. It also extends about edits² / 2 paths, and each costs far more
+ * than a comparison, so we limit both. Unlike a timeout, a limit on edits gives the same answer on every machine.
  */
 const editsMax = (lines: number, cellsMax: number): number =>
   Math.floor(Math.min(cellsMax / lines, Math.sqrt(cellsMax / 8)));
 
-/** Indexes of the lines that also occur in `others`. No other line can match, so leaving them out makes a rewrite cheap to compare. */
+/**
+ * Indexes of the lines that also occur in `others`. No other line can match, so leaving them out makes a rewrite cheap
+ * to compare.
+ */
 function sharedLines(lines: readonly string[], others: readonly string[]): number[] {
   const known = new Set(others);
   return [...lines.keys()].filter((index) => known.has(lines[index]!));
 }
 
-/** Between two kept lines, `removed` lines became `added` ones: the larger of both were edited. */
+/** Each gap between kept lines counts as its removed lines or its added lines, whichever are more. */
 function countEdited(kept: readonly number[], before: number, after: number): number {
   let edited = 0;
   let lastBefore = -1;

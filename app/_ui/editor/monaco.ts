@@ -1,6 +1,6 @@
 /**
- * Monaco, from the package itself: the editor's core, the contributions a kata needs, two languages, two workers. Client only, and loaded
- * lazily: this module and its 4 MB arrive after the page can be read.
+ * Sets up Monaco from its package: the editor's core, the contributions that a kata needs, the languages and their
+ * workers. Client only. It loads lazily, so the page is readable before these 4 MB arrive.
  */
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 // These two have no entry under features.
@@ -51,7 +51,9 @@ const typescriptWorker = (name: string) =>
 const editorWorker = () =>
   new Worker(new URL('./editor.worker.ts', import.meta.url), { type: 'module', name: 'editor' });
 
-/** Monaco labels a language service's worker with the language's id. Any other label asks for the editor's own worker. */
+/**
+ * Monaco labels a language service's worker with the language's id. Any other label asks for the editor's own worker.
+ */
 const serviceWorkers: Readonly<Record<MonacoId, (name: string) => Worker>> = {
   typescript: typescriptWorker,
   javascript: typescriptWorker,
@@ -63,7 +65,10 @@ self.MonacoEnvironment = {
     startWorker(() => (isMonacoId(label) ? serviceWorkers[label](label) : editorWorker())),
 };
 
-/** Monaco's tokenizer does not recognise calls, so this rule marks a name before a parenthesis. Keywords win: `if (` is no call. */
+/**
+ * Monaco's tokenizer does not recognise calls, so this rule marks any name before a parenthesis, except keywords as in
+ * `if (`.
+ */
 const call: monaco.languages.IMonarchLanguageRule = [
   /#?[a-z_$][\w$]*(?=\s*\()/,
   { cases: { '@keywords': 'keyword', '@default': 'function' } },
@@ -89,8 +94,9 @@ const syntaxes: Readonly<Record<MonacoId, Syntax>> = {
 export const editedAs = (language: Language): MonacoId => languageRecords[language].monacoId;
 
 /**
- * The Monaco language for a read-only source: the same colours, but no language service. Checking such a source is wasted work, and
- * some sources crash the service (a quarter of a million prefix operators overflow TypeScript's stack).
+ * The Monaco language for a read-only source: the same colours, but no language service. Checking such a source is
+ * wasted work, and some sources crash the service (a quarter of a million prefix operators overflow TypeScript's
+ * stack).
  */
 export const readAs = (language: Language): string => `${editedAs(language)}-to-read`;
 

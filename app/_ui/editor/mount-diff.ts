@@ -10,23 +10,23 @@ export interface DiffOptions {
   left: string;
   right: string;
   language: Language | 'markdown';
-  /** Whether the right one can be changed. */
+  /** Whether the right-hand text is editable. */
   editable: boolean;
   pasteOff?: boolean;
   onChange?(right: string): void;
-  /** How many places differ, each time that has been counted. */
+  /** Called with the number of changes each time Monaco recomputes the diff. */
   onDifferences?(count: number): void;
 }
 
 export interface DiffHandle {
-  /** Replaces the right one, as a step that can be undone. */
+  /** Replaces the right-hand text in one undo step. */
   replaceRight(text: string): void;
-  /** Goes to the next or previous place that differs, round and round. */
+  /** Goes to the next or previous change, and wraps around at the ends. */
   goTo(direction: 'next' | 'previous'): void;
   dispose(): void;
 }
 
-/** Below this width, in px, both texts stand in one column. */
+/** Below this width the two texts share one column. */
 const sideBySidePx = 720;
 
 export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHandle {
@@ -71,7 +71,10 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
   };
 }
 
-/** Monaco has options for these two names, and forgets them as soon as another option of the diff editor changes: its width will do. */
+/**
+ * Monaco has options for the two labels, but forgets them when any other option of the diff editor changes, even its
+ * width.
+ */
 function keepLabel(editor: monaco.editor.ICodeEditor, ariaLabel: string): monaco.IDisposable {
   const name = () => editor.updateOptions({ ariaLabel });
   name();

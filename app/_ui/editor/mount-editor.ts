@@ -1,4 +1,7 @@
-/** One Monaco editor over one model per language, behind the few verbs a workbench needs. Client only; loaded lazily by code-editor.tsx. */
+/**
+ * One Monaco editor with a model per language, behind the small interface that a workbench needs. Client only; loaded
+ * lazily by code-editor.tsx.
+ */
 import { TabFocus } from 'monaco-editor/editor/browser/config/tabFocus.js';
 import { type Language } from '../../../contract/languages.ts';
 import { solutionPath } from './contract.ts';
@@ -17,7 +20,7 @@ import { keepTypedLines } from './typed-lines.ts';
 import { vimSwitch } from './vim-switch.ts';
 import type { VimOptions } from './vim.ts';
 
-/** A remark on a line of the source: the verdict's, beside the language service's own. */
+/** A verdict's remark on a source line, shown alongside the language service's markers. */
 export interface LineRemark {
   /** From 1. */
   line: number;
@@ -31,16 +34,16 @@ export interface EditorListeners {
   onTabMovesFocus(on: boolean): void;
   onTypes(state: TypeState): void;
   onFormat(report: FormatReport): void;
-  /** Somebody wanted to paste or drop where that is off. */
+  /** The learner tried to paste or drop text while pasting is off. */
   onPasteRefused(): void;
 }
 
 export interface EditorHandle {
   show(language: Language): void;
   source(language: Language): string;
-  /** Replaces the whole source as one step that Ctrl Z takes back. */
+  /** Replaces the whole source in one undo step. */
   replace(language: Language, source: string): void;
-  /** Shows a source that was saved elsewhere. Ctrl Z does not take it back. */
+  /** Shows a source that was saved elsewhere. Ctrl Z does not undo this. */
   take(language: Language, source: string): void;
   undo(): void;
   /** Formats the source in one undo step, and tells `onFormat` how it went. */
@@ -49,7 +52,7 @@ export interface EditorHandle {
   /** Rejects if vim's script does not load. */
   startVim(options: VimOptions): Promise<void>;
   stopVim(): void;
-  /** Nothing can be written until it is unlocked. */
+  /** Makes the editor read-only, or editable again. */
   lock(locked: boolean): void;
   /** Selects a line and scrolls to it. */
   reveal(line: number, column?: number): void;
@@ -65,7 +68,7 @@ export interface EditorOptions extends EditorListeners {
   languages: readonly Language[];
   language: Language;
   sources: Record<Language, string>;
-  /** From memory, everything is typed. */
+  /** In an attempt from memory, the learner must type everything. */
   pasteOff: boolean;
   /** The function whose length the judge limits, if any. */
   counted: string | null;
@@ -74,18 +77,18 @@ export interface EditorOptions extends EditorListeners {
 
 const remarksOwner = 'verdict';
 
-/** What Monaco offers for dropping, moving and a middle click's selection. */
+/** Turns off dropping, dragging and middle-click pasting. */
 const typedOnly = { dragAndDrop: false, dropIntoEditor: { enabled: false }, selectionClipboard: false };
 
-/** Milliseconds without a keystroke after which the language service is asked. */
+/** How long after the last keystroke the editor queries the language service. */
 const pauseMs = 300;
 
-/** Makes the editor in `container`, which keeps its size. */
+/** Creates the editor in `container`, without changing the container's size. */
 export function mountEditor(container: HTMLElement, options: EditorOptions): EditorHandle {
   teachContract(options.contract);
   const stopTheme = followTheme();
   const models = new Map<Language, monaco.editor.ITextModel>();
-  // Made when it is first needed: a language nobody writes in needs no language service.
+  // Models are created on first use, so an unused language starts no language service.
   const modelOf = (language: Language) => models.get(language) ?? makeModel(language);
   const makeModel = (language: Language) => {
     const uri = monaco.Uri.parse(solutionPath(language));
@@ -100,7 +103,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     options.onChange(language, modelOf(language).getValue());
     askTypesSoon();
   };
-  /** While `takeText` goes through texts that nobody should see or save. */
+  /** True while `takeText` steps through intermediate texts, which must be neither shown nor saved. */
   let taking = false;
   let shown = options.language;
   const editor = monaco.editor.create(container, {
@@ -131,7 +134,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   };
 
   editor.onDidChangeCursorPosition(({ position }) => options.onCursor(position.lineNumber, position.column));
-  // Monaco's own switch, for all editors at once: its option of the same name does not tell.
+  // This is Monaco's global switch for all editors. The editor option of the same name does not reflect it.
   const tabFocus = TabFocus.onDidChangeTabFocus(options.onTabMovesFocus);
   options.onTabMovesFocus(TabFocus.getTabFocusMode());
   void askTypes();

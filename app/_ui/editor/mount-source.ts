@@ -1,4 +1,7 @@
-/** Monaco as a reader of one source, as tall as it is. Client only; loaded lazily by source-view.tsx. Whatever the source holds is drawn by the reader's own browser, and control characters as what they are. */
+/**
+ * A read-only Monaco editor for one source, sized to its content. Client only; loaded lazily by source-view.tsx. The
+ * reader's own browser renders the text, and control characters are made visible.
+ */
 import { type Language } from '../../../contract/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
 import { monaco, readAs } from './monaco.ts';
@@ -34,7 +37,7 @@ export function mountSource(container: HTMLElement, { source, language, label }:
     links: false,
     hover: { enabled: 'off' },
     contextmenu: false,
-    // Tab leads out of what cannot be written in, and the wheel scrolls the page where there is nothing more to scroll here.
+    // Tab moves the focus out of this read-only view, and the wheel scrolls the page once the view reaches its end.
     tabFocusMode: true,
     scrollbar: { ...appearance().scrollbar, alwaysConsumeMouseWheel: false },
   });

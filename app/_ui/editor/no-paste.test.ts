@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { refusePaste } from './no-paste.ts';
 
-/** As much of an element as listens. */
+/** A fake element that only handles events. */
 class Place extends EventTarget {
   heard: string[] = [];
 }

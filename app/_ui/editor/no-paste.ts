@@ -1,12 +1,12 @@
-/** An editor into which nothing is pasted or dropped: from memory, everything is typed. Client only. */
+/** Blocks pasting and dropping, because an attempt from memory must be typed. Client only. */
 import type { monaco } from './monaco.ts';
 
-/** Events by which text arrives that nobody typed, by keyboard, menu, middle click or pointer. */
+/** The events that insert untyped text, whether by shortcut, menu, middle click or dragging. */
 const arrivals = ['paste', 'drop'] as const;
 
 /**
- * Refuses text that was not typed, by whatever way it comes, and says so to `onRefused`. Undone by the returned function.
- * Monaco's own command reads the clipboard by itself and then triggers `paste`, without any event of the page.
+ * Refuses all text that was not typed, and calls `onRefused`. Returns a function that lifts the ban. Monaco's own paste
+ * command needs separate handling: it reads the clipboard directly and triggers `paste` without a DOM event.
  */
 export function refusePaste(
   container: HTMLElement,
@@ -25,7 +25,7 @@ export function refusePaste(
   };
 }
 
-/** Refuses pastes and drops into any field inside `container`. Undone by the returned function. */
+/** Refuses pastes and drops into any field inside `container`. Returns a function that lifts the ban. */
 export function refuseArrivals(container: HTMLElement, onRefused: () => void): () => void {
   const refuse = (event: Event) => {
     event.preventDefault();

@@ -11,8 +11,9 @@ interface Step {
 const linesOf = (text: string): string[] => text.split(/\r?\n/);
 
 /**
- * The texts that undo should give after `theirs` has replaced `mine`, newest first. `earlier` holds the texts that it would have
- * given. The history ends at the first edit whose lines the other tab has changed, because undoing it would destroy that change.
+ * The texts that undo should give after `theirs` has replaced `mine`, newest first. `earlier` holds the texts that it
+ * would have given. The history ends at the first edit whose lines the other tab has changed, because undoing it would
+ * destroy that change.
  */
 export function rebaseHistory(mine: string, earlier: Iterable<string>, theirs: string): string[] {
   const { lineNow } = compareLines(mine, theirs);

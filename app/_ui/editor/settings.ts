@@ -15,7 +15,7 @@ const settingsSchema = z.object({
 export type StoredSettings = z.infer<typeof settingsSchema>;
 export type EditorSettings = StoredSettings & { wordWrap: boolean };
 
-/** Stored text is input: a bad value falls back to its default, and leaves the others alone. */
+/** Validates the stored settings. A bad value falls back to its default without affecting the others. */
 export function readSettings(stored: string | null): StoredSettings {
   try {
     return settingsSchema.parse(JSON.parse(stored ?? '{}'));

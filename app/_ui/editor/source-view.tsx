@@ -1,5 +1,8 @@
 'use client';
-/** A source to be read: as tall as it is, up to a limit. The options are read once; another `key` makes another one. */
+/**
+ * A read-only source view that grows with its content, up to a limit. It reads its options once, so change its `key` to
+ * apply new ones.
+ */
 import { Button } from '../button.tsx';
 import type { SourceHandle, SourceOptions } from './mount-source.ts';
 import { useMounted } from './use-mounted.ts';
@@ -9,7 +12,7 @@ interface SourceViewProps {
   onReady?(handle: SourceHandle): void;
 }
 
-/** Of a line, and of what is above and below all of them with a scrollbar, as appearance.ts has them. */
+/** The line height, and the padding above and below plus a scrollbar. Both must match appearance.ts. */
 const linePx = 20;
 const aroundPx = 30;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startWorker } from './start-worker.ts';
 
-/** A worker that says or fails at what it is told to. */
+/** A fake worker that sends a message or fails on command. */
 class FakeWorker extends EventTarget {
   ended = false;
   terminate() {
@@ -9,7 +9,7 @@ class FakeWorker extends EventTarget {
   }
 }
 
-/** Starts with workers that come to the given ends, one after the other. */
+/** Calls `startWorker` with workers that have the given outcomes, in order. */
 async function startAmong(...ends: ('message' | 'error')[]) {
   const made: FakeWorker[] = [];
   let pauses = 0;

@@ -1,11 +1,13 @@
-/** Workers whose script may not arrive: a connection that drops in between is no reason to go without them until the page is reloaded. */
+/**
+ * Retries a worker whose script fails to load, so that a dropped connection does not disable it until the next reload.
+ */
 
-/** Milliseconds until another try, where the browser does not say before that it is online again. */
+/** The delay before a retry, unless the browser reports sooner that it is back online. */
 const pauseMs = 5_000;
 
 /**
- * Makes workers until one has said its first word (any message; nothing else hears it). One whose script cannot be loaded is ended, and
- * the next is made after `pause`.
+ * Creates workers until one sends its first message, which this function consumes. If a worker's script fails to load,
+ * terminates it and creates the next after `pause`.
  */
 export async function startWorker(make: () => Worker, pause: () => Promise<void> = untilOnline): Promise<Worker> {
   for (;;) {
@@ -20,7 +22,7 @@ const hasSpoken = (worker: Worker): Promise<boolean> =>
   new Promise((resolve) => {
     const listening = new AbortController();
     const answer = (spoken: boolean) => (event: Event) => {
-      // What it says later is for whoever gets it.
+      // Later messages belong to the caller.
       listening.abort();
       if (!spoken) event.preventDefault();
       resolve(spoken);

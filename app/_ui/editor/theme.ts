@@ -1,4 +1,4 @@
-/** The editor's colours: the page's own tokens, resolved for the scheme in force, in Monaco's words. */
+/** Builds Monaco's theme from the page's colour tokens, resolved for the current scheme. */
 import type { editor } from 'monaco-editor/editor/editor.api.js';
 
 export const themeName = 'quorum-dojo';
@@ -6,7 +6,7 @@ export const themeName = 'quorum-dojo';
 /** A token's value as #rrggbb(aa), by name without `--color-`. */
 export type ColourOf = (token: string) => string;
 
-/** A CSS colour as browsers compute it (`rgb(18, 27, 36)`, `rgba(0, 0, 0, 0.55)`), as #rrggbb or #rrggbbaa. */
+/** Converts a computed CSS colour, such as `rgb(18, 27, 36)` or `rgba(0, 0, 0, 0.55)`, to #rrggbb or #rrggbbaa. */
 export function toHex(computed: string): string {
   const numbers = [...computed.matchAll(/[\d.]+/g)].map(Number);
   const [red = 0, green = 0, blue = 0, alpha = 1] = numbers;
@@ -14,7 +14,7 @@ export function toHex(computed: string): string {
   return `#${bytes.map((byte) => Math.round(byte).toString(16).padStart(2, '0')).join('')}`;
 }
 
-/** Resolves tokens where they are in force: light-dark() has no value until an element computes it. */
+/** Resolves the tokens inside `root`, because light-dark() has no value until an element computes it. */
 export function colourReader(root: HTMLElement): { colourOf: ColourOf; dark: boolean } {
   const probe = root.ownerDocument.createElement('span');
   root.append(probe);
@@ -40,7 +40,7 @@ const luminance = (hex: string): number =>
     0.114 * parseInt(hex.slice(5, 7), 16)) /
   255;
 
-/** Of a colour given as #rrggbb. */
+/** Takes a colour as #rrggbb. */
 export const isDark = (hex: string): boolean => luminance(hex) < 0.5;
 
 /** The theme for one scheme. */
@@ -72,7 +72,7 @@ export function editorTheme(colourOf: ColourOf, dark: boolean): editor.IStandalo
   };
 }
 
-/** Monaco's name, our token, and an alpha where the line below must stay readable. */
+/** Monaco's name, our token, and an alpha if the text underneath must stay readable. */
 const uiColours: readonly (readonly [name: string, token: string, alpha?: string])[] = [
   ['editor.background', 'panel'],
   ['editor.foreground', 'ink'],
@@ -136,7 +136,8 @@ const uiColours: readonly (readonly [name: string, token: string, alpha?: string
   ['scrollbarSlider.hoverBackground', 'line-strong', '77'],
   ['scrollbarSlider.activeBackground', 'line-strong', '99'],
   ['editorOverviewRuler.border', 'panel'],
-  // Vermilion is for what failed: what is gone is grey, what is new is indigo, each with its sign. Pale, as comments stand on both layers.
+  // Vermilion is reserved for failures, so removals are grey and additions indigo, each with its sign. The tints are
+  // pale because comments must stay readable on both layers.
   ['diffEditor.insertedLineBackground', 'ai', '0a'],
   ['diffEditor.insertedTextBackground', 'ai', '16'],
   ['diffEditor.removedLineBackground', 'line-strong', '0c'],

@@ -1,15 +1,15 @@
-/** What the language service said last about the solution, in its own answer; nothing is claimed before it has answered. */
+/** The language service's latest report on the solution. The editor claims nothing until the service has answered. */
 import { counted } from '../../../contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
 
 export type TypeState =
   | { kind: 'starting' }
-  /** `problems`: errors of syntax and type in the solution. `contract`: what its exports lack. */
+  /** `problems` counts the solution's syntax and type errors. `contract` lists its missing or mistyped exports. */
   | { kind: 'ready'; problems: number; contract: readonly ContractProblem[] }
-  /** The worker did not start or died: ours, and no hindrance to submitting. */
+  /** The worker failed to start or died. That is our failure, and the learner can still submit. */
   | { kind: 'unavailable' };
 
-/** The words of the editor's foot. */
+/** The status text in the editor's footer. */
 export function describeTypes(state: TypeState): string {
   switch (state.kind) {
     case 'starting':
@@ -21,7 +21,7 @@ export function describeTypes(state: TypeState): string {
   }
 }
 
-/** One sentence about the exports, or null where they are as the contract says. */
+/** One sentence about the exports, or null if they match the contract. */
 export function describeContract(state: TypeState): string | null {
   if (state.kind !== 'ready' || state.contract.length === 0) return null;
   const missing = state.contract.filter(({ kind }) => kind === 'missing').map(({ name }) => name);

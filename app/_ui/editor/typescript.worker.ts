@@ -1,5 +1,5 @@
 /** The TypeScript language service, as a worker: completion and type errors never hold up typing. */
 import 'monaco-editor/language/typescript/ts.worker.js';
 
-// It has arrived: start-worker.ts waits for this.
+// Tells start-worker.ts that the script has loaded.
 self.postMessage('here');

@@ -1,13 +1,15 @@
 'use client';
-/** The length of one function while somebody types, by the judge's own counting. */
+/** Tracks one function's length as the learner types, counted as the judge counts it. */
 import { useEffect, useRef, useState } from 'react';
 import type { LineCount } from '../../../content/source/line-count.ts';
 import { type Language } from '../../../contract/languages.ts';
 
-/** Milliseconds without a keystroke after which it is counted. */
+/** How long after the last keystroke the count starts. */
 const pauseMs = 150;
 
-/** The count of function `name` in the source as it was a moment ago; null before the first, and where nothing is to be counted. */
+/**
+ * The most recent line count of function `name`. Null until the first count arrives, or if there is nothing to count.
+ */
 export function useLineCount(name: string | null, language: Language, source: string | undefined): LineCount | null {
   const [count, setCount] = useState<LineCount | null>(null);
   const worker = useRef<Worker | null>(null);

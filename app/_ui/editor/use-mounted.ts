@@ -9,7 +9,10 @@ interface Mounted {
   retry(): void;
 }
 
-/** Reads `options` and `onReady` once, when the module arrives. `load` must be stable: a new function mounts the view again. */
+/**
+ * Reads `options` and `onReady` once, when the module arrives. `load` must be stable: a new function mounts the view
+ * again.
+ */
 export function useMounted<Options, Handle extends { dispose(): void }>(
   load: () => Promise<Mount<Options, Handle>>,
   options: Options,

@@ -1,4 +1,7 @@
-/** Mends the places where monaco-vim 0.4 does not fit Monaco 0.57 or the workbench. Check each one when you upgrade either. Client only. */
+/**
+ * Mends the places where monaco-vim 0.4 does not fit Monaco 0.57 or the workbench. Check each one when you upgrade
+ * either. Client only.
+ */
 import type { VimMode } from 'monaco-vim';
 import { monaco } from './monaco.ts';
 

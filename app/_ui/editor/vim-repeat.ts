@@ -1,6 +1,6 @@
 /**
- * Makes vim's `.` repeat the text that an insertion left behind. monaco-vim records every edit instead, and so repeats deleted typos,
- * closing brackets that were typed over, and the start of a completed name. Client only.
+ * Makes vim's `.` repeat the text that an insertion left behind. monaco-vim records every edit instead, and so repeats
+ * deleted typos, closing brackets that were typed over, and the start of a completed name. Client only.
  */
 import type { VimMode } from 'monaco-vim';
 import type { monaco } from './monaco.ts';

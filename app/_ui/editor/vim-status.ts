@@ -1,4 +1,4 @@
-/** monaco-vim's status bar, fitted to the editor's foot. Client only. */
+/** monaco-vim's status bar, fitted to the editor's footer. Client only. */
 import { StatusBar } from 'monaco-vim';
 
 type Editor = ConstructorParameters<typeof StatusBar>[1];
@@ -10,7 +10,8 @@ export class VimStatus extends StatusBar {
   readonly #focus: { returns: boolean };
 
   constructor(node: HTMLElement, editor: Editor) {
-    // The bar focuses the editor whenever its command line closes, even if the learner has just moved on or turned vim off.
+    // The bar focuses the editor whenever its command line closes, even if the learner has just moved on or turned vim
+    // off.
     const focus = { returns: true };
     super(node, { focus: () => focus.returns && editor?.focus() } as Editor);
     this.#node = node;

@@ -36,7 +36,8 @@ const { Vim } = VimMode as unknown as {
   };
 };
 
-// `mapclear` cannot remove a mapping of an ex command, so one could carry text into the next attempt. `:imap` and the rest call this too.
+// `mapclear` cannot remove a mapping of an ex command, so one could carry text into the next attempt. `:imap` and the
+// rest call this too.
 Vim.defineEx('map', 'map', (vim, { args: [keys, toKeys] = [] }, mode) => {
   if (keys === undefined || toKeys === undefined || /^:./.test(keys))
     vim.openNotification('Only keys can be mapped, as in :imap jk <Esc>');
@@ -74,7 +75,7 @@ export function startVim(
     press: (key) => Vim.handleKey(vim, key),
   });
   const repeating = repeatInsertedText(vim, editor, Vim.getVimGlobalState_().macroModeState);
-  // Otherwise `:s` would insert whatever is pasted into the command line.
+  // Otherwise `:s` would insert text that was pasted into the command line.
   const allowPaste = options.onPasteRefused && refuseArrivals(options.status, options.onPasteRefused);
   return () => {
     allowPaste?.();
