@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that make up traces that cannot have happened: one bug each, and the invariant that must kill it. */
+/** Mutants that simulate impossible traces: one bug each, with the invariant that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

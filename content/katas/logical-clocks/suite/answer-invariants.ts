@@ -1,4 +1,4 @@
-/** Rules of the two functions that are asked about a trace. */
+/** Rules for the two functions that take a trace: `concurrentPairs` and `verify`. */
 import { Citation, finding, type Finding, theEvent, vectorText } from '../../../../grader/check/finding.ts';
 import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
 import type { Answer, Pair, ReadPairs } from './answer.ts';
@@ -11,7 +11,7 @@ const again = (answer: Answer, read: ReadPairs) => {
   return read === answer.afterAnother ? ' after an earlier call with a different trace' : '';
 };
 
-/** The first answer that breaks the rule, of all. */
+/** Checks all three answers, and returns the first finding. */
 const ofAny = (check: (answer: Answer, read: ReadPairs) => Finding | null) => (answer: Answer) =>
   check(answer, answer.first) ?? check(answer, answer.second) ?? check(answer, answer.afterAnother);
 
@@ -22,7 +22,9 @@ export const traceLeftAsGiven = invariant<Answer>({
   source: 'the contract: `readonly TraceEvent[]`',
   reached: ({ given }) => given.history.length > 0,
   check: ({ asked, changedLine }) =>
-    changedLine === null ? null : finding`${asked} modified the trace it was given, starting with ${theEvent(changedLine)}.`, // prettier-ignore
+    changedLine === null
+      ? null
+      : finding`${asked} modified the trace it was given, starting with ${theEvent(changedLine)}.`,
 });
 
 export const answersWellFormed = invariant<Answer>({
@@ -132,9 +134,9 @@ export const pairsInOrderOnce: Invariant<Answer> = invariant({
 const compare = ([a, b]: Pair, [c, d]: Pair) => a - c || b - d;
 const sorted = ([a, b]: Pair): Pair => (a <= b ? [a, b] : [b, a]);
 
-/** The first of the pairs that is not among the known ones; of those outside the trace another rule speaks. */
+/** The first pair that is not in `known`. Another rule reports pairs that lie outside the trace. */
 function notIn(known: readonly Pair[], pairs: readonly Pair[], within?: Answer): Pair | undefined {
-  // Most answers are right, word for word.
+  // Fast path: most answers match exactly.
   if (pairs.every((pair, index) => index < known.length && compare(pair, known[index]!) === 0)) return undefined;
   const keys = new Set(known.map(key));
   const events = within?.given.history.length ?? Infinity;

@@ -1,4 +1,4 @@
-/** A list of pairs that the submission answered about a given trace, beside the list that is right. */
+/** The pairs that the submission returned for a given trace, alongside the correct pairs. */
 import { Malformed, readCount, readList } from '../../../../grader/kit/reading.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { type Given, type GivenLine, linesOf } from './given-trace.ts';
@@ -8,27 +8,27 @@ export type Pair = readonly [number, number];
 
 export interface Answer {
   given: Given;
-  /** The function asked: `verify()`. */
+  /** The function's name as messages show it, such as `verify()`. */
   asked: string;
   /** The guest function itself. */
   function: unknown;
   right: readonly Pair[];
-  /** As answered, of the first call and of a second one on the same module with an equal trace. */
+  /** The results of a first call, and of a second call on the same module with an equal trace. */
   first: ReadPairs;
   second: ReadPairs;
-  /** As answered by a module that has been asked about another trace before. */
+  /** The result from a module that was first called with a different trace. */
   afterAnother: ReadPairs;
-  /** The index of the first line of the trace that is no longer as it was handed over; null where all are. */
+  /** The index of the first line that the submission modified, or null if it modified none. */
   changedLine: number | null;
 }
 
 export interface ReadPairs {
   pairs: readonly Pair[];
-  /** What could not be read as the contract says. */
+  /** Describes the part of the result that does not fit the contract. */
   malformed: string | null;
 }
 
-/** Asks `name` about the trace, twice, and once where another was asked about before. Throws `Crash` alone. */
+/** Calls `name` twice with the trace, and once more after a call with a different trace. Throws only `Crash`. */
 export function ask(subject: Subject, name: string, given: Given, another: Given, right: readonly Pair[]): Answer {
   const asked = `${name}()`;
   const copyOf = (trace: Given): GivenLine[] => subject.handOver(linesOf(trace));
@@ -47,11 +47,15 @@ export function ask(subject: Subject, name: string, given: Given, another: Given
   const other = loadFunction(subject, name);
   const once = answerOf(other, copyOf(another));
   const again = answerOf(other, copyOf(another));
-  // Whoever answers otherwise when asked again is told so where that trace itself is asked about.
+  // If the answers for the other trace differ, skip this check: the schedule for that trace reports it.
   const afterAnother = sameAnswer(once, again) ? answerOf(other, copyOf(given)) : second;
   return { given, asked, function: guest, right, first, second, afterAnother, changedLine: changed };
 }
 
+/**
+ * Reads at most `most` index pairs from the guest. Stops at the first bad entry and describes it in `malformed`. Throws
+ * only `Crash`.
+ */
 export function readPairs(subject: Subject, value: unknown, most: number): ReadPairs {
   const pairs: Pair[] = [];
   try {
@@ -72,7 +76,7 @@ const sameAnswer = (a: ReadPairs, b: ReadPairs): boolean =>
   a.pairs.length === b.pairs.length &&
   a.pairs.every(([i, j], index) => i === b.pairs[index]![0] && j === b.pairs[index]![1]);
 
-/** Compares without trusting the lines, which have been in the guest's hands. */
+/** Treats the lines as hostile, because the guest has had access to them. */
 function changedLine(subject: Subject, handed: readonly GivenLine[], original: readonly GivenLine[]): number | null {
   const index = subject.touch(() => {
     const longer = Math.max(handed.length, original.length);
@@ -82,13 +86,13 @@ function changedLine(subject: Subject, handed: readonly GivenLine[], original: r
   return index < 0 ? null : Math.min(index, Math.max(0, original.length - 1));
 }
 
-/** Runs within `touch`, and does nothing but read and compare. */
+/** Runs inside `touch`, and only reads and compares. */
 function sameLine(handed: GivenLine | undefined, original: GivenLine | undefined): boolean {
   if (!handed || !original) return false;
   const { process, kind, message, lamport, vector } = handed;
-  const same = process === original.process && kind === original.kind && message === original.message && lamport === original.lamport; // prettier-ignore
-  if (!same || vector?.length !== original.vector.length) return false;
-  // A note on an event, such as its index, changes it, too.
+  if (process !== original.process || kind !== original.kind || message !== original.message) return false;
+  if (lamport !== original.lamport || vector?.length !== original.vector.length) return false;
+  // Adding a property to an event, such as its index, also counts as a change.
   if (Reflect.ownKeys(handed).length !== Reflect.ownKeys(original).length) return false;
   for (let entry = 0; entry < original.vector.length; entry++)
     if (vector[entry] !== original.vector[entry]) return false;

@@ -1,4 +1,4 @@
-/** Scenarios: traces of the judge's own making, handed to `concurrentPairs` and to `verify`. */
+/** Scenarios in which the judge builds traces and passes them to `concurrentPairs` and `verify`. */
 import { vectorOrder } from '../../../../grader/check/vector-order.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
@@ -18,7 +18,7 @@ import { asData } from './written-out.ts';
 
 const size: Size = { processes: [1, 6], events: [0, 40] };
 const nothing: Schedule = written(2, []);
-/** What a module has been asked about before: an ordinary trace. */
+/** An ordinary trace, used for a module's earlier call. */
 const another = givenBy(directedSchedules[0]!);
 
 export const concurrency = scenario<Schedule, Answer>({
@@ -84,12 +84,12 @@ function put(
   return answer;
 }
 
-/** Every pair of events concurrent by their vectors, in the order asked for. */
+/** All pairs of events whose vectors are concurrent, in the order that the contract requires. */
 export function concurrentPairs({ stamps }: Given): Pair[] {
   return pairsOf(stamps.length).filter(([i, j]) => vectorOrder(stamps[i]!.vector, stamps[j]!.vector) === 'concurrent');
 }
 
-/** Every pair of which the first happened before the second while their stamps say otherwise. */
+/** All pairs in which the first event happened before the second although their stamps say otherwise. */
 export function deniedPairs({ stamps, truth }: Given): Pair[] {
   return pairsOf(stamps.length).filter(([a, b]) => {
     if (!truth.before(a, b)) return false;

@@ -1,13 +1,14 @@
 /**
- * The rules of the clocks themselves. Each looks at one event and at what its process knew before it, so that the event named is the
- * one that went wrong and not a later one that inherited the error. The last is the property that the clocks exist for.
+ * Rules for the clocks themselves. Each compares one event with its process's previous state, so it blames the event
+ * that went wrong, not a later one that inherited the error. The last rule is the property that the clocks exist to
+ * provide.
  */
 import { at, type Finding, finding, ordinal, vectorText } from '../../../../grader/check/finding.ts';
 import { sameVector, vectorOrder } from '../../../../grader/check/vector-order.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
 import { clockBefore, type Clocked, previousOf } from './clocked.ts';
 
-/** The first finding of any event, in the order in which they took place. */
+/** Checks the events in order, and returns the first finding. */
 function firstOf(execution: Clocked, check: (tick: number) => Finding | null): Finding | null {
   for (let tick = 0; tick < execution.events.length; tick++) {
     const found = check(tick);
@@ -16,6 +17,7 @@ function firstOf(execution: Clocked, check: (tick: number) => Finding | null): F
   return null;
 }
 
+/** Whether any message arrived. Without one, the rules for merging are not tested. */
 export const hasReceive = ({ events }: Clocked): boolean => events.some(({ sentAt }) => sentAt !== undefined);
 
 export const ownEntryCountsEvents = invariant<Clocked>({
@@ -113,7 +115,7 @@ export const vectorOrderIsCausality = invariant<Clocked>({
   reached: hasReceive,
   check(execution) {
     const { events, truth } = execution;
-    // Where every stamp is the true one there is nothing to compare: true stamps have the property (happens-before.test.ts).
+    // Skip the comparison if every stamp is correct: correct stamps have the property (see happens-before.test.ts).
     if (events.every(({ stamp }, tick) => sameVector(stamp.vector, truth.vectors[tick]!))) return null;
     return firstOf(execution, (later) => {
       for (let earlier = 0; earlier < later; earlier++) {

@@ -1,4 +1,4 @@
-/** An execution with clocks on it, whoever drove it: what the submission reported beside what the judge's own books say. */
+/** An execution with clocks, driven by the judge or by `simulate`: the submission's values alongside the true ones. */
 import { type HappensBefore, happensBefore } from '../../../../grader/check/happens-before.ts';
 import { sameVector } from '../../../../grader/check/vector-order.ts';
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
@@ -7,11 +7,11 @@ import { type Stamp, sameStamp, zeroStamp } from './stamp.ts';
 
 /** One event; its index is its tick. */
 export interface ClockedEvent extends Happening {
-  /** What the event was stamped with. */
+  /** The stamp that the submission gave the event. */
   stamp: Stamp;
-  /** The process's clocks after it. In a trace, where nobody can ask the process, its stamp. */
+  /** The process's clocks after the event. A trace has no process to ask, so there this is the event's stamp. */
   clock: Stamp;
-  /** What the submission printed meanwhile; of an execution under observation. */
+  /** What the submission printed during the event. Only recorded if the execution is observed. */
   printed?: string;
 }
 
@@ -21,6 +21,7 @@ export interface Clocked {
   truth: HappensBefore;
 }
 
+/** Pairs the events with their true clocks, which it computes from the events' order and messages. */
 export const clocked = (processes: number, events: readonly ClockedEvent[]): Clocked => ({
   processes,
   events,
@@ -40,6 +41,7 @@ export function clockBefore(execution: Pick<Clocked, 'events' | 'processes'>, ti
   return previous === undefined ? zeroStamp(execution.processes) : execution.events[previous]!.clock;
 }
 
+/** Draws one event per tick, with the true clocks as its ledger if the submission's differ. */
 export function drawClocked({ processes, events, truth }: Clocked): Trace {
   return {
     nodes: processes,
@@ -56,7 +58,9 @@ export function drawClocked({ processes, events, truth }: Clocked): Trace {
   };
 }
 
-/** The event without its state. `carried` is what its message carries, where it has one whose both ends are known. */
+/**
+ * Draws the event without its state. `carried` is its message's payload, if it has a message and both ends are known.
+ */
 export function drawHappening(
   event: Happening,
   tick: number,
@@ -68,6 +72,7 @@ export function drawHappening(
   return { at: tick, node, kind, message: { id: message, from, to, body: plain(carried) } };
 }
 
+/** Copies a stamp into the mutable shape that a trace's state needs. */
 export const plain = (stamp: Stamp): { lamport: number; vector: number[] } => ({
   lamport: stamp.lamport,
   vector: [...stamp.vector],

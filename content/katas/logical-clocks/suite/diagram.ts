@@ -2,8 +2,9 @@
 import { type Move, type Schedule, written } from './schedule.ts';
 
 /**
- * A row for each process; a column for each virtual millisecond, with one event in it. `o` is a local event. Any other letter is a
- * message (`a` is number 0), sent where it stands first and received where it stands again; beyond the `|` it is still under way.
+ * Builds a schedule from one row per process. Each column is one virtual millisecond and holds one event. `o` is a
+ * local event. Any other letter is a message (`a` is number 0), sent at its first occurrence and received at its
+ * second. A message that arrives after the `|` is still in flight at the end.
  */
 export function diagram(...rows: readonly string[]): Schedule {
   const marks = rows

@@ -1,8 +1,8 @@
-/** Schedules written by hand. Each shows one bug in as few events as it can be shown in, long before chance would. */
+/** Hand-written schedules. Each exposes one bug in as few events as possible, long before a random schedule would. */
 import { diagram } from './diagram.ts';
 import { type Move, type Schedule, written } from './schedule.ts';
 
-/** One of two processes has had 256 events when it tells the other, which answers: more than fit into a byte. */
+/** One process has 256 events, more than a byte can count, before it sends to the other, which replies. */
 const many = 256;
 const longLife = written(2, [
   ...Array.from({ length: many }, (_, at): Move => ({ kind: 'local', at, process: 0 })),
@@ -11,11 +11,11 @@ const longLife = written(2, [
 ]);
 
 export const directedSchedules: readonly Schedule[] = [
-  // An ordinary execution: a relay, two concurrent sends, one message overtaken, one still under way.
+  // An ordinary execution: a relay, two concurrent sends, one message overtaken and one still in flight.
   diagram('o a . . . o . d . . . . . . e | f', '. . . . a . c . . b . . o f .', '. . o b . . . . d . c e . . .'),
-  // Alone.
+  // A single process.
   diagram('o o o'),
-  // Nothing but one event, of the second process.
+  // A single event, on the second process.
   diagram('.', 'o'),
   // One message.
   diagram(
@@ -37,12 +37,12 @@ export const directedSchedules: readonly Schedule[] = [
     'a o b . . .', //
     '. . . b a o',
   ),
-  // Each sends before it hears of the other.
+  // Each process sends before it hears from the other.
   diagram(
     'o a . b .', //
     '. . b . a',
   ),
-  // What process 2 learns of process 0 it can only learn through process 1.
+  // Process 2 can learn about process 0 only through process 1.
   diagram(
     'o a . . . .', //
     '. . a b . .',
@@ -55,17 +55,17 @@ export const directedSchedules: readonly Schedule[] = [
     '. . a . c . .',
     '. . . b . c o',
   ),
-  // A message leaves, its sender goes on, and only then does it arrive.
+  // The sender has more events before its message arrives.
   diagram(
     'a o o . .', //
     '. . . a o',
   ),
-  // The stamp of the receive, and the message received, are looked at after more has happened to the receiver.
+  // The receiver has more events before the judge rereads the receive's stamp and the message.
   diagram(
     'o a . . . b o', //
     '. . a o b . .',
   ),
-  // Six processes of which the last tells the first, so that the entries at both ends matter.
+  // The last of six processes sends to the first, so the entries at both ends of the vector matter.
   diagram(
     '. . a b . .', //
     '. . . . . .',

@@ -1,11 +1,11 @@
-/** One `Process` of the guest in the judge's hands. Every method may throw `Crash` and `Malformed`. */
+/** Wraps one of the guest's `Process` objects for the judge. Every method may throw `Crash` or `Malformed`. */
 import { readCount, readParts } from '../../../../grader/kit/reading.ts';
 import { Crash, seen, type Subject } from '../../../../grader/kit/subject.ts';
 import { readStamp, type Stamp } from './stamp.ts';
 
-/** Something the guest handed out or was handed, to be read again later. */
+/** A value that the guest returned or received, kept so that the judge can reread it later. */
 export interface Keepsake {
-  /** As it reads now; null where it no longer reads as a stamp. Throws `Crash`. */
+  /** Its current value, or null if it is no longer a valid stamp. Throws `Crash`. */
   again(): Stamp | null;
 }
 
@@ -22,13 +22,13 @@ export interface DrivenProcess {
   clock(): Stamp;
   localEvent(): Answer;
   send(to: number): Sent;
-  /** `message` is a copy of its own for this call. */
+  /** Each call gets its own copy of `message`. */
   receive(message: Stamp & { from: number; to: number }): Answer & { message: Keepsake };
 }
 
 /**
- * A process from a module instance of its own, so that two processes share nothing, not even module variables.
- * `subject.sights` holds the function that ran last under the subject itself.
+ * Creates a process in its own module instance, so that two processes share nothing, not even module variables.
+ * `subject.sights` maps the subject itself to the function that ran last.
  */
 export function driveProcess(subject: Subject, id: number, processes: number): DrivenProcess {
   type Guest = Record<'localEvent' | 'send' | 'receive', (argument?: unknown) => unknown>;
@@ -80,7 +80,7 @@ function rereadStamp(subject: Subject, value: unknown, processes: number): Stamp
   }
 }
 
-/** A message that the guest was handed: it reads as nothing any more when its ends have changed. */
+/** Keeps a message that the guest received. It rereads as null if its sender or receiver has changed. */
 function keepMessage(subject: Subject, message: { from: number; to: number }, processes: number): Keepsake {
   const { from, to } = message;
   return {

@@ -1,6 +1,6 @@
 /**
- * Scenario: the judge drives processes itself, one module instance each, over a network that delays and reorders. Whoever implements
- * only the script of `simulate` correctly has not yet met a message overtaken by another.
+ * Scenario: the judge drives the processes itself, one module instance each, over a network that delays and reorders. A
+ * submission that only follows the script of `simulate` never sees one message overtake another.
  */
 import { Malformed } from '../../../../grader/kit/reading.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
@@ -45,7 +45,7 @@ export const drivenProcesses = scenario<Schedule, Driven>({
   trace: drawDriven,
 });
 
-/** An event being recorded, with what is read again at the end. */
+/** An event being recorded, with the values to reread at the end. */
 interface Recorded extends DrivenEvent {
   kept: Keepsake;
   keptMessage?: Keepsake;
@@ -71,7 +71,7 @@ function drive(schedule: Schedule, subject: Subject, log: Log): Driven {
     },
     happens(happening) {
       during = happening;
-      // What was printed before belongs to no event.
+      // Discard earlier output, which belongs to no event.
       if (sights !== null) subject.printed();
       const event = see(take(happening, made[happening.process]!, events));
       if (sights !== null) event.printed = subject.printed();
@@ -97,7 +97,7 @@ function drive(schedule: Schedule, subject: Subject, log: Log): Driven {
   return driven(processes, starts, events, null);
 }
 
-/** Makes one event happen and reads all it shows. */
+/** Performs one event and reads everything that it exposes. */
 function take(happening: Happening, process: DrivenProcess, events: readonly Recorded[]): Recorded {
   const { kind, sentAt, peer, process: id } = happening;
   if (kind === 'send') {
@@ -110,7 +110,8 @@ function take(happening: Happening, process: DrivenProcess, events: readonly Rec
   }
   const carried = events[sentAt]!.stamp;
   const { stamp, kept, message } = process.receive({ from: peer!, to: id, ...carried });
-  return { ...happening, stamp, kept, keptMessage: message, clock: process.clock(), stampAtEnd: stamp, messageAtEnd: carried }; // prettier-ignore
+  const clock = process.clock();
+  return { ...happening, stamp, kept, keptMessage: message, clock, stampAtEnd: stamp, messageAtEnd: carried };
 }
 
 function countDeliveries(history: readonly Happening[], log: Log): void {
@@ -122,9 +123,9 @@ function countDeliveries(history: readonly Happening[], log: Log): void {
     const arrival = arrivals.get(tick);
     if (arrival === undefined) return log.reached('Messages still in flight at the end');
     log.reached('Messages delivered');
+    const onSameLink = (other: Happening) => other.kind === 'send' && other.process === process && other.peer === peer;
     const overtaken = history.some(
-      (later, sent) =>
-        sent > tick && later.kind === 'send' && later.process === process && later.peer === peer && (arrivals.get(sent) ?? Infinity) < arrival, // prettier-ignore
+      (later, sent) => sent > tick && onSameLink(later) && (arrivals.get(sent) ?? Infinity) < arrival,
     );
     if (overtaken) log.reached('Messages overtaken by a later one');
   });

@@ -1,35 +1,38 @@
-/** What driving `Process` shows: every value read, when, and again at the end. */
+/** The record of driving `Process`: each value as first read, and as reread at the end. */
 import type { Trace } from '../../../../contract/trace.ts';
 import { clocked, type Clocked, type ClockedEvent, drawClocked, drawHappening, plain } from './clocked.ts';
 import type { Happening } from './execution.ts';
 import { sameStamp, type Stamp, zeroStamp } from './stamp.ts';
 
 export interface DrivenEvent extends ClockedEvent {
-  /** What the stamp handed out reads at the end of the execution; null where it no longer reads as one. */
+  /** The returned stamp as it reads at the end of the execution, or null if it is no longer a valid stamp. */
   stampAtEnd: Stamp | null;
-  /** Of a receive: what the message handed in reads at the end; null where it no longer reads as that message. */
+  /** For a receive: the message as it reads at the end, or null if it is no longer that message. */
   messageAtEnd?: Stamp | null;
-  /** Of a send: what the message says about its ends. */
+  /** For a send: the sender and receiver that the message names. */
   addressed?: { from: number; to: number };
 }
 
-/** Where an execution ended before its schedule did. */
+/** Says where and why an execution ended early. */
 export interface Stop {
-  /** The event that did not come to its end; null while processes were being made, and when all had taken place. */
+  /** The unfinished event. Null if the execution stopped while creating the processes, or after the last event. */
   during: Happening | null;
-  /** What could not be read as the contract says. */
+  /** Describes the value that does not fit the contract. */
   because: string;
-  /** What the submission had printed in that event; of an execution under observation. */
+  /** What the submission printed during that event. Only recorded if the execution is observed. */
   printed?: string;
 }
 
 export interface Driven extends Clocked {
   events: readonly DrivenEvent[];
-  /** Each process's clocks before anything happened, as far as the processes were made. */
+  /** The initial clocks of each process that was created. */
   starts: readonly Stamp[];
   stopped: Stop | null;
 }
 
+/**
+ * Assembles the record of a driven execution, with its true clocks. `stopped` is null if the schedule ran to its end.
+ */
 export const driven = (processes: number, starts: Stamp[], events: DrivenEvent[], stopped: Stop | null): Driven => ({
   ...clocked(processes, events),
   events,
@@ -42,8 +45,8 @@ export const wrongStart = ({ starts, processes }: Pick<Driven, 'starts' | 'proce
   starts.findIndex((clock) => !sameStamp(clock, zeroStamp(processes)));
 
 /**
- * The execution, to be drawn. An event that did not come to its end stands last, with the clocks before it. Where not even the start
- * went well, the start is what is drawn.
+ * Draws the execution. An unfinished event comes last, with the clocks from before it. If a process started wrongly,
+ * only the starts are drawn.
  */
 export function drawDriven(execution: Driven): Trace {
   const { processes, starts, stopped, events } = execution;
@@ -55,7 +58,9 @@ export function drawDriven(execution: Driven): Trace {
       kind: 'start' as const,
       state: clock ? plain(clock) : {},
     });
-    return { nodes: processes, events: [...starts.map((clock, node) => start(node, clock)), ...(failed ? [start(starts.length)] : [])] }; // prettier-ignore
+    const events = starts.map((clock, node) => start(node, clock));
+    if (failed) events.push(start(starts.length));
+    return { nodes: processes, events };
   }
   const trace = drawClocked(execution);
   if (!stopped?.during) return trace;

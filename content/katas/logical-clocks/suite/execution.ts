@@ -1,33 +1,41 @@
-/** Processes as nodes of the world: its clock says when they act, its network when their messages arrive. */
+/**
+ * Runs processes as nodes of the simulated world. Its clock decides when they act, and its network when their messages
+ * arrive.
+ */
 import type { Environment, Instance, Observer, Protocol } from '../../../../grader/sim/world/schedule.ts';
 import { World } from '../../../../grader/sim/world/world.ts';
 import { type Schedule, worldOf } from './schedule.ts';
 
-/** One event; its index among all is its tick. */
+/** One event. Its index in the execution is its tick. */
 export interface Happening {
   process: number;
   kind: 'local' | 'send' | 'receive';
   /** The message's number, shared by its send and its receive. */
   message?: number;
-  /** The other end: of a send the receiver, of a receive the sender. */
+  /** The other end: a send's receiver, or a receive's sender. */
   peer?: number;
-  /** Of a receive: the index of its send. */
+  /** For a receive: the index of its send. */
   sentAt?: number;
 }
 
-/** Who is told of every process that starts, and of every event as it takes place. */
+/** Is notified of each process as it starts, and of each event as it happens. */
 export interface Witness {
-  /** Returns whether there is a point in going on. */
+  /** Returns false to stop the execution. */
   starts?(process: number): boolean;
   happens(event: Happening): void;
 }
 
-/** A message on its way: its number, and the tick of its send. */
+/** A message in flight: its number, and the tick of its send. */
 interface Letter {
   readonly message: number;
   readonly sentAt: number;
 }
-const letters: Protocol<Letter, never> = { readMessage: (raw) => raw as Letter, copyMessage: (letter) => letter, readDisk: (raw) => raw as never, copyDisk: (disk) => disk }; // prettier-ignore
+const letters: Protocol<Letter, never> = {
+  readMessage: (raw) => raw as Letter,
+  copyMessage: (letter) => letter,
+  readDisk: (raw) => raw as never,
+  copyDisk: (disk) => disk,
+};
 
 class Execution implements Observer<Letter, never> {
   readonly #world = new World<Letter, never>(letters, this);
@@ -47,7 +55,7 @@ class Execution implements Observer<Letter, never> {
     if (ending.kind === 'misused') throw new Error(ending.message);
   }
 
-  /** A process as a node: it makes its moves, each at its time, and is told of what arrives. */
+  /** Creates the node for a process. It makes each move on time and reports arriving messages. */
   create(process: number, environment: object): Instance<Letter> {
     if (this.#witness.starts?.(process) === false) this.#goesOn = false;
     const { now, setTimer, send } = environment as Environment<Letter, never>;
@@ -57,7 +65,10 @@ class Execution implements Observer<Letter, never> {
     const act = () => {
       const move = moves[next++]!;
       if (move.kind === 'local') this.#happens({ process, kind: 'local' });
-      else send(move.to, { message: move.message, sentAt: this.#happens({ process, kind: 'send', message: move.message, peer: move.to }) }); // prettier-ignore
+      else {
+        const { message, to } = move;
+        send(to, { message, sentAt: this.#happens({ process, kind: 'send', message, peer: to }) });
+      }
       wait();
     };
     return {
@@ -84,10 +95,10 @@ let execution = new Execution();
 /** Drops the last schedule and its witness, which holds the submission's processes. */
 export const forgetExecution = (): void => void (execution = new Execution());
 
-/** Plays a schedule to its end, or until the witness sees no point in going on. Throws what the witness throws. */
+/** Plays a schedule until it ends or the witness stops it. The witness's errors propagate. */
 export const play = (schedule: Schedule, witness: Witness): void => execution.play(schedule, witness);
 
-/** What a schedule makes happen, without anybody's clocks: the events and the edges between them. */
+/** The events that a schedule produces and the edges between them, without any clocks. */
 export function historyOf(schedule: Schedule): Happening[] {
   const history: Happening[] = [];
   play(schedule, { happens: (event) => void history.push(event) });

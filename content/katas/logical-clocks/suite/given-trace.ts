@@ -1,4 +1,7 @@
-/** Traces that the judge makes and hands to the submission, with true stamps or with some that claim something else. */
+/**
+ * Traces that the judge builds and passes to the submission. Their stamps are correct unless the schedule falsifies
+ * some.
+ */
 import { type HappensBefore, happensBefore } from '../../../../grader/check/happens-before.ts';
 import type { Trace } from '../../../../contract/trace.ts';
 import { drawHappening, plain } from './clocked.ts';
@@ -6,7 +9,7 @@ import { type Happening, historyOf } from './execution.ts';
 import { type Schedule, timesOf } from './schedule.ts';
 import { type Stamp, sameStamp } from './stamp.ts';
 
-/** One line of the trace, as the contract has it. */
+/** One line of the trace, in the contract's format. */
 export interface GivenLine {
   process: number;
   kind: Happening['kind'];
@@ -19,10 +22,11 @@ export interface Given {
   processes: number;
   history: readonly Happening[];
   truth: HappensBefore;
-  /** What each line says: the truth, unless the schedule claims otherwise. */
+  /** Each line's stamp: the correct one, unless the schedule claims otherwise. */
   stamps: readonly Stamp[];
 }
 
+/** Plays a schedule without the submission, and stamps its events: correctly, except where the schedule has a claim. */
 export function givenBy(schedule: Schedule): Given {
   const { processes, claims } = schedule;
   const history = historyOf(schedule);
@@ -35,14 +39,14 @@ export function givenBy(schedule: Schedule): Given {
   return { processes, history, truth, stamps };
 }
 
-/** A copy to hand out: its arrays and objects are in nobody else's hands. */
+/** A deep copy to give to the guest, which shares no array or object with anything else. */
 export const linesOf = ({ history, stamps }: Given): GivenLine[] =>
   history.map(({ process, kind, message }, index) => {
     const { lamport, vector } = plain(stamps[index]!);
     return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
   });
 
-/** The trace as it was handed over; the ledger has the truth where a stamp was not. */
+/** Draws the trace as the guest received it. The ledger shows the correct value of each falsified stamp. */
 export function drawGiven({ processes, history, truth, stamps }: Given): Trace {
   const events = history.map((event, index) => {
     const real = { lamport: truth.lamport[index]!, vector: [...truth.vectors[index]!] };

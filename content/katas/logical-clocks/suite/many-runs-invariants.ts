@@ -1,4 +1,4 @@
-/** Rules of many traces together: that chance really decides, and reaches everything. */
+/** Rules over many traces: randomness must really decide, and must reach every possibility. */
 import { Citation, finding } from '../../../../grader/check/finding.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
 import { kinds } from './kinds.ts';
@@ -8,19 +8,19 @@ export interface Runs {
   /** The guest function that was called. */
   simulate: unknown;
   processes: number;
-  /** Empty where one of them could not be read: another scenario says so. */
+  /** Empty if any trace was unreadable, which another scenario reports. */
   traces: readonly (readonly Line[])[];
-  /** Of runs whose random sequences began like that of the first, and went on with numbers of their own. */
+  /** Traces of runs whose random sequences start like the first run's and then diverge. */
   branches: readonly (readonly Line[])[];
 }
 
-/** Random numbers that a branch shares with the first run. */
+/** How many random numbers a branch shares with the first run. */
 export const shared = 24;
 
 /** Long enough for several messages each way, short enough that hundreds of runs take milliseconds. */
 export const ticks = 50;
 
-/** Of one run, events that are shown: what many lack cannot be seen in one. */
+/** How many events of one run a counterexample shows. One run cannot show what is missing from many. */
 export const shown = 12;
 const beginning = new Citation(shown - 1, 'the start of one run is shown');
 
@@ -46,6 +46,12 @@ export const everyKindOccurs = invariant<Runs>({
   },
 });
 
+/** One "sender receiver" per delivered message. */
+const linksUsed = (lines: readonly Line[]): string[] =>
+  sendsOf(lines).flatMap((sentAt, index) =>
+    sentAt === undefined ? [] : [`${lines[sentAt]!.process} ${lines[index]!.process}`],
+  );
+
 export const everyPairExchangesMessages = invariant<Runs>({
   id: 'every-pair-exchanges-messages',
   title: 'Every process gets messages from every other',
@@ -54,12 +60,7 @@ export const everyPairExchangesMessages = invariant<Runs>({
   reached: hasChoices,
   check(all) {
     const { processes, traces } = all;
-    const seen = new Set(
-      traces.flatMap(
-        (lines) =>
-        sendsOf(lines).flatMap((sentAt, index) => (sentAt === undefined ? [] : [`${lines[sentAt]!.process} ${lines[index]!.process}`])), // prettier-ignore
-      ),
-    );
+    const seen = new Set(traces.flatMap(linksUsed));
     for (let from = 0; from < processes && traces.length > 0; from++)
       for (let to = 0; to < processes; to++)
         if (from !== to && !seen.has(`${from} ${to}`))
@@ -69,8 +70,8 @@ export const everyPairExchangesMessages = invariant<Runs>({
 });
 
 /**
- * Half of what equal odds give is enough. Below this share of them it is no bad luck: in so many runs, that happens to a right solution less
- * than once in a million.
+ * Half the rate that equal odds give is acceptable. A share below this one is not bad luck: over this many runs, a
+ * correct solution falls that low less than once in a million.
  */
 const leastShare = 0.3;
 
@@ -127,7 +128,7 @@ export const queuedMessagesArrive = invariant<Runs>({
   source: 'the contract: “receives one (any one) of the messages queued for it”',
   reached: ({ processes, traces }) => processes === 2 && traces.length > 0,
   check({ processes, traces }) {
-    // Of two processes alone a trace tells whom a message is for that is never received.
+    // Only with two processes does a trace reveal the receiver of a message that never arrives.
     if (processes !== 2 || traces.length === 0) return null;
     const taken = traces.map(takenFromQueues);
     const never = (what: string, rule = 'a process can receive any of the messages queued for it') =>
@@ -141,7 +142,7 @@ export const queuedMessagesArrive = invariant<Runs>({
       );
     if (count('older') + count('newer') === 0)
       return never('no process ever received a message that it had skipped for another');
-    // Whoever always takes the oldest, or the newest, passes over newer ones, or older ones, alone.
+    // A simulation that always takes the oldest message skips only newer ones, and vice versa.
     for (const [which, left] of [
       ['older', 'olderLeft'],
       ['newer', 'newerLeft'],
@@ -154,16 +155,18 @@ export const queuedMessagesArrive = invariant<Runs>({
   },
 });
 
-/** So many messages that were passed over in the same way do not all stay queued by chance. */
+/** If this many messages were skipped in the same way and all stayed queued, it is not chance. */
 const leftMany = 40;
 
-/** Counts of one trace of two processes. */
+/** Counts from one trace of two processes. */
 interface Taken {
-  /** Messages received that were the only ones queued. */
+  /** Receives of a message that was alone in the queue. */
   alone: number;
   /** Other events of a process that had a message queued. */
   otherwise: number;
-  /** Messages that were queued when a newer one was received, or an older one; and how many of them were received later. */
+  /**
+   * Messages that stayed queued while a newer (or an older) one was received, and how many of them were received later.
+   */
   olderLeft: number;
   newerLeft: number;
   older: number;

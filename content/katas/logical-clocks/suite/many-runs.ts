@@ -1,4 +1,7 @@
-/** Scenario: many simulations looked at together, for what no single one can show: that chance really decides, and reaches everything. */
+/**
+ * Scenario: examines many simulations together, because no single one shows that randomness really decides and reaches
+ * every possibility.
+ */
 import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
@@ -13,7 +16,7 @@ interface Batch {
   processes: number;
   runs: number;
   seed: number;
-  /** How many random numbers are 0 at the beginning of each run. */
+  /** How many zeros each run's random sequence starts with. */
   zeros: number;
 }
 
@@ -22,7 +25,7 @@ const batch = (processes: number, runs: number, zeros = 0): Batch => ({ processe
 export const manyRuns = scenario<Batch, Runs>({
   id: 'many-runs',
   title: 'Many simulations, looked at together',
-  // So many that a simulation with half the equal odds everywhere misses a pair about once in a hundred thousand solutions.
+  // Enough runs that a simulation with half the equal odds everywhere misses a pair about once in 100,000 solutions.
   directed: [batch(1, 5), batch(2, 60), batch(3, 100), batch(4, 160), batch(5, 240), batch(2, 60, 4)],
   share: 0,
   seeded: () => batch(2, 60),
@@ -35,7 +38,7 @@ export const manyRuns = scenario<Batch, Runs>({
     rule.queuedMessagesArrive,
   ],
   asked: ({ simulate }) => simulate,
-  // Fewer runs would reach less by themselves: there is nothing to take away.
+  // Nothing to shrink: fewer runs would reach less anyway.
   smaller: () => [],
   asData: (all) => [{ kind: 'simulate-often', ticks, ...all }],
   trace({ processes, traces }) {
@@ -45,10 +48,10 @@ export const manyRuns = scenario<Batch, Runs>({
   },
 });
 
-/** Runs that begin like the first: a few, as each by itself is as good as certain to differ. */
+/** Runs that start like the first. A few are enough, because each is almost certain to differ. */
 const branchRuns = 2;
 
-/** A sequence that begins like the one of another seed. */
+/** A random sequence that starts like another seed's. */
 function branch(seed: number, own: number): (call: number) => number {
   const [before, after] = [sequence('seeded', seed), sequence('seeded', own)];
   return (call) => (call < shared ? before : after)(call);

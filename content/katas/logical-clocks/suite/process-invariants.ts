@@ -1,4 +1,4 @@
-/** Rules of `Process` that only whoever drives it can see. */
+/** Rules for `Process` that the judge can check only by driving it directly. */
 import { at, Citation, finding } from '../../../../grader/check/finding.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
 import { hasReceive } from './clock-invariants.ts';
@@ -6,7 +6,7 @@ import { previousOf } from './clocked.ts';
 import { type Driven, type Stop, wrongStart } from './driven.ts';
 import { sameStamp, type Stamp, stampText } from './stamp.ts';
 
-/** The making of a process, before any tick: one event each in the trace drawn. */
+/** Cites a process's creation, which precedes every tick and is one event in the drawn trace. */
 const atTheStart = (process: number, by: Stamp | Stop) => new Citation(process, 'at the start', by);
 
 export const clocksStartAtZero = invariant<Driven>({
@@ -58,7 +58,7 @@ export const messageNamesBothEnds = invariant<Driven>({
 export const stampsNeverChange = invariant<Driven>({
   id: 'stamps-never-change',
   title: 'Returned stamps and messages never change',
-  // Cites no line: one event hands out what another changes.
+  // Cites no line, because one event returns the stamp and another changes it.
   explanation:
     'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
   source: 'the contract: “Stamps and messages handed out never change afterwards”',

@@ -1,4 +1,4 @@
-/** What schedules make happen: drawn by hand, drawn by chance, and written out. */
+/** The events that schedules produce, for hand-drawn, seeded and written-out schedules. */
 import { describe, expect, test } from 'vitest';
 import { randomOf } from '../../../../grader/sim/random.ts';
 import { diagram } from './diagram.ts';
@@ -12,7 +12,7 @@ const overtaken = diagram(
   '. . a f . | c',
 );
 
-test('a delivery is a receive that knows its send, whatever overtook it', () => {
+test('a delivery is a receive that knows its send, even if it was overtaken', () => {
   expect(historyOf(overtaken)).toEqual([
     { kind: 'send', process: 0, message: 5, peer: 1 },
     { kind: 'send', process: 0, message: 0, peer: 1 },
@@ -52,7 +52,7 @@ describe('seeded schedules', () => {
     }
   });
 
-  test('make the very same happen when they are written out, one event a millisecond', () => {
+  test('produce the same events when they are written out, one event a millisecond', () => {
     for (const [index, schedule] of all.entries()) {
       const out = writtenOut(schedule);
       expect(historyOf(out)).toEqual(histories[index]);

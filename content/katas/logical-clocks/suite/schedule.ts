@@ -1,15 +1,15 @@
-/** What a schedule of this kata says: what processes do of their own accord, when their messages arrive, and what a trace claims. */
+/** This kata's schedule: the processes' own moves, when their messages arrive, and any false stamps. */
 import type { Fate, Network, WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
 
 /** Times are virtual milliseconds. */
 export type Move =
   | { kind: 'local'; at: number; process: number }
-  /** `message` is its number, which no other has: an integer ≥ 0. */
+  /** `message` is a unique integer ≥ 0. */
   | { kind: 'send'; at: number; process: number; to: number; message: number; arrivesAt?: number };
 
 /**
- * What a trace shown to a learner claims of the event at that time instead of the truth. Only where the trace is the input
- * (verification): the events themselves take place as ever.
+ * A false stamp for the event at that time. It only affects a trace that is given to the submission (verification): the
+ * events themselves are unchanged.
  */
 export interface Claim {
   at: number;
@@ -23,33 +23,56 @@ export interface Schedule {
   processes: number;
   /** In order of time. */
   moves: readonly Move[];
-  /** Decides when messages arrive. Null where that is written out: each at its time, which no other event has, or never. */
+  /**
+   * Decides when messages arrive. Null if the schedule is written out: each message then has its own unique arrival
+   * time, or never arrives.
+   */
   network: (Network & { seed: number }) | null;
-  /** It ends when so many have taken place. */
+  /** The execution ends after this many events. */
   events: number;
   claims: readonly Claim[];
 }
 
-/** A schedule in which everything is written out. */
-export const written = (processes: number, moves: readonly Move[]): Schedule => ({ processes, moves, network: null, events: Infinity, claims: [] }); // prettier-ignore
+/** A written-out schedule: its moves fix every arrival, so it needs no network. */
+export const written = (processes: number, moves: readonly Move[]): Schedule => ({
+  processes,
+  moves,
+  network: null,
+  events: Infinity,
+  claims: [],
+});
 
-/** When the events take place of a schedule that is written out, in order. */
+/** The times of a written-out schedule's events, in order. */
 export const timesOf = ({ moves }: Pick<Schedule, 'moves'>): number[] =>
-  moves.flatMap((move) => (move.kind === 'send' && move.arrivesAt !== undefined ? [move.at, move.arrivesAt] : [move.at])).sort((a, b) => a - b); // prettier-ignore
+  moves.flatMap(timesOfMove).sort((a, b) => a - b);
+
+const timesOfMove = (move: Move): number[] =>
+  move.kind === 'send' && move.arrivesAt !== undefined ? [move.at, move.arrivesAt] : [move.at];
 
 const ids = Array.from({ length: 16 }, (_, id) => id);
 const none: readonly never[] = [];
 const calm: Network = { delayMinMs: 0, delayMaxMs: 0, loss: 0, duplication: 0, spike: 0, spikeMs: 0 };
 
-/** The schedule in the world's words. Nothing fails in it, and every message arrives once, though it may be after the end. */
+/**
+ * Converts the schedule for the simulated world. Nothing fails, and every message arrives once, though possibly after
+ * the end.
+ */
 export function worldOf({ processes, moves, network }: Schedule): WorldSchedule<never> {
   return {
-    ids: ids.slice(0, processes), disks: none, seed: network?.seed ?? 0, commonDraws: 0, network: network ?? calm, faults: none, moments: none,
-    fates: network === null ? fatesOf(processes, moves) : null, calmAt: Infinity, endAt: Infinity,
-  }; // prettier-ignore
+    ids: ids.slice(0, processes),
+    disks: none,
+    seed: network?.seed ?? 0,
+    commonDraws: 0,
+    network: network ?? calm,
+    faults: none,
+    moments: none,
+    fates: network === null ? fatesOf(processes, moves) : null,
+    calmAt: Infinity,
+    endAt: Infinity,
+  };
 }
 
-/** Arrivals as the network counts them: by link, then by the message's number on it. */
+/** Arrivals as the network indexes them: by link, then by the message's position on that link. */
 function fatesOf(processes: number, moves: readonly Move[]): Fate[] {
   const sent = new Array<number>(processes * processes).fill(0);
   return moves.flatMap((move) => {

@@ -1,9 +1,12 @@
-/** Random schedules. Rates are drawn anew for each ("swarm testing", Groce et al. 2012), as extremes find what averages never reach. */
+/**
+ * Random schedules. Each draws its own rates ("swarm testing", Groce et al. 2012), because extremes find bugs that
+ * averages miss.
+ */
 import type { Random } from '../../../../grader/sim/random.ts';
 import type { Network } from '../../../../grader/sim/world/schedule.ts';
 import type { Move, Schedule } from './schedule.ts';
 
-/** The fewest and the most there may be. */
+/** Lower and upper bounds for a schedule's size. */
 export interface Size {
   processes: readonly [least: number, most: number];
   events: readonly [least: number, most: number];
@@ -20,17 +23,19 @@ const networks: readonly Network[] = [
   { ...inOrder, delayMinMs: 1, delayMaxMs: 15, spike: 0.3, spikeMs: 150 },
 ];
 
+/** Draws one schedule within `size`. The same state of `random` gives the same schedule. */
 export function seededSchedule(random: Random, size: Size): Schedule {
   const processes = random.between(...size.processes);
   const events = random.between(...size.events);
   const network = { ...random.pick(networks), seed: random.uint32() };
   const sendRate = random.pick([0.3, 0.5, 0.8]);
-  // Two processes with much to tell each other: messages that overtake one another are rare among strangers.
+  // The chance that a move involves only the first two processes. Overtaking is rare if traffic is spread over many
+  // links.
   const chatting = random.pick([0, 0.5, 0.9]);
   const nextNumber = messageNumbers(random);
 
   const moves: Move[] = [];
-  // Moves are as many as all events together: it may be that no message arrives.
+  // Generate one move per event, because it is possible that no message arrives.
   for (let at = 0; moves.length < events; at += random.between(1, pauseMs)) {
     const chat = processes > 1 && random.chance(chatting);
     const process = random.below(chat ? 2 : processes);
@@ -42,7 +47,10 @@ export function seededSchedule(random: Random, size: Size): Schedule {
   return { processes, moves, network, events, claims: [] };
 }
 
-/** Numbers follow no rule that anybody could rely on, except that none occurs twice: rising from 0, from elsewhere, or falling to 0. */
+/**
+ * Message numbers are unique, but follow no other rule that a submission could rely on: they rise from 0, rise from
+ * elsewhere, or fall to 0.
+ */
 function messageNumbers(random: Random): () => number {
   const style = random.below(3);
   const offset = random.between(1, 900);

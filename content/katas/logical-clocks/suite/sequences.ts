@@ -1,6 +1,6 @@
 /**
- * What `random()` answers. An edge value is repeated for a stretch and never forever: whoever draws again until a draw is possible,
- * which is sound for uniform draws, must come to an end here, too.
+ * The sequences that `random()` returns. An edge value repeats for a while but never forever, so that rejection
+ * sampling, which is sound for uniform draws, also terminates here.
  */
 import { randomOf } from '../../../../grader/sim/random.ts';
 
@@ -9,10 +9,10 @@ export type SequenceName = (typeof sequenceNames)[number];
 
 /** The largest number below 1. */
 const almostOne = 1 - 2 ** -53;
-/** Calls after which a sequence of edge values becomes an ordinary one. */
+/** After this many calls, a sequence of edge values becomes an ordinary one. */
 const stretch = 240;
 
-/** The n-th answer, for calls in order; made anew, it starts again. */
+/** Returns a function that gives the nth value. Call it in order, and create a new one to start again. */
 export function sequence(name: SequenceName, seed: number): (call: number) => number {
   const random = randomOf(seed);
   const edges: Record<SequenceName, (call: number) => number | undefined> = {

@@ -1,4 +1,4 @@
-/** Rules of one trace that `simulate` returns, apart from those of the clocks. */
+/** Rules for a single trace from `simulate`, other than the clock rules. */
 import { at, Citation, counted, finding } from '../../../../grader/check/finding.ts';
 import { sameVector } from '../../../../grader/check/vector-order.ts';
 import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
@@ -11,15 +11,15 @@ export interface Simulated {
   processes: number;
   ticks: number;
   trace: ReadTrace;
-  /** With how many processes it was called in between; null where it was not. */
+  /** The number of processes in the call made in between, or null if there was none. */
   between: number | null;
   /** The same call once more, on the same module, with the same sequence. */
   again: ReadTrace;
-  /** Null where the trace's messages contradict each other, or the trace could not be read to its end. */
+  /** Null if the trace's messages contradict each other, or the trace is partly unreadable. */
   books: Clocked | null;
 }
 
-/** A rule of the clocks, for a trace whose messages make sense. */
+/** Applies a clock rule to a simulated trace, provided that its messages are consistent. */
 export const ofTrace = (rule: Invariant<Clocked>): Invariant<Simulated> => ({
   ...rule,
   reached: ({ books }) => books !== null && (rule.reached?.(books) ?? true),
@@ -28,7 +28,7 @@ export const ofTrace = (rule: Invariant<Clocked>): Invariant<Simulated> => ({
 
 const hasReceive = ({ trace }: Simulated): boolean => trace.lines.some(({ kind }) => kind === 'receive');
 
-/** The end of the trace, where it is too short to cite anything in it. */
+/** Cites the end of a trace that is too short to cite a particular event. */
 const lastOf = ({ trace }: Simulated) => new Citation(Math.max(0, trace.lines.length - 1), 'when it ends');
 
 export const traceWellFormed = invariant<Simulated>({
@@ -139,12 +139,20 @@ export const sameSequenceSameTrace = invariant<Simulated>({
   },
 });
 
-/** Only then is it certain: a source of chance other than `random()` shows in the same way. */
+/**
+ * Hints at leftover state only after a call in between. Otherwise randomness from outside `random()` would look the
+ * same.
+ */
 const leftOver = (between: number | null): string =>
   between === null ? '' : ' The module may be keeping state from an earlier call.';
 
 const sameLine = (a: Line, b: Line | undefined): boolean =>
-  b !== undefined && a.process === b.process && a.kind === b.kind && a.message === b.message && a.lamport === b.lamport && sameVector(a.vector, b.vector); // prettier-ignore
+  b !== undefined &&
+  a.process === b.process &&
+  a.kind === b.kind &&
+  a.message === b.message &&
+  a.lamport === b.lamport &&
+  sameVector(a.vector, b.vector);
 
 function differenceText(a: Line, b: Line | undefined): string {
   if (!b) return 'the second has no such event';

@@ -1,4 +1,4 @@
-/** Scenario: `simulate` with seeded and with awkward random sequences, each twice. */
+/** Scenario: calls `simulate` twice with each random sequence, both seeded and awkward ones. */
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
@@ -16,7 +16,7 @@ interface Call {
   ticks: number;
   draws: SequenceName;
   seed: number;
-  /** The same module simulates so many processes before it is called again; null where it does not. */
+  /** The module simulates this many processes between the two calls. Null for no call in between. */
   between: number | null;
 }
 
@@ -59,7 +59,8 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
     own.sameSequenceSameTrace,
   ],
   asked: ({ simulate }) => simulate,
-  // A shorter run with a sequence of its own is as good: few of the first events of a long one have to do with its failure.
+  // A shorter run with a different sequence serves as well, because few of a long run's early events bear on its
+  // failure.
   *smaller(call) {
     for (let processes = 1; processes < call.processes; processes++) yield { ...call, processes };
     for (const ticks of [0, 1, 2, 3, 4, 5, 6, 8, 12])
@@ -71,7 +72,7 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
   trace({ processes, books, trace }): Trace {
     const drawn = books ? drawClocked(books) : drawLines(processes, trace.lines);
     if (trace.malformed === null && drawn.events.length > 0) return drawn;
-    // The line that could not be read, or the trace that is empty: a place for the violation to point at.
+    // An unreadable line or an empty trace still needs an event for the violation to point at.
     const state: TraceEvent['state'] = trace.malformed === null ? {} : { unreadable: trace.malformed };
     const unread: TraceEvent = { at: trace.lines.length, node: 0, kind: 'start', state };
     return { ...drawn, events: [...drawn.events, unread] };

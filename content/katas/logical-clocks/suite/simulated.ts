@@ -1,4 +1,4 @@
-/** What calling `simulate` shows, and how the events of a trace hang together. */
+/** Calls `simulate`, reads its trace, and links the trace's events. */
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { Malformed, readCount, readCounts, readList, readParts } from '../../../../grader/kit/reading.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
@@ -6,7 +6,7 @@ import { clocked, type Clocked, drawHappening, plain } from './clocked.ts';
 import { isKind, type Kind } from './kinds.ts';
 import type { Stamp } from './stamp.ts';
 
-/** One line of the learner's trace, as it says. */
+/** One line of the learner's trace, as reported. */
 export interface Line extends Stamp {
   process: number;
   kind: Kind;
@@ -15,16 +15,16 @@ export interface Line extends Stamp {
 
 export interface ReadTrace {
   lines: readonly Line[];
-  /** Entries that the array has, more than `lines` where reading stopped early; null where it is no array. */
+  /** The array's length, which exceeds that of `lines` if reading stopped early. Null if the result is not an array. */
   length: number | null;
-  /** What could not be read as the contract says; its index is `lines.length`. */
+  /** Describes the entry that does not fit the contract. Its index is `lines.length`. */
   malformed: string | null;
 }
 
-/** Entries beyond the expected ones that are still looked at, so that the count can be told. */
+/** How many surplus entries are still read, so that the message can give the count. */
 const slack = 1000;
 
-/** Reads a trace of `ticks` events. Throws `Crash` alone. */
+/** Reads a trace of `ticks` events. Throws only `Crash`. */
 export function readTrace(subject: Subject, value: unknown, processes: number, ticks: number): ReadTrace {
   const lines: Line[] = [];
   let length: number | null = null;
@@ -53,7 +53,7 @@ function readLine(subject: Subject, entry: unknown, processes: number): Line {
   return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
 }
 
-/** The index of each receive's send; undefined where there is none. */
+/** For each line, the index of its send if it is a receive that has one, and otherwise undefined. */
 export function sendsOf(lines: readonly Line[]): (number | undefined)[] {
   const sent = new Map<number, number>();
   return lines.map(({ kind, message }, index) => {
@@ -63,7 +63,9 @@ export function sendsOf(lines: readonly Line[]): (number | undefined)[] {
   });
 }
 
-/** The trace with the judge's own books beside it; null where its messages contradict each other, so that nothing follows from it. */
+/**
+ * Pairs the trace with the true clocks. Null if its messages contradict each other, because no true clocks exist then.
+ */
 export function booksOf(processes: number, lines: readonly Line[]): Clocked | null {
   const sends = sendsOf(lines);
   const ids = lines.flatMap(({ kind, message }) => (kind === 'local' ? [] : [`${kind} ${message}`]));
@@ -81,7 +83,7 @@ export function booksOf(processes: number, lines: readonly Line[]): Clocked | nu
   return clocked(processes, events);
 }
 
-/** The learner's trace to be drawn, sound or not. A message is drawn where both its ends are in the trace. */
+/** Draws the learner's trace, valid or not. A message is drawn only if both its ends are in the trace. */
 export function drawLines(processes: number, lines: readonly Line[]): Trace {
   const sends = sendsOf(lines);
   const events = lines.map((line, index): TraceEvent => {
@@ -100,13 +102,16 @@ export function drawLines(processes: number, lines: readonly Line[]): Trace {
 
 export interface Draws {
   random: () => number;
-  /** From now on a call is one too late: a `Crash` when next asked. */
+  /** Marks later calls as too late: `assertUnused` then throws. */
   close(): void;
-  /** Throws `Crash` where `random` was called after `close`. */
+  /** Throws `Crash` if `random` was called after `close`. */
   assertUnused(): void;
 }
 
-/** The learner's `random`. It only notes what happens to it: its caller is the guest, and must not see an error of ours. */
+/**
+ * The `random` that the learner gets. It records misuse instead of throwing, because the guest calls it and must not
+ * see our errors.
+ */
 export function drawsFrom(fraction: (call: number) => number): Draws {
   let calls = 0;
   let open = true;
@@ -123,7 +128,7 @@ export function drawsFrom(fraction: (call: number) => number): Draws {
   };
 }
 
-/** Calls `simulate` once, on this instance of the module, and reads what it answers. */
+/** Calls `simulate` once on this module instance, and reads its result. */
 export function callSimulate(
   subject: Subject,
   simulate: unknown,
@@ -139,7 +144,7 @@ export function callSimulate(
   return trace;
 }
 
-/** One function of a fresh instance of the module. */
+/** Loads a fresh module instance and returns one of its functions. */
 export function loadFunction(subject: Subject, name: string): unknown {
   const value = readParts(subject, 'the module', subject.load(), [name])[name];
   if (typeof value !== 'function') throw new Crash(`${name} is not a function`);

@@ -14,11 +14,11 @@ const seeded = Array.from({ length: 30 }, (_, label) =>
   seededSchedule(randomOf(8).split(label), { processes: [3, 6], events: [25, 40] }),
 );
 
-test('first everything is written out', () => {
+test('the first candidate is the schedule written out', () => {
   for (const schedule of seeded) expect([...smallerSchedules(schedule)]).toEqual([writtenOut(schedule)]);
 });
 
-test('every further candidate can be played, event by event, and claims nothing of what does not happen', () => {
+test('every further candidate can be played, event by event, and has claims only for events that happen', () => {
   for (const [label, schedule] of seeded.entries())
     for (const smaller of smallerSchedules(tampered(randomOf(label), schedule))) {
       const times = timesOf(smaller);
@@ -39,7 +39,7 @@ test('a relay through a third process shrinks to four events of three processes'
         sentAt !== undefined &&
         history.some(
           (earlier, before) =>
-            before < sentAt && earlier.kind === 'receive' && earlier.process === peer && earlier.peer !== process, // prettier-ignore
+            before < sentAt && earlier.kind === 'receive' && earlier.process === peer && earlier.peer !== process,
         ),
     );
   };
@@ -58,7 +58,7 @@ test('a relay through a third process shrinks to four events of three processes'
   }
 });
 
-test('without a process its entries are gone from every claim', () => {
+test('removing a process removes its entries from every claim', () => {
   const schedule = { ...diagram('. .', '. o', 'o .'), claims: [{ at: 0, vector: [7, 8, 9] }] };
   expect([...smallerSchedules(schedule)]).toContainEqual({
     ...diagram('. o', 'o .'),
@@ -66,7 +66,7 @@ test('without a process its entries are gone from every claim', () => {
   });
 });
 
-test('without an event what is claimed of the others’ Lamport times falls, too', () => {
+test('removing an event also lowers the Lamport times claimed for the others', () => {
   const schedule = { ...diagram('o o o'), claims: [{ at: 1, lamport: 3 }] };
   expect([...smallerSchedules(schedule)]).toContainEqual({ ...diagram('. o o'), claims: [{ at: 1, lamport: 2 }] });
 });

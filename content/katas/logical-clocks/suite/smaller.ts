@@ -1,8 +1,9 @@
-/** Smaller schedules that might show the same failure: the candidates that shrinking tries, boldest first. */
+/** Candidates for shrinking: smaller schedules that might show the same failure, boldest first. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
 import { type Claim, type Move, type Schedule, timesOf } from './schedule.ts';
 import { writtenOut } from './written-out.ts';
 
+/** Yields candidates for shrinking, boldest first. A seeded schedule is written out before anything is removed. */
 export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   if (schedule.network !== null) return yield writtenOut(schedule);
   for (let process = schedule.processes - 1; process >= 0; process--)
@@ -13,7 +14,7 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   yield* withSimplerClaims(schedule);
 }
 
-/** What takes place at these times: an arrival goes with its send, and a claim with its event. */
+/** Keeps only the events at these times. Removing a send also removes its arrival, and removing an event its claim. */
 function only(schedule: Schedule, times: readonly number[]): Schedule {
   const moves = schedule.moves.flatMap((move): Move[] => {
     if (!times.includes(move.at)) return [];
@@ -25,7 +26,9 @@ function only(schedule: Schedule, times: readonly number[]): Schedule {
   return { ...schedule, moves, claims: schedule.claims.filter(({ at }) => left.includes(at)) };
 }
 
-/** Without an event the counts of those after it fall by one, or by two where its arrival goes with it: what is claimed falls with them. */
+/**
+ * Removing an event lowers later counts by one, or by two if its arrival goes too, so this lowers the claims to match.
+ */
 function* withLowerClaims(schedule: Schedule): Generator<Schedule> {
   const { claims } = schedule;
   if (!claims.some(({ lamport }) => lamport !== undefined)) return;
@@ -38,7 +41,7 @@ function* withLowerClaims(schedule: Schedule): Generator<Schedule> {
 const lower = (claim: Claim, by: number): Claim =>
   claim.lamport === undefined ? claim : { ...claim, lamport: Math.max(0, claim.lamport - by) };
 
-/** A message that matters to nothing says no more than an event of its own at each end; one that is under way, at its sender's. */
+/** Replaces an irrelevant message with a local event at each end, or only at the sender if it is still in flight. */
 function* withFewerMessages(schedule: Schedule): Generator<Schedule> {
   const { moves } = schedule;
   for (const [index, move] of moves.entries()) {
@@ -50,7 +53,7 @@ function* withFewerMessages(schedule: Schedule): Generator<Schedule> {
   }
 }
 
-/** One lie says more than two. */
+/** One false stamp is easier to understand than two. */
 function* withSimplerClaims(schedule: Schedule): Generator<Schedule> {
   const { claims } = schedule;
   for (const [index, { at, lamport, vector }] of claims.entries()) {
@@ -61,7 +64,7 @@ function* withSimplerClaims(schedule: Schedule): Generator<Schedule> {
   }
 }
 
-/** Everything the process did, was sent and claimed is gone, and those after it move down by one. */
+/** Removes a process with its moves, incoming messages and claims, and renumbers the later processes. */
 function withoutProcess(schedule: Schedule, gone: number): Schedule {
   const renumbered = (process: number) => (process > gone ? process - 1 : process);
   const moves = schedule.moves.flatMap((move): Move[] => {

@@ -1,4 +1,4 @@
-/** Stamps as the judge keeps them: read once from the guest, plain from then on. */
+/** The judge's stamps: read once from the guest, and plain data from then on. */
 import { sameVector } from '../../../../grader/check/vector-order.ts';
 import { readCount, readCounts, readParts } from '../../../../grader/kit/reading.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
@@ -8,14 +8,19 @@ export interface Stamp {
   readonly vector: readonly number[];
 }
 
+/** A process's clocks before its first event. */
 export const zeroStamp = (processes: number): Stamp => ({ lamport: 0, vector: new Array<number>(processes).fill(0) });
 
+/** Whether both the Lamport times and the vectors are equal. */
 export const sameStamp = (a: Stamp, b: Stamp): boolean => a.lamport === b.lamport && sameVector(a.vector, b.vector);
 
-/** In a sentence: "Lamport 3, vector [1, 2]". */
+/** Formats a stamp for a sentence: "Lamport 3, vector [1, 2]". */
 export const stampText = (stamp: Stamp): string => `Lamport ${stamp.lamport}, vector [${stamp.vector.join(', ')}]`;
 
-/** Throws `Malformed` and `Crash`. `what` names the value in case it is no object. */
+/**
+ * Reads a stamp from the guest. Throws `Malformed` or `Crash`. `what` names the value in the message if it is not an
+ * object.
+ */
 export function readStamp(subject: Subject, what: string, value: unknown, processes: number): Stamp {
   const { lamport, vector } = readParts(subject, what, value, ['lamport', 'vector']);
   return { lamport: readCount('`lamport`', lamport), vector: readCounts(subject, '`vector`', vector, processes) };

@@ -1,4 +1,4 @@
-/** The suite itself, with guests in this process: hostile ones, odd but correct ones, and the sentences it finds. */
+/** Tests the suite in this process: hostile guests, odd but correct ones, and the wording of its findings. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -42,7 +42,7 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(judge(solution, { schedules: 500 })).toEqual(result);
 });
 
-test('everything that the suite is for is reached', () => {
+test('the schedules reach every situation that the suite tests', () => {
   const { coverage } = judge(solution, { schedules: 1000 });
   expect(coverage['Messages delivered']).toBeGreaterThan(1000);
   expect(coverage['Messages overtaken by a later one']).toBeGreaterThan(30);
@@ -52,7 +52,7 @@ test('everything that the suite is for is reached', () => {
 });
 
 test.each(['concurrentPairs', 'verify'])(
-  'whoever cannot have a trace of one event in %s crashes, whatever the seed',
+  'a %s that cannot handle a one-event trace crashes with every seed',
   (name) => {
     const code = `export const ${name} = (t: any) => (t.length > 0 && t[1].vector, original_${name}(t));`;
     for (const seed of [1, 2, 3, 4, 5])
@@ -60,30 +60,81 @@ test.each(['concurrentPairs', 'verify'])(
   },
 );
 
-describe('a hostile guest is told what it did, and nothing of ours is thrown', () => {
-  // prettier-ignore
-  test.each([
-    ['returns a promise', altered('localEvent(): Stamp {', 'async localEvent(): any {'), 'crashed: localEvent() returned a promise; it must return its result synchronously'],
-    ['simulates asynchronously', withExport('simulate', 'export async function simulate() {}'), 'crashed: simulate() returned a promise; it must return its result synchronously'],
-    ['throws in a getter of a stamp', altered('return { lamport: this.lamport, vector: this.vector.slice() };', 'return { get lamport() { throw new Error("boom"); }, vector: [] } as any;'), 'crashed: Error: boom'],
-    ['throws a symbol', altered('return this.tick(0);', 'throw Symbol("x");'), 'crashed: something else'],
-    ['keeps random and calls it later', withExport('simulate', 'export function simulate({ random }: any) { return new Proxy([], { get: (t, k) => (random(), Reflect.get(t, k)) }); }'), 'crashed: random() was called after simulate() had returned'],
-    ['exports no class', withExport('Process', 'export const Process = 7;'), 'crashed: Process is not a class'],
-    ['exports a class without one of its methods', altered('localEvent(): Stamp {', 'localEvents(): Stamp {'), 'crashed: Process has no localEvent() method'],
-    ['has stamps of NaN', altered('this.lamport = Math.max(this.lamport, heard) + 1;', 'this.lamport = NaN;'), ['stamps-well-formed']],
-    ['has stamps with holes', altered('vector: this.vector.slice() };', 'vector: new Array(this.vector.length) };'), ['stamps-well-formed']],
-    ['answers with two billion pairs', withExport('verify', 'export const verify = () => new Proxy([], { get: (t, k) => (k === "length" ? 2 ** 31 : 0) });'), ['answers-well-formed']],
-    ['answers with strings', withExport('concurrentPairs', 'export const concurrentPairs = () => ["01", "02"];'), ['answers-well-formed']],
-    ['answers with indices beyond the trace', withExport('verify', 'export const verify = (t: any) => [[0, t.length]];'), ['answers-well-formed', 'verify-reports-every-fault']],
-    ['simulates something that is no trace', withExport('simulate', 'export const simulate = () => ({ length: 3 });'), ['trace-well-formed']],
-    ['simulates nothing', withExport('simulate', 'export const simulate = () => undefined;'), ['trace-well-formed']],
-    ['puts getters into the trace it was given', withExport('verify', 'export const verify = (t: any) => { if (t[0]) Object.defineProperty(t[0], "lamport", { get() { throw new Error("trap"); } }); return []; };'), 'crashed: Error: trap'],
-    ['empties the trace it was given', withExport('concurrentPairs', 'export const concurrentPairs = (t: any) => { t.length = 0; return []; };'), ['trace-left-as-given', 'concurrent-pairs-complete']],
-    ['answers otherwise each time it is read', altered('lamport = 0;', 'get lamport(): any { return this.reads++; }\n  set lamport(_: any) {}\n  reads = 0;'), ['stamp-is-clock-after-event']],
-  ] as const)('%s', (_, source, expected) => {
-    const found = violated(source);
-    if (typeof expected === 'string') expect(found).toBe(expected);
-    else expect(found).toEqual(expect.arrayContaining([...expected]));
+describe('a hostile guest is told what it did, and the suite itself never throws', () => {
+  const stampReturn = 'return { lamport: this.lamport, vector: this.vector.slice() };';
+  const replacing = (name: string, value: string) => withExport(name, `export const ${name} = ${value};`);
+
+  const crashes: Record<string, [source: string, error: string]> = {
+    'returns a promise': [
+      altered('localEvent(): Stamp {', 'async localEvent(): any {'),
+      'localEvent() returned a promise; it must return its result synchronously',
+    ],
+    'simulates asynchronously': [
+      withExport('simulate', 'export async function simulate() {}'),
+      'simulate() returned a promise; it must return its result synchronously',
+    ],
+    'throws in a getter of a stamp': [
+      altered(stampReturn, 'return { get lamport() { throw new Error("boom"); }, vector: [] } as any;'),
+      'Error: boom',
+    ],
+    'throws a symbol': [altered('return this.tick(0);', 'throw Symbol("x");'), 'something else'],
+    'keeps random and calls it later': [
+      replacing('simulate', '({ random }: any) => new Proxy([], { get: (t, k) => (random(), Reflect.get(t, k)) })'),
+      'random() was called after simulate() had returned',
+    ],
+    'exports no class': [replacing('Process', '7'), 'Process is not a class'],
+    'exports a class without one of its methods': [
+      altered('localEvent(): Stamp {', 'localEvents(): Stamp {'),
+      'Process has no localEvent() method',
+    ],
+    'puts getters into the trace it was given': [
+      replacing(
+        'verify',
+        `(t: any) => {
+          if (t[0]) Object.defineProperty(t[0], "lamport", { get() { throw new Error("trap"); } });
+          return [];
+        }`,
+      ),
+      'Error: trap',
+    ],
+  };
+  test.each(Object.entries(crashes))('%s', (_, [source, error]) => {
+    expect(violated(source)).toBe(`crashed: ${error}`);
+  });
+
+  const violations: Record<string, [source: string, ...rules: string[]]> = {
+    'has stamps of NaN': [
+      altered('this.lamport = Math.max(this.lamport, heard) + 1;', 'this.lamport = NaN;'),
+      'stamps-well-formed',
+    ],
+    'has stamps with holes': [
+      altered('vector: this.vector.slice() };', 'vector: new Array(this.vector.length) };'),
+      'stamps-well-formed',
+    ],
+    'answers with two billion pairs': [
+      replacing('verify', '() => new Proxy([], { get: (t, k) => (k === "length" ? 2 ** 31 : 0) })'),
+      'answers-well-formed',
+    ],
+    'answers with strings': [replacing('concurrentPairs', '() => ["01", "02"]'), 'answers-well-formed'],
+    'answers with indices beyond the trace': [
+      replacing('verify', '(t: any) => [[0, t.length]]'),
+      'answers-well-formed',
+      'verify-reports-every-fault',
+    ],
+    'simulates something that is not a trace': [replacing('simulate', '() => ({ length: 3 })'), 'trace-well-formed'],
+    'simulates nothing': [replacing('simulate', '() => undefined'), 'trace-well-formed'],
+    'empties the trace it was given': [
+      replacing('concurrentPairs', '(t: any) => { t.length = 0; return []; }'),
+      'trace-left-as-given',
+      'concurrent-pairs-complete',
+    ],
+    'gives a different value each time it is read': [
+      altered('lamport = 0;', 'get lamport(): any { return this.reads++; }\n  set lamport(_: any) {}\n  reads = 0;'),
+      'stamp-is-clock-after-event',
+    ],
+  };
+  test.each(Object.entries(violations))('%s', (_, [source, ...rules]) => {
+    expect(violated(source)).toEqual(expect.arrayContaining(rules));
   });
 });
 
@@ -101,7 +152,7 @@ describe('what a crash shows', () => {
     expect(violatedAt).toBe(trace.events.length - 1);
   });
 
-  test('is all that happened, where what was handed out throws when it is looked at again', () => {
+  test('is the whole execution, if a returned stamp throws when it is reread', () => {
     const result = judge(
       altered(
         'return { lamport: this.lamport, vector: this.vector.slice() };',
@@ -113,7 +164,7 @@ describe('what a crash shows', () => {
       expect(result.counterexample!.trace.events.map(({ kind, node }) => [kind, node])).toEqual([['local', 0]]);
   });
 
-  test('is the making of a process, where that threw', () => {
+  test('is the creation of a process, if its constructor threw', () => {
     const result = judge(altered('this.vector = new Array(processCount).fill(0);', 'throw new Error("no");'));
     expect(result).toMatchObject({
       kind: 'crashed',
@@ -125,7 +176,7 @@ describe('what a crash shows', () => {
 const inOrderWithin = (all: readonly number[], some: readonly number[]) =>
   all.reduce((found, item) => (item === some[found] ? found + 1 : found), 0) === some.length;
 
-/** Mutants that show themselves only in long traces: beyond event 31 or 255, or with an entry or an index of at least 10. */
+/** Mutants that fail only in long traces: after event 31 or 255, or once an entry or an index reaches 10. */
 const eventsNeeded: Record<string, number> = {
   'verify-in-thirty-two-bits.ts': 33,
   'entries-compared-as-text.js': 13,
@@ -147,7 +198,7 @@ describe('every mutant', async () => {
       expect(message).not.toMatch(/undefined(?!, not)|NaN(?!, not)|\[object|directed|scenario|mutant|tamper/);
       expect(Math.max(...causes)).toBe(violatedAt);
       for (const cause of causes) expect(trace.events[cause]).toBeDefined();
-      // Events are mentioned in the order of the causes; those that have no tick of their own are mentioned in other words.
+      // A message mentions events in the order of its causes. It describes events that have no tick in other words.
       const mentioned = [...message.matchAll(/(?:at tick|event) (\d+)/g)].map(([, event]) => Number(event));
       expect(inOrderWithin(causes, mentioned)).toBe(true);
       expect(trace.events.length).toBeLessThanOrEqual(eventsNeeded[file] ?? 12);
@@ -168,7 +219,7 @@ describe('Run', () => {
     expect(run(solution)).toEqual(report);
   });
 
-  test('shows the trace of someone who has not come to concurrentPairs yet', () => {
+  test('shows the trace of a learner who has not written concurrentPairs yet', () => {
     const report = run(
       withExport('concurrentPairs', 'export function concurrentPairs() { throw new Error("later"); }'),
     );
@@ -190,7 +241,7 @@ describe('Run', () => {
     ]);
   });
 
-  test('is a crash where simulate throws', () => {
+  test('is a crash if simulate throws', () => {
     expect(run(sourceOf('starter.ts'))).toMatchObject({ kind: 'crashed', error: 'Error: simulate is not written yet' });
   });
 });

@@ -1,11 +1,11 @@
-/** Stamps that lie, in every way a clock gone wrong makes them lie. */
+/** Falsifies stamps in all the ways that a faulty clock would. */
 import type { Random } from '../../../../grader/sim/random.ts';
 import { givenBy } from './given-trace.ts';
 import { type Claim, type Schedule, timesOf } from './schedule.ts';
 import type { Stamp } from './stamp.ts';
 import { writtenOut } from './written-out.ts';
 
-/** The schedule with one to three of its events claiming wrong stamps. A schedule without events stays as it is. */
+/** Gives one to three of the schedule's events wrong stamps. Returns a schedule without events unchanged. */
 export function tampered(random: Random, seeded: Schedule): Schedule {
   const schedule = writtenOut(seeded);
   const times = timesOf(schedule);

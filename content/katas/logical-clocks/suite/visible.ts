@@ -1,4 +1,4 @@
-/** The visible scenario, what Run shows: three processes, fifty ticks, and which of the events are concurrent. Nothing is judged. */
+/** The visible scenario that Run shows: three processes, fifty ticks, and the concurrent events. Nothing is judged. */
 import type { RunResult } from '../../../../contract/judge-session.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import { readPairs } from './answer.ts';
@@ -8,7 +8,10 @@ import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts
 const processes = 3;
 const ticks = 50;
 
-/** What cannot be read is a complaint, and what comes after it in the trace is left out. A `Crash` of `simulate` escapes. */
+/**
+ * Runs the scenario. An unreadable entry becomes a complaint, and the trace is cut off there. A `Crash` in `simulate`
+ * propagates.
+ */
 export function visible(subject: Subject, seed: number): RunResult {
   const simulate = loadFunction(subject, 'simulate');
   const read = callSimulate(subject, simulate, { processes, ticks, fraction: sequence('seeded', seed) });
@@ -23,7 +26,10 @@ export function visible(subject: Subject, seed: number): RunResult {
   return { kind: 'ran', trace, ...pairsOf(subject, read.lines, complaints), complaints };
 }
 
-/** A learner who has not come to `concurrentPairs` yet still sees the trace: its throwing is a complaint, not a crash. */
+/**
+ * An error here is a complaint, not a crash, so a learner who has not written `concurrentPairs` yet still sees the
+ * trace.
+ */
 function pairsOf(subject: Subject, lines: readonly Line[], complaints: string[]): { pairs?: [number, number][] } {
   try {
     const concurrentPairs = loadFunction(subject, 'concurrentPairs') as (trace: unknown) => unknown;
