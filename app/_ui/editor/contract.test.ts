@@ -33,19 +33,19 @@ describe('the check of a solution against its contract', () => {
     ]);
   });
 
-  it('says of a solution that exports nothing at all that every name is missing', () => {
+  it('reports every name as missing if the solution exports nothing', () => {
     expect(readContractProblems(names, [{ code: 2306, line: 0, message: 'is not a module' }])).toEqual([
       { kind: 'missing', name: 'Process' },
       { kind: 'missing', name: 'simulate' },
     ]);
   });
 
-  it('finds nothing where the language service found nothing', () => {
+  it('finds nothing if the language service found nothing', () => {
     expect(readContractProblems(names, [])).toEqual([]);
   });
 });
 
-it('a hidden contract is stood in for by names without content', () => {
+it('the stand-in for a hidden contract has its type names but no content', () => {
   const signatures = `import type { Environment, Message } from './toy';\nimport type { Other } from './elsewhere';\n`;
   expect(standInContract('toy', signatures)).toBe('export type Environment = any;\nexport type Message = any;\n');
   expect(exportedNames(standInContract('toy', signatures))).toEqual([]);

@@ -4,7 +4,7 @@ import { compareLines } from './line-difference.ts';
 const source = ['class Process {', '  tick() {', '    this.lamport += 1;', '  }', '}'].join('\n');
 
 describe('lines edited since a verdict', () => {
-  it('are none where the source is the same, whatever its line ends', () => {
+  it('are none if the source differs only in its line endings', () => {
     expect(compareLines(source, source).edited).toBe(0);
     expect(compareLines(source, source.replaceAll('\n', '\r\n')).edited).toBe(0);
   });
@@ -15,7 +15,7 @@ describe('lines edited since a verdict', () => {
     expect(compareLines(source, source.replace('    this.lamport += 1;\n', '')).edited).toBe(1);
   });
 
-  it('count edits in different places apart', () => {
+  it('count edits in different places separately', () => {
     const edited = source.replace('Process', 'Clock').replace('+= 1', '= 1') + '\n// end';
     expect(compareLines(source, edited).edited).toBe(3);
   });
@@ -37,13 +37,13 @@ describe('lines added and removed', () => {
     expect(sizes('a\nb\nc', 'b\nc\na')).toEqual({ added: 1, removed: 1 });
   });
 
-  it('of what was empty are those that were written, and the other way round', () => {
+  it('count every line if the other text is empty', () => {
     expect(sizes('', source)).toEqual({ added: 5, removed: 0 });
     expect(sizes(source, '')).toEqual({ added: 0, removed: 5 });
     expect(sizes('', '')).toEqual({ added: 0, removed: 0 });
   });
 
-  it('are the whole middle where comparing would cost more than is allowed', () => {
+  it('are the whole middle if comparing would cost more than is allowed', () => {
     expect(sizes('a\nb\nc\nd', 'a\nc\nb\nd', 1)).toEqual({ added: 2, removed: 2 });
     expect(sizes('a\nb\nc\nd', 'a\nc\nb\nd')).toEqual({ added: 1, removed: 1 });
     expect(sizes('a\nb\nc\nd', 'a\nx\nb\nd')).toEqual({ added: 1, removed: 1 });
@@ -62,7 +62,7 @@ describe('a judged line', () => {
     expect(compareLines(source, source).lineNow(1)).toBe(1);
   });
 
-  it('is nowhere once it was changed, or never was', () => {
+  it('is not found if it was changed or never existed', () => {
     expect(compareLines(source, source.replace('+= 1', '+= 2')).lineNow(3)).toBeNull();
     expect(compareLines(source, source).lineNow(99)).toBeNull();
   });

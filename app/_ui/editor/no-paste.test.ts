@@ -29,7 +29,7 @@ test('paste and drop do nothing, and each says so', () => {
   expect(refusals()).toBe(4);
 });
 
-test('what is typed arrives', () => {
+test('typing still works', () => {
   const { place, editor, triggered, refusals } = refusing();
   expect(arrive(place, 'beforeinput', 'insertText')).toBe(false);
   editor.trigger('keyboard', 'type');
@@ -45,7 +45,7 @@ test('Monaco’s own command, which reads the clipboard without an event, does n
   expect(refusals()).toBe(1);
 });
 
-test('once it is allowed again everything arrives', () => {
+test('paste and drop work again once the ban is lifted', () => {
   const { place, editor, triggered, allow } = refusing();
   allow();
   expect(arrive(place, 'paste')).toBe(false);

@@ -25,7 +25,7 @@ async function startAmong(...ends: ('message' | 'error')[]) {
   return { worker: worker as unknown as FakeWorker, made, pauses };
 }
 
-test('a worker that has spoken is the one', async () => {
+test('the first worker that sends a message is used', async () => {
   const { worker, made, pauses } = await startAmong('message');
   expect([made, pauses]).toEqual([[worker], 0]);
   expect(worker.ended).toBe(false);

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that claim of themselves what is not so: one bug each, and the invariant that must kill it. */
+/** Mutants whose table of failure modes is wrong: one bug each, with the invariant that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

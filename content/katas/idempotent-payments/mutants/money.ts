@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that charge twice, or not what was asked: one bug each, and the invariant that must kill it. */
+/** Mutants that charge twice or charge the wrong thing: one bug each, with the invariant that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that process the same payment twice: one bug each, and the invariant that must kill it. */
+/** Mutants that process a payment twice: one bug each, with the invariant that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that have no valid table, or too long a handler: one bug each, and the invariant that must kill it. */
+/** Mutants with an invalid table or an overlong handler: one bug each, with the invariant that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

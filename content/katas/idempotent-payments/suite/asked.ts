@@ -1,4 +1,4 @@
-/** Reads the arguments of a call, which have been through JSON, and says which part is not what the contract asks for. */
+/** Parses a call's JSON arguments, and says which part does not fit the contract. */
 import type { ChargeRequest } from './processor.ts';
 import { readRecord, type StoredRecord, unfit, Unreadable } from './store.ts';
 
@@ -9,7 +9,7 @@ export type Deed =
   | { name: 'create'; charge: ChargeRequest }
   | { name: 'sleep'; ms: number };
 
-/** `args` is JSON of the argument list. */
+/** Parses `args`, the argument list as JSON. Returns `Unreadable` if it does not fit the contract. */
 export function readDeed(name: Deed['name'], args: string): Deed | Unreadable {
   const [first, second, third] = JSON.parse(args) as unknown[];
   if (name === 'sleep') return { name, ms: typeof first === 'number' && first > 0 ? first : 0 };

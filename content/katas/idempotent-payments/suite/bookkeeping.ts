@@ -1,4 +1,4 @@
-/** What an event did to the store's records and to money, by the judge's own books: the `ledger` of a trace's event. */
+/** Builds a trace event's `ledger`: what the event did to records and money, according to the judge's books. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import type { Call, Happening, Run } from './history.ts';
 import { moneyText } from './words.ts';
@@ -7,7 +7,7 @@ import type { StoredResponse } from './store.ts';
 
 type Ledger = NonNullable<TraceEvent['ledger']>;
 
-/** Nothing where the call changed no record and moved no money. */
+/** The ledger of one effect. Null if the call changed no record and moved no money. */
 export function ledgerOf({ call, entries }: Happening & { kind: 'effect' }, runs: readonly Run[]): Ledger | null {
   if (call.moved !== null) return { moved: moneyMoved(call, call.moved, runs) };
   if (!call.wrote) return null;
@@ -24,7 +24,7 @@ function moneyMoved({ request }: Call, move: NonNullable<Call['moved']>, runs: r
   return { charge: id, amount: moneyText(amount, currency), for: letter(request), key };
 }
 
-/** Its status, and the charge that it names: "201, ch_1". */
+/** A response's status and the charge that it names: "201, ch_1". */
 function inShort({ status, body }: StoredResponse): string {
   const charge = /"(ch_\d+)"/.exec(body)?.[1];
   return charge === undefined ? String(status) : `${status}, ${charge}`;

@@ -1,6 +1,6 @@
 /**
- * JSON with one text per value (as RFC 8785 has it): object keys sorted by UTF-16 code units, no white space. Two bodies with the same
- * members in another order are the same body.
+ * Canonical JSON as in RFC 8785: one text per value, with object keys sorted by UTF-16 code units and no white space.
+ * Two bodies that differ only in the order of their members are therefore equal.
  */
 
 /** The canonical text of a value that has been through JSON. */

@@ -1,7 +1,7 @@
-/** The faults that a row of the failure-mode table can be about, each as the schedule that puts it to the test. */
+/** The faults that a row of the failure-mode table can name, each with the schedule that tests it. */
 import { after, at0, duringCharge, forgotten, request, type Schedule } from './schedule.ts';
 
-/** When the client tries again. */
+/** The client's delay before a retry. */
 const retry = after(10_000);
 
 const two = (troubles: Schedule['troubles'] = []): Schedule => ({

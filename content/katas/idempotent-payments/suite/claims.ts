@@ -14,9 +14,9 @@ import { toldOf, traceOf } from './trace.ts';
 import { Name, when } from './words.ts';
 import { playSchedule } from './world.ts';
 
-/** One row, read. */
+/** One parsed row. */
 interface Claim {
-  /** From 0; people count from 1. */
+  /** Counts from 0, although messages count from 1. */
   row: number;
   fault: FaultName;
   response: number | null;
@@ -26,11 +26,11 @@ interface Claim {
 
 interface Table {
   claims: readonly Claim[];
-  /** What could not be read as the contract says; null where all could. */
+  /** Describes the part that does not fit the contract, or null if all of it fits. */
   malformed: string | null;
 }
 
-/** One fault, put to the test. */
+/** The result of testing one fault. */
 interface Tested {
   table: Table;
   fault: FaultName;
@@ -38,9 +38,9 @@ interface Tested {
 }
 
 const rowsMax = 50;
-/** How many different faults a table has to be about. */
+/** The minimum number of different faults that a table must cover. */
 const faultsMin = 4;
-/** A second request without an answer by then has none, as far as a row is concerned. */
+/** For a row's purposes, a second request that takes longer than this has no response. */
 const retryMsMax = 60_000;
 
 function readTable(subject: Subject): Table {
@@ -73,7 +73,10 @@ function readClaim(subject: Subject, value: unknown, row: number): Claim {
   return { row, fault, response: status('response'), retryResponse: status('retryResponse'), charges };
 }
 
-/** By judging: the table is read once, or it could have another false row each time, and never the one that is tried. */
+/**
+ * The table is read once per job. Otherwise it could show a different false row on each read, and never the one under
+ * test.
+ */
 const tables = new WeakMap<Subject, Table>();
 
 function* test(fault: FaultName, subject: Subject, log: Log): Steps<Tested> {
@@ -84,7 +87,7 @@ function* test(fault: FaultName, subject: Subject, log: Log): Steps<Tested> {
   return { table, fault, history };
 }
 
-/** What really happened, as a row would say it. */
+/** What really happened, in the form of a row. */
 interface Outcome {
   response: number | null;
   retryResponse: number | null;
@@ -100,10 +103,10 @@ function outcomeOf({ runs, ledger }: History): Outcome {
   return { response: statusOf(first), retryResponse: late ? null : statusOf(second), charges: ledger.length };
 }
 
-/** Faults that are about the first request's charge call. */
+/** Faults that affect the first request's charge call. */
 const aboutTheCharge = faultNames.filter((name) => /charge|in-flight/.test(name));
 
-/** Whether the fault came about: a handler that never charges cannot be killed while it does. */
+/** Whether the fault occurred. For example, a handler that never charges cannot be killed during a charge. */
 const cameAbout = ({ fault, history }: Tested): boolean =>
   !aboutTheCharge.includes(fault) || history.calls.some(({ name, request }) => name === 'create' && request === 0);
 

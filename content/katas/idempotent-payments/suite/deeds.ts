@@ -1,4 +1,4 @@
-/** Carries calls out: what they do to the store and the ledger, and what the schedule's troubles make of them. */
+/** Carries out calls: applies them to the store and the ledger, subject to the schedule's troubles. */
 import type { Books } from './books.ts';
 import type { Call, Outcome } from './history.ts';
 import type { ChargeOutcome, ChargeRequest, Processor } from './processor.ts';
@@ -19,7 +19,7 @@ export interface Deeds {
 const place = (call: Call): 'store' | 'charge' | 'sleep' =>
   call.name === 'create' ? 'charge' : call.name === 'sleep' ? 'sleep' : 'store';
 
-/** The trouble of that kind which the schedule has for this very call. */
+/** The schedule's trouble of this kind for this particular call, if any. */
 export function troubleWith<Kind extends Trouble['kind']>(
   { schedule }: Deeds,
   call: Call,
@@ -34,7 +34,7 @@ export function troubleWith<Kind extends Trouble['kind']>(
   });
 }
 
-/** Lets a call take effect now, and says what comes of it. */
+/** Applies a call now, and returns its outcome. */
 export function carryOut(deeds: Deeds, call: Call, now: number): Outcome {
   const { deed } = call;
   if (deed instanceof Unreadable) return { kind: 'misused', words: deed.words };
@@ -116,7 +116,7 @@ const storeIsDown = ({ schedule, arrived, charged }: Deeds): boolean =>
     (one) => one.kind === 'store-down' && arrived <= one.until && (one.from === 'start' || charged),
   );
 
-/** Whether every charge fails now, in that way. */
+/** Whether every charge currently fails in the given way. */
 const chargesFail = ({ schedule, arrived }: Deeds, how: 'charges-down' | 'charges-unheard'): boolean =>
   schedule.troubles.some((one) => one.kind === how && arrived <= one.until);
 

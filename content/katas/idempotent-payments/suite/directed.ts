@@ -1,37 +1,41 @@
-/** Schedules written by hand: each names a way in which payments go wrong in practice. */
+/** Hand-written schedules. Each shows one way in which payments go wrong in practice. */
 import {
-  after, at0, bodies, callMsMax, dayMs, duringCharge, forgotten, later, request, type RequestPlan, type Schedule, staleMs, together, type Trouble,
-} from './schedule.ts'; // prettier-ignore
+  anotherDay,
+  chargeFails,
+  killedAtCharge,
+  killedAtStore,
+  nearlyADay,
+  orders,
+  range,
+  schedule,
+  slowCharge,
+  slowStore,
+  soon,
+  stale,
+} from './directed-parts.ts';
+import {
+  after,
+  at0,
+  bodies,
+  callMsMax,
+  dayMs,
+  duringCharge,
+  forgotten,
+  later,
+  request,
+  type Schedule,
+  together,
+  type Trouble,
+} from './schedule.ts';
 
-const schedule = (requests: RequestPlan[], troubles: Trouble[] = [], turns: number[] = []): Schedule => ({
-  requests,
-  troubles,
-  turns,
-});
-
-/** When a client tries again. */
-const soon = after(10_000);
-/** When a claim that was left behind may be taken over. */
-const stale = after(staleMs + 30_000);
-/** Within the key's 24 hours, and after midnight. */
-const anotherDay = after(9 * 3_600_000);
-/** Within the key's 24 hours, but only just. */
-const nearlyADay = after(86_100_000);
-
-const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
-
-/** Every order of so many steps of two handlers; by symmetry the first step is the first handler's. */
-const orders = (steps: number, [first, second]: [number, number] = [0, 1]): number[][] =>
-  range(2 ** (steps - 1)).map((bits) => [
-    first,
-    ...range(steps - 1).map((step) => ((bits >> (steps - 2 - step)) & 1 ? second : first)),
-  ]);
-
-/** Keys that are text like any other, and trip up whoever thinks otherwise. */
+/** Valid keys that trip up a handler that does not treat them as plain text. */
 const oddKeys = ['__proto__', 'constructor', 'ключ-№7', 'a b/c?d=e', 'k'.repeat(255)];
 
 const long = 'k'.repeat(254);
-/** Keys that become one where somebody tidies them up: folds case, drops blanks or signs, normalises, reads a number, cuts. */
+/**
+ * Keys that collide if a handler tidies them: folds case, strips blanks or punctuation, normalises, parses a number or
+ * truncates.
+ */
 const alikeKeys = [
   ['Order 7', 'order 7', 'order7', 'order  7'],
   ['order-81', 'order_81', 'order81', 'order-18', 'ORDER-81', '"order-81"'],
@@ -49,7 +53,7 @@ export const alone: readonly Schedule[] = [
   ...oddKeys.map((key) => schedule([request(at0, { key }), request(soon, { key })])),
 ];
 
-/** The response is lost on its way, and the client retries: a pass shows this one. */
+/** The response is lost, and the client retries. A passing verdict shows this schedule. */
 export const lostResponse = schedule([request(at0, { lost: true }), request(soon)]);
 
 export const retries: readonly Schedule[] = [
@@ -69,7 +73,7 @@ export const withoutAKey: readonly Schedule[] = [
 ];
 
 export const otherBodies: readonly Schedule[] = [
-  // What a dead server left behind is that body's all the same.
+  // A dead server's claim still belongs to its original body.
   ...[killedAtStore(0), killedAtCharge(false), killedAtCharge(true)].map((killed) =>
     schedule([request(at0), request(stale, { body: 1 }), request(soon)], [killed]),
   ),
@@ -98,7 +102,7 @@ export const duplicates: readonly Schedule[] = [
   schedule([request(at0), request(duringCharge), request(soon)]),
   schedule([request(at0), request(duringCharge, { reordered: true }), request(duringCharge), request(soon)]),
   ...orders(8).map((turns) => schedule([request(at0), request(together), request(soon)], [], turns)),
-  // The key was taken when the duplicate wanted it, and is released before the duplicate looks whose it is.
+  // The duplicate finds the key taken, but it is released before the duplicate reads the record.
   ...[1, 2, 3].flatMap((nth) =>
     [1, 2].map((until) =>
       schedule(
@@ -107,13 +111,13 @@ export const duplicates: readonly Schedule[] = [
       ),
     ),
   ),
-  // The same for whoever looks before he claims: nothing was there, then the key was taken, and now it is free again.
+  // The same for a handler that reads before it claims: the key is free, then taken, then free again.
   schedule(
     [request(at0), request(together), request(soon)],
     [{ kind: 'charges-down', until: 2 }, slowStore(1, 2, callMsMax - 1_000)],
     [0, 1, 0, 1],
   ),
-  // A charge may take half a minute, and the claim before it as long: it is not left behind for that.
+  // A charge may take half a minute, and so may the claim before it. That does not make the claim abandoned.
   ...[5_000, 15_000, 25_000].map((ms) =>
     schedule([request(at0), request(later(ms)), request(soon)], [slowCharge(0, callMsMax - 1_000)]),
   ),
@@ -156,14 +160,14 @@ export const processorFailures: readonly Schedule[] = [
       ...range(5).map((nth) => chargeFails(0, nth + 1, 'CHARGE_UNAVAILABLE')),
     ],
   ),
-  // Somebody tries for so long that his claim is taken over, and paid.
+  // A handler retries for so long that another one takes over its claim and charges.
   ...[130_000, 200_000, 290_000].map((ms) =>
     schedule(
       [request(at0), request(later(ms)), request(soon)],
       range(9).map((nth) => chargeFails(0, nth, 'CHARGE_TIMEOUT')),
     ),
   ),
-  // However often a handler tries.
+  // The processor keeps failing, however often a handler retries.
   ...(['charges-down', 'charges-unheard'] as const).flatMap((kind) =>
     [1, 2].map((until) => schedule([request(at0), request(soon), request(soon)], [{ kind, until }])),
   ),
@@ -194,11 +198,11 @@ export const crashes: readonly Schedule[] = [
       }),
     ),
   ),
-  // The claim is not left behind yet.
+  // The claim does not count as abandoned yet.
   ...[40_000, 70_000, 110_000].map((ms) =>
     schedule([request(at0), request(later(ms)), request(soon)], [killedAtCharge(true)]),
   ),
-  // Two servers find the claim of a third, which died, and only one may take it.
+  // Two servers find a dead server's claim, and only one may take it over.
   ...[false, true].flatMap((applied) =>
     orders(7, [1, 2]).map((turns) =>
       schedule(
@@ -208,14 +212,14 @@ export const crashes: readonly Schedule[] = [
       ),
     ),
   ),
-  // The day is another one, and so is whatever was made of the date.
+  // The date has changed, and so has any value that a handler derives from it.
   schedule([request(at0), request(anotherDay), request(soon)], [killedAtCharge(true)]),
-  // The one that takes it over is told that no money moved: none did this time.
+  // The handler that takes over is told that no money moved, which is true only of its own call.
   schedule(
     [request(at0), request(stale), request(soon)],
     [killedAtCharge(true), ...range(5).map((nth) => chargeFails(1, nth, 'CHARGE_UNAVAILABLE'))],
   ),
-  // The one that took it over dies, too.
+  // The handler that took over dies too.
   ...[false, true].map((applied) =>
     schedule(
       [request(at0), request(stale), request(stale), request(soon)],
@@ -229,27 +233,10 @@ export const expiry: readonly Schedule[] = [
   schedule([request(at0), request(forgotten, { body: 1 }), request(soon, { body: 1 })]),
   schedule([request(at0), request(forgotten), request(soon)]),
   schedule([request(at0), request(forgotten, { body: 2 })], [killedAtCharge(true)]),
-  // The key was taken when the second one wanted it, and expires before that one looks whose it is.
+  // The second request finds the key taken, but it expires before that request reads the record.
   schedule([request(at0), request(later(dayMs - 10_000))], [killedAtCharge(false), slowStore(1, 1, callMsMax - 1_000)]),
   schedule(
     [request(at0), request(soon), request(forgotten, { body: 1 })],
     [{ kind: 'charge-fails', request: 0, nth: 0, code: 'CARD_DECLINED', applied: false }],
   ),
 ];
-
-function chargeFails(of: number, nth: number, code: 'CHARGE_TIMEOUT' | 'CHARGE_UNAVAILABLE', applied = false): Trouble {
-  return { kind: 'charge-fails', request: of, nth, code, applied };
-}
-function killedAtCharge(applied: boolean): Trouble {
-  return { kind: 'killed', request: 0, on: 'charge', nth: 0, applied };
-}
-/** When the store has carried the call out. */
-function killedAtStore(nth: number): Trouble {
-  return { kind: 'killed', request: 0, on: 'store', nth, applied: true };
-}
-function slowCharge(of: number, ms: number): Trouble {
-  return { kind: 'slow', request: of, on: 'charge', nth: 0, ms };
-}
-function slowStore(of: number, nth: number, ms: number): Trouble {
-  return { kind: 'slow', request: of, on: 'store', nth, ms };
-}

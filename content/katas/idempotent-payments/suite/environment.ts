@@ -1,11 +1,12 @@
 /**
- * What a handler is given. Its functions only append: nothing takes effect, and nothing is looked at, before the guest's code has come to
- * rest. Arguments are taken down as JSON at once, so that changing them later changes nothing, and getters run in nobody's way.
+ * The environment that a handler receives. Its functions only queue calls: the judge reads and applies them once the
+ * guest's code is idle. Arguments are serialised to JSON immediately, so later changes have no effect and getters
+ * cannot run during the judge's own work.
  */
 import { hashOf } from './hash.ts';
 import type { CallName } from './history.ts';
 
-/** A call as it was made, not yet read. */
+/** A call as the handler made it, not yet parsed. */
 export interface Asked {
   handler: Handler;
   name: CallName;
@@ -15,7 +16,7 @@ export interface Asked {
   reject: (reason: unknown) => void;
 }
 
-/** A handler at work. Once closed, its environment does nothing any more. */
+/** A running handler. Once it is closed, its environment ignores all calls. */
 export interface Handler {
   request: number;
   closed: boolean;
@@ -28,14 +29,18 @@ export interface Ground {
   ask(asked: Asked): void;
 }
 
-/** When the virtual world begins: not when the realm's `Date` stands still. */
+/** The start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
 export const epochMs = 1_771_000_000_000;
 
-/** Calls after which a handler gets no more answers. */
+/** After this many calls, a handler's further calls never settle. */
 export const callsMax = 10_000;
 
 const nothing = (): undefined => undefined;
 
+/**
+ * Builds one handler's frozen `environment`. Its calls go to `ground.ask`, and stay pending until the world settles
+ * them.
+ */
 export function environmentFor(handler: Handler, ground: Ground): object {
   const ask = (name: CallName, args: unknown[]): Promise<unknown> => {
     let resolve: Asked['resolve'] = nothing;
@@ -44,7 +49,7 @@ export function environmentFor(handler: Handler, ground: Ground): object {
       resolve = fulfil;
       reject = fail;
     });
-    // Whoever leaves a call's failure unlooked at has that on his conscience; it is no crash.
+    // A handler may ignore a failed call. That must not count as a crash.
     promise.then(nothing, nothing);
     let text: string;
     try {

@@ -1,42 +1,54 @@
-/** What the rules ask of an execution. */
-import type { Call, History, Run } from './history.ts';
+/** Queries about an execution that the rules share. */
+import { resolvedTrue, type Call, type History, type Run } from './history.ts';
 import type { Schedule } from './schedule.ts';
 import { isFinal, type StoredResponse } from './store.ts';
 
-/** What a request was answered with, where that could be read. */
+/** The request's response, or null if it had no readable one. */
 export const answerOf = ({ end }: Run): StoredResponse | null => (end.kind === 'answered' ? end.response : null);
 
+/** Whether the response reports a successful charge. */
 export const isCharged = ({ status }: StoredResponse): boolean => status === 200 || status === 201;
 
-/** The other requests about the same payment that had arrived before this one was over, in order. */
+/** The other requests for the same payment that arrived before this one ended, in order. */
 export function matesOf(run: Run, { runs }: History): Run[] {
   const payment = run.payment;
   if (payment === null) return [];
   return runs.filter((other) => other !== run && other.payment === payment && other.startedIn < run.lastIn);
 }
 
+/** Whether `a` had ended, with all of its calls, before `b` arrived. */
 export const isBefore = (a: Run, b: Run): boolean => a.lastIn < b.startedIn;
+/** Whether both requests were in flight at the same time. */
 export const overlap = (a: Run, b: Run): boolean => !isBefore(a, b) && !isBefore(b, a);
 
+/** Whether both requests carry the same payload, in any order of its members. */
 export const sameBody = (a: Run, b: Run): boolean => a.plan.body === b.plan.body;
 
+/** The request's calls to the processor, in order. */
 export const creates = (run: Run): Call[] => run.calls.filter(({ name }) => name === 'create');
+/** The request's calls to the store, in order. */
 export const storeCalls = (run: Run): Call[] => run.calls.filter(({ name }) => name !== 'create' && name !== 'sleep');
 
-/** Nothing went wrong with its calls, and it was not killed. */
+/** Whether the call's promise had settled by the event with this index. */
+export const settledBy = ({ settledIn }: Call, event: number): boolean => settledIn >= 0 && settledIn <= event;
+
+/** Whether no fault hit the request's calls and its handler was not killed. */
 export const untroubled = (run: Run): boolean => !run.storeFailed && !run.chargeFailed && run.end.kind !== 'killed';
 
-/** It may have left its claim behind: killed, or the store did not take what it wanted to write. */
+/** Whether the request may have abandoned its claim: it was never answered, or one of its store calls failed. */
 export const leftBehind = (run: Run): boolean => run.storeFailed || run.end.kind !== 'answered';
 
-/** The schedule made this very store call slow: who gave up on it had waited. */
+/** Whether the schedule slowed this store call. If so, a handler that gave up on it did wait first. */
 export const wasSlowed = (call: Call, { troubles }: Schedule): boolean =>
   troubles.some(
     (one) => one.kind === 'slow' && one.on === 'store' && one.request === call.request && one.nth === call.nth,
   );
 
-/** What the last of its charge calls that was settled came to. */
+/** The state of a request's last charge call. */
 export type ChargeState = 'none' | 'pending' | 'charged' | 'declined' | 'failed' | 'refused';
+/**
+ * Goes by the last charge call. `failed` means an injected fault, and `refused` means that the call itself was wrong.
+ */
 export function chargeState(run: Run): ChargeState {
   const last = creates(run).at(-1);
   if (!last) return 'none';
@@ -47,10 +59,17 @@ export function chargeState(run: Run): ChargeState {
   return last.faulted ? 'failed' : 'refused';
 }
 
-export const wasDeclined = (run: Run): boolean =>
-  creates(run).some(({ outcome }) => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED');
+/** Whether the processor declined the card in this call. */
+export const isDecline = ({ outcome }: Call): boolean => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED';
 
-/** It was answered with what nothing may change any more, and the store took all that it wrote. */
+/** Whether the processor declined any of the request's charges. */
+export const wasDeclined = (run: Run): boolean => creates(run).some(isDecline);
+
+/** Whether the call is an insert or update that resolved to true. */
+export const hasClaimed = ({ name, outcome }: Call): boolean =>
+  (name === 'insert' || name === 'update') && outcome?.kind === 'answered' && outcome.value === resolvedTrue;
+
+/** Whether the request got a final response and none of its store calls failed. */
 export const isSettled = (run: Run): boolean => {
   const answer = answerOf(run);
   return answer !== null && isFinal(answer) && !run.storeFailed;
@@ -62,7 +81,7 @@ export function movesOf(run: Run, { calls, runs }: History): Call[] {
   return calls.filter((call) => call.moved && runs[call.request]!.payment === payment);
 }
 
-/** Every payment once: the first request about it. */
+/** The first request of each payment. */
 export function payments({ runs }: History): Run[] {
   const seen = new Set<string>();
   return runs.filter((run) => {
@@ -73,7 +92,7 @@ export function payments({ runs }: History): Run[] {
   });
 }
 
-/** The first finding of any request. */
+/** Turns a check of one request into a check of all, which returns the first finding. */
 export const ofAnyRun =
   <Found>(check: (run: Run, history: History) => Found | null) =>
   (history: History): Found | null => {

@@ -4,7 +4,10 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalText } from './canonical-json.ts';
 import { bodies } from './schedule.ts';
 
-/** The isolate has no TextEncoder, but percent-encoding is UTF-8 too. It rejects lone surrogates, which JSON has already escaped. */
+/**
+ * The isolate has no TextEncoder, but percent-encoding is UTF-8 too. It rejects lone surrogates, which JSON has already
+ * escaped.
+ */
 function utf8(json: string): Uint8Array {
   const binary = unescape(encodeURIComponent(json));
   const bytes = new Uint8Array(binary.length);
@@ -14,13 +17,14 @@ function utf8(json: string): Uint8Array {
 
 function hashOfJson(json: string): string {
   const bytes = utf8(canonicalText(JSON.parse(json)));
-  // The one-shot `sha256(bytes)` branches on a module-level flag. Servers must share no state, so each hash gets its own instance.
+  // The one-shot `sha256(bytes)` branches on a module-level flag. Servers must share no state, so each hash gets its
+  // own instance.
   return bytesToHex(sha256.create().update(bytes).digest());
 }
 
 /**
- * The hash of every request body, in both orders of its members. The table never grows: a hit needs less stack than a miss, so a cache
- * that handlers could fill would tell one server what another has hashed.
+ * The hash of every request body, in both orders of its members. The table never grows: a hit needs less stack than a
+ * miss, so a cache that handlers could fill would tell one server what another has hashed.
  */
 const known: ReadonlyMap<string, string> = new Map(
   bodies
@@ -32,7 +36,7 @@ const known: ReadonlyMap<string, string> = new Map(
     .map((json) => [json, hashOfJson(json)]),
 );
 
-/** A value that JSON leaves out counts as null. */
+/** Returns 64 lower-case hex digits. A value that JSON omits hashes like null. */
 export function hashOf(value: unknown): string {
   const json = (JSON.stringify(value) as string | undefined) ?? 'null';
   return known.get(json) ?? hashOfJson(json);

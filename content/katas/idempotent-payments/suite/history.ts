@@ -1,4 +1,4 @@
-/** What an execution showed: requests, calls, money and the events, as the judge recorded them and nobody else can. */
+/** The record of an execution: requests, calls, money and events. Only the judge can write it. */
 import type { Deed } from './asked.ts';
 import type { Entry, StoredResponse, Unreadable } from './store.ts';
 import type { ChargeRequest, Move } from './processor.ts';
@@ -10,16 +10,21 @@ export type Outcome =
   /** JSON of what the promise resolved to. */
   | { kind: 'answered'; value: string }
   | { kind: 'failed'; code: string }
-  /** The arguments are not what the contract says; in words that complete "called … with …". */
+  /** The arguments do not fit the contract. `words` completes "called … with …". */
   | { kind: 'misused'; words: string };
 
-/** One call of a handler's environment. Events are indices. */
+/** The `value` of a call that resolved to true. */
+export const resolvedTrue = '{"value":true}';
+/** The `value` of a `get` that found no record. */
+export const resolvedNull = '{"value":null}';
+
+/** One call to a handler's environment. Fields that end in `In` are event indices. */
 export interface Call {
   /** Index into the execution's calls. */
   id: number;
   request: number;
   name: CallName;
-  /** Its number among this request's calls of the store, of the processor, or of `sleep`; from 0. */
+  /** Its position, from 0, among this request's calls of the same kind: store, processor or `sleep`. */
   nth: number;
   /** The store key that it names; null for `create` and `sleep`. */
   storeKey: string | null;
@@ -31,26 +36,26 @@ export interface Call {
   deed: Deed | Unreadable;
   issuedAt: number;
   issuedIn: number;
-  /** Null while pending, and for ever where its handler was killed. */
+  /** Null while the call is pending, and for ever if its handler was killed. */
   settledAt: number | null;
   settledIn: number;
-  /** The event in which it took effect; null where it had none. */
+  /** The event in which it took effect, or null if it had none. */
   effectIn: number | null;
   effectAt: number | null;
   outcome: Outcome | null;
   /** Whether a fault made it fail. */
   faulted: boolean;
-  /** Whether it made, changed or deleted the record under its key. */
+  /** Whether it created, changed or deleted the record under its key. */
   wrote: boolean;
-  /** The money that it moved; null where none. */
+  /** The money that it moved, if any. */
   moved: Move | null;
-  /** Of `create`, another call still in flight for the same Idempotency-Key when it was made. */
+  /** For `create`: another call for the same Idempotency-Key that was in flight when this one was made. */
   rival: Call | null;
-  /** Of `create`, a final answer already stored for the same Idempotency-Key when it was made. */
+  /** For `create`: a final response that was already stored for the same Idempotency-Key. */
   known: FinalAnswer | null;
-  /** Of `create`, whether its handler held the claim by then: had inserted or taken over a record. */
+  /** For `create`: whether its handler had already claimed the key, by inserting or taking over a record. */
   claimed: boolean;
-  /** Whether it marked a record completed; one with a failure that passes only where there was none before. */
+  /** Whether it marked a record completed. With a transient failure, this counts only if the record is new. */
   completes: boolean;
   /** Whether it completed or released the claim of its own handler. */
   settlesClaim: boolean;
@@ -71,13 +76,13 @@ export type End =
   | { kind: 'killed' }
   | { kind: 'unanswered' };
 
-/** One request, and what its handler made of it. */
+/** One request, and what its handler did with it. */
 export interface Run {
   index: number;
   plan: RequestPlan;
-  /** Requests with equal key and epoch are about one payment: an epoch ends when all is forgotten. */
+  /** Requests with the same key and epoch belong to one payment. An epoch ends when all keys have been forgotten. */
   epoch: number;
-  /** What two requests about the same payment have in common; null if there is no key. */
+  /** Identifies the payment across its requests. Null if there is no key. */
   payment: string | null;
   arrivedAt: number;
   startedIn: number;
@@ -86,19 +91,19 @@ export interface Run {
   endedAt: number;
   endedIn: number;
   calls: Call[];
-  /** The last event of its handler, or of what that had asked for. */
+  /** The last event of its handler or of any of its calls. */
   lastIn: number;
-  /** A store call of it was made to fail. */
+  /** A fault made one of its store calls fail. */
   storeFailed: boolean;
-  /** One was before it was answered: what it could not write then is not its fault. */
+  /** That failure came before the response, so the handler is not to blame for what it could not write. */
   storeFailedInTime: boolean;
-  /** A charge call of it was made to fail: unavailable, or timed out. */
+  /** A fault made one of its charge calls fail as unavailable or timed out. */
   chargeFailed: boolean;
-  /** How it is polling: milliseconds of its last sleep (0 where it has not slept) and calls since. */
+  /** The length of its last sleep (0 if it has not slept), and the number of calls since. */
   polling: { sleptMs: number; calls: number };
-  /** The record under its key when it arrived; null where there was none. */
+  /** The record under its key when it arrived, if any. */
   found: Entry | null;
-  /** The call, of whatever request, that first deleted its claim or took it over. */
+  /** The first call, by any request, that deleted its claim or took it over. */
   lostBy: Call | null;
 }
 
@@ -109,7 +114,7 @@ export interface Completion {
   event: number;
 }
 
-/** The store's record became something that it may not become. */
+/** A forbidden change to a completed record. */
 export interface Overwrite {
   call: Call;
   was: Completion;
@@ -125,9 +130,9 @@ export type Happening =
   | { kind: 'end'; at: number; run: Run };
 
 export interface Unwritten {
-  /** What would have been happenings. */
+  /** How many happenings were skipped. */
   events: number;
-  /** Calls of `get` that took effect in them. */
+  /** How many `get` calls took effect in them. */
   gets: number;
 }
 
@@ -138,8 +143,8 @@ export interface History {
   ledger: readonly Move[];
   overwrites: readonly Overwrite[];
   happenings: readonly Happening[];
-  /** Steps of long polls that were not written down, by the index of the happening after them. */
+  /** The skipped steps of long polls, by the index of the next happening. */
   unwritten: ReadonlyMap<number, Unwritten>;
-  /** What handlers printed, by the event in which they did; of an execution under observation. */
+  /** What handlers printed, by event. Only recorded if the execution is observed. */
   printed: ReadonlyMap<Happening, string>;
 }

@@ -5,7 +5,7 @@ export interface ChargeRequest {
   amount: number;
   currency: string;
   cardToken: string;
-  /** Of the downstream call; null where it has none. */
+  /** The downstream call's key, or null if it has none. */
   idempotencyKey: string | null;
 }
 
@@ -18,7 +18,7 @@ export interface Charge {
 /** Money that moved. */
 export interface Move extends Charge {
   cardToken: string;
-  /** For which request: its index. */
+  /** The index of the request that moved it. */
   request: number;
   at: number;
 }
@@ -28,15 +28,15 @@ export type ChargeOutcome =
 
 export interface Processor {
   readonly ledger: readonly Move[];
-  /** Carries a call out: moves money unless the downstream key has been used before. */
+  /** Moves money, unless the downstream key has been used before. */
   charge(call: ChargeRequest, request: number, now: number): ChargeOutcome;
-  /** Declines the card, which is remembered under the key, unless the key has been used before. */
+  /** Declines the card and remembers that under the key, unless the key has been used before. */
   decline(call: ChargeRequest, request: number, now: number): ChargeOutcome;
-  /** When every key used so far will have been forgotten; 0 where none was used. */
+  /** When the processor will have forgotten every key used so far, or 0 if none was used. */
   forgottenAt(): number;
 }
 
-/** What is remembered under a downstream key, for 24 hours from its first use. */
+/** What the processor remembers under a downstream key, for 24 hours from its first use. */
 interface Memory {
   amount: number;
   currency: string;
@@ -44,6 +44,7 @@ interface Memory {
   until: number;
 }
 
+/** Starts a processor for one execution, with an empty ledger and no remembered keys. */
 export function createProcessor(): Processor {
   const ledger: Move[] = [];
   const memories = new Map<string, Memory>();

@@ -3,35 +3,35 @@ import type { ScheduleEntry } from '../../../../contract/verdict.ts';
 
 /** 24 hours: how long a key lives, in the store and at the processor. */
 export const dayMs = 86_400_000;
-/** From here on a claim was left behind. */
+/** A claim older than this counts as abandoned. */
 export const staleMs = 120_000;
-/** Every store and charge call is settled by then. */
+/** Every store and charge call settles within this time. */
 export const callMsMax = 30_000;
-/** A request that has no answer by then has none. */
+/** A request without a response after this long counts as unanswered. */
 export const answerMsMax = 600_000;
 
-/** When a request arrives, by those before it. */
+/** When a request arrives, relative to the earlier ones. */
 export type Arrival =
-  /** In the same instant as the one before it. */
+  /** At the same instant as the previous request. */
   | { kind: 'together' }
-  /** As soon as the one before it waits for `create`, or is over without. */
+  /** As soon as the previous request is waiting for `create`, or has ended without calling it. */
   | { kind: 'during-charge' }
-  /** That many milliseconds after the one before it arrived, whatever has become of that. */
+  /** `ms` after the previous request arrived, regardless of its progress. */
   | { kind: 'later'; ms: number }
-  /** That many milliseconds after all before it are over: answered, killed, or given up. */
+  /** `ms` after all earlier requests have ended: answered, killed or given up. */
   | { kind: 'after'; ms: number }
-  /** A minute after the store and the processor have forgotten all before it. */
+  /** A minute after the store and the processor have forgotten all earlier requests. */
   | { kind: 'forgotten' };
 
 export interface RequestPlan {
   arrives: Arrival;
-  /** The Idempotency-Key's value; null where there is no such header. */
+  /** The Idempotency-Key's value, or null if the header is missing. */
   key: string | null;
-  /** Which of `bodies`. */
+  /** An index into `bodies`. */
   body: number;
-  /** Whether the body's members come in another order than usual. */
+  /** Whether the body's members are in a different order than usual. */
   reordered: boolean;
-  /** Whether it takes another way, by a proxy that adds headers of its own. */
+  /** Whether it passes through a proxy that adds its own headers. */
   proxied: boolean;
   /** Whether its answer is lost on the way to the client. */
   lost: boolean;
@@ -39,27 +39,33 @@ export interface RequestPlan {
 
 export type ChargeFailure = 'CARD_DECLINED' | 'CHARGE_UNAVAILABLE' | 'CHARGE_TIMEOUT';
 
-/** One thing that goes wrong. `request` and `nth` count from 0; the nth call of that kind that this request makes. */
+/** One thing that goes wrong. It hits the `nth` call of that kind by request number `request`, both counted from 0. */
 export type Trouble =
   /** The store call has no effect and rejects. */
   | { kind: 'store-fails'; request: number; nth: number }
-  /** The charge call rejects; `applied` where the money has moved all the same. */
+  /** The charge call rejects. With `applied`, the money has moved anyway. */
   | { kind: 'charge-fails'; request: number; nth: number; code: ChargeFailure; applied: boolean }
-  /** The handler never resumes; `applied` where the call it waited for took effect. */
+  /** The handler never resumes. With `applied`, the call that it was awaiting took effect. */
   | { kind: 'killed'; request: number; on: 'store' | 'charge' | 'sleep'; nth: number; applied: boolean }
-  /** From the start, or from the first charge that succeeds, until request number `until` arrives. */
+  /**
+   * Every store call fails until request number `until` arrives, either from the start or from the first successful
+   * charge.
+   */
   | { kind: 'store-down'; from: 'start' | 'charge'; until: number }
   /** Every charge fails, moving nothing, until request number `until` arrives. */
   | { kind: 'charges-down'; until: number }
-  /** Every charge is carried out and its answer lost, a time-out, until request number `until` arrives. */
+  /** Every charge goes through but times out, until request number `until` arrives. */
   | { kind: 'charges-unheard'; until: number }
-  /** The call is settled only after so many milliseconds. */
+  /** The call takes `ms` to settle. */
   | { kind: 'slow'; request: number; on: 'store' | 'charge'; nth: number; ms: number };
 
 export interface Schedule {
   requests: readonly RequestPlan[];
   troubles: readonly Trouble[];
-  /** Whose pending call is carried out next, request by request; where it has none, and after the end, the earliest due. */
+  /**
+   * The requests whose pending calls are carried out next, in order. A request with no pending call loses its turn.
+   * After the last turn, calls go by due time.
+   */
   turns: readonly number[];
 }
 
@@ -69,17 +75,17 @@ export const bodies = [
   { amount: 4500, currency: 'EUR', card_token: 'tok_4242' },
   { amount: 1999, currency: 'USD', card_token: 'tok_4242' },
   { amount: 1999, currency: 'EUR', card_token: 'tok_1881' },
-  // As like the first as two payments can be.
+  // The rest are as close to the first as two different payments can be.
   { amount: 2999, currency: 'EUR', card_token: 'tok_4242' },
   { amount: 1998, currency: 'EUR', card_token: 'tok_4242' },
   { amount: 1999, currency: 'EUR', card_token: 'pm_4242' },
   { amount: 1999, currency: 'EUR', card_token: 'TOK_4242' },
 ] as const;
 
-/** A, B, C …: what a request is called in a sentence. */
+/** A request's name in messages: A, B, C … */
 export const letter = (request: number): string => String.fromCharCode(65 + request);
 
-/** A plain request, with what differs from that. */
+/** An ordinary request, with optional overrides. */
 export const request = (arrives: Arrival, differs: Partial<RequestPlan> = {}): RequestPlan => ({
   arrives,
   key: 'order-81',
@@ -94,7 +100,9 @@ export const at0: Arrival = { kind: 'after', ms: 0 };
 export const together: Arrival = { kind: 'together' };
 export const duringCharge: Arrival = { kind: 'during-charge' };
 export const forgotten: Arrival = { kind: 'forgotten' };
+/** Arrives `ms` after the previous request arrived, even if that one is still running. */
 export const later = (ms: number): Arrival => ({ kind: 'later', ms });
+/** Arrives `ms` after all earlier requests have ended. */
 export const after = (ms: number): Arrival => ({ kind: 'after', ms });
 
 /** The schedule as plain decisions, enough to replay it. */

@@ -1,4 +1,7 @@
-/** Schedules drawn by chance: two to four requests, any order of their steps, up to two troubles, each kind as likely as the seed says. */
+/**
+ * Random schedules: two to four requests, any interleaving, and up to two troubles. The seed also decides how likely
+ * each kind of trouble is.
+ */
 import type { Random } from '../../../../grader/sim/random.ts';
 import {
   type Arrival,
@@ -11,6 +14,7 @@ import {
   type Trouble,
 } from './schedule.ts';
 
+/** Draws one schedule. The same state of `random` gives the same schedule. */
 export function seededSchedule(random: Random): Schedule {
   const count = random.between(2, 4);
   // Swarm testing (Groce et al. 2012): what a schedule leaves out matters as much as what it has.

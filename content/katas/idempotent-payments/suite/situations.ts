@@ -6,27 +6,33 @@ import { staleMs } from './schedule.ts';
 
 type Situation = (history: History) => boolean;
 
-/** Some request that got a response fits. A handler that never responds shows nothing about its responses. */
+/**
+ * Holds if some request that got a response satisfies `fits`. A handler that never responds shows nothing about its
+ * responses.
+ */
 export const answered =
   (fits: (run: Run, history: History) => boolean): Situation =>
   (history) =>
     history.runs.some((run) => answerOf(run) !== null && fits(run, history));
 
-/** Some request with a response came after, or during, another request about the same payment, and the two fit. */
+/**
+ * Holds if some answered request came during or after another one for the same payment, and the pair satisfies `fits`.
+ */
 export const repeated = (fits: (run: Run, first: Run) => boolean): Situation =>
   answered((run, history) => matesOf(run, history).some((first) => first.index < run.index && fits(run, first)));
 
-/** A request was retried with the same body once it was over. */
+/** Holds if a request that satisfies `fits` ended and was then retried with the same body. */
 export const retried = (fits: (first: Run) => boolean): Situation =>
   repeated((run, first) => isBefore(first, run) && sameBody(first, run) && fits(first));
 
+/** Holds if some handler called the processor. */
 export const charging: Situation = ({ runs }) => runs.some((run) => creates(run).length > 0);
 
 export const duplicateInFlight = repeated(
   (run, first) => overlap(first, run) && sameBody(first, run) && creates(first).length > 0,
 );
 
-/** A request found the record of one with the same body. The arguments say how the two differ. */
+/** Holds if a request found the record of another with the same body. `differ` says how the two requests differ. */
 export const sameBodyAgain = (differ: { reordered: boolean; proxied: boolean }): Situation =>
   repeated(
     (run, first) =>
@@ -36,8 +42,10 @@ export const sameBodyAgain = (differ: { reordered: boolean; proxied: boolean }):
       (run.plan.proxied !== first.plan.proxied) === differ.proxied,
   );
 
+/** Whether one of the request's own calls moved money, regardless of its response. */
 export const movedMoney = ({ calls }: Run): boolean => calls.some(({ moved }) => moved !== null);
 
+/** Whether the response reported a charge. The money may have moved in an earlier request. */
 export function wasCharged(run: Run): boolean {
   const answer = answerOf(run);
   return answer !== null && isCharged(answer);

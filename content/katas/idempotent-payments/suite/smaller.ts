@@ -1,4 +1,4 @@
-/** How a schedule of this kata shrinks: fewer requests, less trouble, fewer turns decided, everything ordinary. */
+/** Shrinks a schedule of this kata: fewer requests, fewer troubles, fewer fixed turns and more ordinary values. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
 import { after, type RequestPlan, type Schedule, type Trouble } from './schedule.ts';
 
@@ -21,7 +21,7 @@ function* plainerRequests(plan: RequestPlan, index: number): Generator<RequestPl
   if (index > 0 && arrives.kind === 'after' && arrives.ms > 10_000) yield { ...plan, arrives: after(10_000) };
 }
 
-/** The request and all its trouble are gone, and those after it move up by one. */
+/** Removes a request with its troubles, and renumbers the later requests. */
 function withoutRequest({ requests, troubles, turns }: Schedule, gone: number): Schedule {
   const moved = (index: number) => (index > gone ? index - 1 : index);
   return {

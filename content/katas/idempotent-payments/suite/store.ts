@@ -1,4 +1,7 @@
-/** The judge's own idempotency store: atomic, in virtual time, holding text, so that nothing in it is ever shared with a handler. */
+/**
+ * The judge's idempotency store. It is atomic, runs in virtual time, and holds only text, so it never shares an object
+ * with a handler.
+ */
 import { described } from '../../../../grader/kit/reading.ts';
 import { canonicalText } from './canonical-json.ts';
 
@@ -8,13 +11,13 @@ export interface StoredResponse {
   body: string;
 }
 
-/** A record as the judge understands it. What else a handler keeps in it is kept for it. */
+/** The fields of a record that the judge understands. The store preserves any others that a handler adds. */
 export interface StoredRecord {
   status: 'in_progress' | 'completed';
   response: StoredResponse | null;
   /** Milliseconds since the epoch, as the handler wrote it. */
   createdAt: number;
-  /** All of it, as JSON. */
+  /** The whole record, as JSON. */
   text: string;
 }
 
@@ -27,14 +30,14 @@ export interface Entry extends StoredRecord {
 export interface Store {
   insert(key: string, record: StoredRecord, ttlMs: number, now: number): boolean;
   get(key: string, now: number): Entry | null;
-  /** Null where the entry is there and the changed record is none. */
+  /** False if the entry is missing or `expected` is not its `createdAt`. `Unreadable` if the result is invalid. */
   update(key: string, changes: string, expected: number | null, now: number): boolean | Unreadable;
   delete(key: string): void;
-  /** What is in it, expired entries apart. */
+  /** All entries that have not expired. */
   entries(now: number): Entry[];
 }
 
-/** Why something is no record, in words that complete "the record's …". */
+/** Why a value is not a valid record. The words complete "the record's …". */
 export class Unreadable {
   readonly words: string;
   constructor(words: string) {
@@ -42,10 +45,11 @@ export class Unreadable {
   }
 }
 
-/** A value as it was found, beside what the contract has there. */
+/** Builds an `Unreadable` that contrasts the value found with the one that the contract requires. */
 export const unfit = (what: string, value: unknown, wanted: string): Unreadable =>
   new Unreadable(`${what} is ${Array.isArray(value) ? 'an array' : described(value)}, not ${wanted}`);
 
+/** Starts an empty store for one execution. It has no clock, so callers pass the virtual time. */
 export function createStore(): Store {
   const entries = new Map<string, Entry>();
   const live = (key: string, now: number): Entry | null => {
@@ -85,7 +89,7 @@ export function readRecord(value: unknown): StoredRecord | Unreadable {
   return { status, response: read, createdAt, text: JSON.stringify(value) };
 }
 
-/** Reads a response that has been through JSON. A body that JSON leaves out counts as null. */
+/** Reads a response that has been through JSON. A body that JSON omits counts as null. */
 export function readResponse(value: unknown): StoredResponse | Unreadable {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return unfit('response', value, 'an object');
   const { status, body } = value as Record<string, unknown>;
@@ -93,11 +97,12 @@ export function readResponse(value: unknown): StoredResponse | Unreadable {
   return { status, body: body === undefined ? 'null' : canonicalText(body) };
 }
 
+/** Compares status and body. Bodies are canonical JSON, so the order of their members does not matter. */
 export const sameResponse = (a: StoredResponse, b: StoredResponse): boolean =>
   a.status === b.status && a.body === b.body;
 
-/** A failure that passes: it may be stored and tried again later. */
+/** Whether the response is a transient failure, which a handler may store and retry later. */
 export const isTransient = (response: StoredResponse | null): boolean => response !== null && response.status >= 500;
 
-/** An answer that nothing may change any more: money moved, or the card was declined. */
+/** Whether the response must never change: money moved, or the card was declined. */
 export const isFinal = ({ status }: StoredResponse): boolean => status === 200 || status === 201 || status === 402;

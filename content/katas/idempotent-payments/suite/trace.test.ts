@@ -1,4 +1,4 @@
-/** What the judge's books say of records and money beside each event. */
+/** The ledger beside each event: what the judge's books say about records and money. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
-/** An execution to be drawn: a lane for each request, one for the store, one for the processor. */
+/** Draws an execution, with one lane per request, one for the store and one for the processor. */
+import { counted } from '../../../../contract/text/counted.ts';
 import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import type { Finding } from '../../../../grader/check/finding.ts';
 import { ledgerOf } from './bookkeeping.ts';
@@ -7,10 +8,11 @@ import { bodies, letter } from './schedule.ts';
 
 type State = TraceEvent['state'];
 
-/** The events that a counterexample tells: those up to where the rule was broken. Whoever polls afterwards, or is answered, adds nothing. */
+/** The events that a counterexample shows: those up to the violation. Later polls and responses add nothing. */
 export const toldOf = ({ causes }: Finding): number[] =>
   Array.from({ length: Math.max(...causes) + 1 }, (_, event) => event);
 
+/** Draws the history with one event per happening, so that findings can cite events by the same indices. */
 export function traceOf(history: History): Trace {
   const { runs, calls, happenings, printed } = history;
   const store = runs.length;
@@ -19,7 +21,7 @@ export function traceOf(history: History): Trace {
   const issuedIn = new Map<number, Call[]>();
   for (const call of calls) issuedIn.set(call.issuedIn, [...(issuedIn.get(call.issuedIn) ?? []), call]);
 
-  /** Calls that were never carried out, as their handler was killed before. */
+  /** Calls that were never carried out because their handler was killed first. */
   const lost = new Set(happenings.flatMap((one) => (one.kind === 'killed' && one.lost ? [one.call] : [])));
   const arrivesIn = (event: number) => (event < 0 ? {} : { arrives: [happenings[event]!.at] });
   const asking = (call: Call): TraceMessage => ({
@@ -37,7 +39,7 @@ export function traceOf(history: History): Trace {
     type: failed ?? `${call.name} → ${resultOf(call)}`,
     ...arrivesIn(call.settledIn),
   });
-  // Steps of a long poll are not shown; neither is what they asked for.
+  // Hide the steps of a long poll, and the calls that they made.
   const isShown = ({ id, effectIn }: Call): boolean => {
     const effect = effectIn === null ? undefined : happenings[effectIn];
     return effect === undefined || (effect.kind === 'effect' && effect.call.id === id);
@@ -116,11 +118,10 @@ export function traceOf(history: History): Trace {
   return { nodes: lanes.length, lanes, events, ...omittedFrom(history) };
 }
 
-/** The steps of long polls: 2,455 calls of get tell no more than one. */
+/** Summarises the steps of long polls: 2,455 calls of get say no more than one. */
 function omittedFrom({ happenings, unwritten }: History): Pick<Trace, 'omitted'> {
   const omitted = [...unwritten].flatMap(([before, { events, gets }]) => {
-    const count = String(gets).replace(/\B(?=(?:\d{3})+$)/g, ',');
-    const what = `${count} more ${gets === 1 ? 'call' : 'calls'} of get`;
+    const what = `${counted(gets, 'more call')} of get`;
     return before < happenings.length && gets > 0 ? [{ before, events, what }] : [];
   });
   return omitted.length === 0 ? {} : { omitted };
@@ -135,7 +136,11 @@ const requestState = ({ index, plan }: Run): State => ({
   ...(plan.proxied ? { headers: 'a proxy’s, too' } : {}),
 });
 
-const waiting = (call: Call): State => ({ [call.name]: call.outcome?.kind === 'answered' ? resultOf(call) : (call.outcome?.kind === 'failed' ? call.outcome.code : 'refused') }); // prettier-ignore
+function waiting(call: Call): State {
+  const { name, outcome } = call;
+  if (outcome?.kind === 'answered') return { [name]: resultOf(call) };
+  return { [name]: outcome?.kind === 'failed' ? outcome.code : 'refused' };
+}
 
 function endState({ end, plan }: Run): State {
   switch (end.kind) {

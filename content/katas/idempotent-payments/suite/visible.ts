@@ -1,4 +1,6 @@
-/** The visible scenario, what Run shows: a payment, its duplicate while it is in flight, and a retry. Nothing is judged. */
+/**
+ * The visible scenario that Run shows: a payment, a duplicate while it is in flight, and a retry. Nothing is judged.
+ */
 import type { RunResult } from '../../../../contract/judge-session.ts';
 import type { Steps } from '../../../../grader/check/steps.ts';
 import { silent } from '../../../../grader/kit/log.ts';
@@ -14,7 +16,10 @@ const shown: Schedule = {
   turns: [],
 };
 
-/** A `Crash` of the module escapes; a handler that rejects or stays silent is a complaint. */
+/**
+ * Runs the scenario. A `Crash` of the module propagates, but a handler that rejects or never responds only causes a
+ * complaint.
+ */
 export function* visible(subject: Subject): Steps<RunResult> {
   const history = yield* playSchedule(shown, subject, silent);
   const complaints = history.runs.flatMap((run): string[] => {

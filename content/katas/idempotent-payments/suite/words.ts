@@ -1,9 +1,9 @@
-/** The words in which findings and traces speak of requests, calls and time. */
+/** How findings and traces refer to requests, calls and times. */
 import { Citation } from '../../../../grader/check/finding.ts';
 import type { Call, Run } from './history.ts';
 import { letter } from './schedule.ts';
 
-/** "8 ms", "10.1 s", "2 min 5 s", "24 h 1 min". */
+/** Formats a duration: "8 ms", "10.1 s", "2 min 5 s", "24 h 1 min". */
 export function clock(ms: number): string {
   if (ms < 10_000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${Math.round(ms / 100) / 10} s`;
@@ -13,14 +13,14 @@ export function clock(ms: number): string {
   return `${minutes} min${rest > 0 ? ` ${rest} s` : ''}`;
 }
 
-/** "19.99 EUR" for 1999 cents. A fraction of a cent shows, as it is what went wrong: "0.1999 EUR". */
+/** "19.99 EUR" for 1999 cents. A fraction of a cent stays visible, because it is the bug: "0.1999 EUR". */
 export function moneyText(cents: number, currency: string): string {
   const units = cents / 100;
   const text = Number.isInteger(cents) ? units.toFixed(2) : String(Number(units.toPrecision(12)));
   return `${text} ${currency.slice(0, 12)}`;
 }
 
-/** `by` is what the submission did in that event: a call, or the answer to a request. */
+/** Cites an event by its time. `by` is what the submission did in that event: a call, or the response to a request. */
 export const when = (event: number, at: number, by?: Call | Run): Citation =>
   new Citation(event, `at ${clock(at)}`, by);
 /** When a request arrived. */
@@ -28,16 +28,18 @@ export const arrived = (run: Run): Citation => when(run.startedIn, run.arrivedAt
 /** When a request was answered, killed or given up. */
 export const ended = (run: Run): Citation => when(run.endedIn, run.endedAt, isSilent(run) ? undefined : run);
 const isSilent = ({ end }: Run): boolean => end.kind === 'killed' || end.kind === 'unanswered';
-/** When a call was made. `by` is the call to blame, if that is another one. */
+/** When a call was made. Pass `by` to blame a different call. */
 export const made = (call: Call, by = call): Citation => when(call.issuedIn, call.issuedAt, by);
-/** When a call was carried out; when it was made, where it never was. */
+/** When a call took effect or, if it never did, when it was made. */
 export const done = (call: Call): Citation =>
   call.effectIn === null ? made(call) : when(call.effectIn, call.effectAt!, call);
 
+/** "request A", for the middle of a sentence. */
 export const name = (run: Run): string => `request ${letter(run.index)}`;
+/** "Request A", for the start of a sentence. */
 export const Name = (run: Run): string => `Request ${letter(run.index)}`;
 
-/** A client's key, quoted; of a long one its length and its ends. What looks like another character is written as its code. */
+/** A client's key in quotes. A long key shows only its ends and its length, and lookalike characters are escaped. */
 export function keyText({ plan }: Run): string {
   const key = plan.key ?? '';
   if (/[\p{M}\uff00-\uffef]/u.test(key))
@@ -45,11 +47,12 @@ export function keyText({ plan }: Run): string {
   return key.length <= 40 ? JSON.stringify(key) : `"${key.slice(0, 8)}…${key.slice(-8)}" (${key.length} characters)`;
 }
 
-/** "201 with the body {…}", cut where it is long. */
+/** "201 with the body {…}". A long body is truncated. */
 export function answerText(run: Run): string {
   const { end } = run;
   if (end.kind !== 'answered') return end.kind;
   return `${end.response.status} with the body ${clip(end.response.body)}`;
 }
 
+/** Fits a text into a sentence: cuts it after 120 characters, or drops its final full stop. */
 export const clip = (text: string): string => (text.length > 120 ? `${text.slice(0, 120)}…` : text.replace(/\.$/, ''));

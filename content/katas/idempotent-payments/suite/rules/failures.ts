@@ -1,10 +1,22 @@
-/** Rules of what goes wrong: in the store, at the processor, in the handler itself. */
+/** Rules for failures in the store, at the processor and in the handler itself. */
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import {
-  answerOf, chargeState, creates, isBefore, isCharged, isSettled, leftBehind, matesOf, ofAnyRun, overlap, sameBody,
-  storeCalls, untroubled, wasDeclined,
-} from '../facts.ts'; // prettier-ignore
+  answerOf,
+  chargeState,
+  creates,
+  isBefore,
+  isCharged,
+  isSettled,
+  leftBehind,
+  matesOf,
+  ofAnyRun,
+  overlap,
+  sameBody,
+  storeCalls,
+  untroubled,
+  wasDeclined,
+} from '../facts.ts';
 import { callsMax, epochMs } from '../environment.ts';
 import type { Call, History } from '../history.ts';
 import { answerMsMax, staleMs } from '../schedule.ts';
@@ -94,7 +106,7 @@ export const neverRejects = invariant<History>({
     const last = run.calls.findLast(({ settledIn }) => settledIn >= 0 && settledIn < run.endedIn);
     if (!last)
       return finding`${Name(run)} got no response: its handler rejected ${ended(run)} with ${clip(run.end.error)}.`;
-    // The call's own error went through the handler: it is that call which is to be caught.
+    // If the handler let a call's error escape, blame that call: it is the one to catch.
     const by = last.outcome?.kind === 'failed' ? last : run;
     return finding`${Name(run)} got no response: after ${last.name} ${last.outcome?.kind === 'failed' ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${clip(run.end.error)}.`;
   }),
@@ -144,7 +156,7 @@ export const answersFitWhatHappened = invariant<History>({
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     if (!answer || !run.plan.key || isCharged(answer) || !statuses.includes(answer.status)) return null;
-    // The rule of missing keys is about that.
+    // The rule for missing keys covers this.
     if (answer.status === 400) return null;
     const mates = matesOf(run, history);
     const all = [run, ...mates];
@@ -194,7 +206,9 @@ export const callsAsAgreed = invariant<History>({
       if (createdAt === null) continue;
       const told = createdAt - epochMs;
       if (told >= run.arrivedAt && told <= call.issuedAt) continue;
-      const kept = calls.some((other) => other.id < call.id && other.storeKey === call.storeKey && createdAtOf(other) === createdAt); // prettier-ignore
+      const kept = calls.some(
+        (other) => other.id < call.id && other.storeKey === call.storeKey && createdAtOf(other) === createdAt,
+      );
       if (kept) continue;
       return finding`${Name(run)} arrived ${arrived(run)}, and its handler wrote a createdAt of ${createdAt} ${made(call)}, when now() was ${epochMs + call.issuedAt}: createdAt must be a value that now() returned during this request.`;
     }

@@ -1,4 +1,4 @@
-/** Rules of the ledger: how often money moves, for whom, and whether answers tell the truth about it. */
+/** Rules for the ledger: how often money moves, for which request, and whether responses report it truthfully. */
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import { described } from '../../../../../grader/kit/reading.ts';
@@ -8,7 +8,7 @@ import { bodies } from '../schedule.ts';
 import { answered, charging, movedMoney, retried, wasCharged } from '../situations.ts';
 import { answerText, arrived, done, ended, keyText, made, moneyText, Name, name } from '../words.ts';
 
-/** Two moves for one payment, and the request of the first. */
+/** Two moves of money for one payment, with their requests. */
 interface DoubleMove {
   first: Call;
   second: Call;
@@ -21,7 +21,7 @@ function doubleMoves(history: History): DoubleMove[] {
     const [first, second] = movesOf(payment, history);
     if (!first || !second) return [];
     const double = { first, second, run: history.runs[first.request]!, again: history.runs[second.request]! };
-    // Another body under a key whose record is still there is another rule's.
+    // Another rule covers a different body under a key whose record still exists.
     return sameBody(double.run, double.again) ||
       (isUnknown(double) && isBefore(double.run, double.again) && double.again.found === null)
       ? [double]
@@ -35,7 +35,7 @@ const isCrash = (double: DoubleMove) => !isUnknown(double) && double.run.end.kin
 const firstDouble = (history: History, of: (double: DoubleMove) => boolean): DoubleMove | undefined =>
   doubleMoves(history).find(of);
 
-/** Why the processor could not tell that the second call was the first one again. */
+/** Explains why the processor did not recognise the second call as a repeat of the first. */
 function keyUsed({ first, second }: DoubleMove): string {
   const [before, now] = [first, second].map(({ charge }) => charge?.idempotencyKey ?? null);
   if (now == null) return 'without a downstream idempotencyKey';
@@ -88,7 +88,7 @@ export const crashChargedOnce = invariant<History>({
   },
 });
 
-/** The charge that a 2xx answer names, by its id; null where it names none. */
+/** The charge id that a 2xx response names, or null if it names none. */
 const namedId = (run: Run): unknown => {
   const answer = answerOf(run);
   const body = answer ? (JSON.parse(answer.body) as unknown) : null;

@@ -1,13 +1,13 @@
-/** Rules of processing: who may ask the processor, and what is final. */
+/** Rules for processing: which handler may call the processor, and which records are final. */
 import { finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
-import { answerOf, creates, ofAnyRun, sameBody, wasSlowed } from '../facts.ts';
-import type { Call, History, Run } from '../history.ts';
+import { answerOf, creates, ofAnyRun, sameBody, settledBy, wasSlowed } from '../facts.ts';
+import { resolvedNull, type Call, type History, type Run } from '../history.ts';
 import { answered, charging, duplicateInFlight } from '../situations.ts';
 import { isFinal } from '../store.ts';
 import { done, ended, made, Name, name, when } from '../words.ts';
 
-/** Who charges because the store failed has broken another rule first. */
+/** A handler that charges after its store call failed has broken another rule first. */
 const withoutClaim = ({ claimed }: Call, run: Run): boolean => run.storeFailed && !claimed;
 
 export const chargedWithAClaim = invariant<History>({
@@ -20,20 +20,24 @@ export const chargedWithAClaim = invariant<History>({
   check: ofAnyRun((run) => {
     const call = run.plan.key && !run.storeFailed ? creates(run).find(({ claimed }) => !claimed) : undefined;
     if (!call) return null;
-    const before = run.calls.filter(({ settledIn }) => settledIn >= 0 && settledIn <= call.issuedIn);
-    const lost = before.findLast(({ name: called, outcome }) => (called === 'insert' || called === 'update') && outcome?.kind === 'answered'); // prettier-ignore
-    const pending = run.calls.find(({ name: called, id, settledIn }) => called === 'insert' && id < call.id && (settledIn < 0 || settledIn > call.issuedIn)); // prettier-ignore
+    const before = run.calls.filter((other) => settledBy(other, call.issuedIn));
+    const lost = before.findLast(isAnsweredWrite);
+    const earlier = run.calls.filter(({ id }) => id < call.id);
+    const pending = earlier.find((other) => other.name === 'insert' && !settledBy(other, call.issuedIn));
     if (!lost && pending)
       return finding`${Name(run)} called create ${made(call, pending)}, before its call to insert ${made(pending)} had resolved. Await the insert and check that it resolves to true.`;
     if (!lost)
       return finding`${Name(run)} called create ${made(call)} without having claimed the key: none of its insert or update calls had resolved to true.`;
-    const gone = before.some(({ name: called, id, outcome }) => called === 'get' && id > lost.id && outcome?.kind === 'answered' && outcome.value === nothing); // prettier-ignore
+    const gone = before.some((other) => other.id > lost.id && foundNothing(other));
     return finding`${Name(run)}’s ${lost.name} resolved to false ${done(lost)}: another request had the key. ${gone ? 'The record was gone when get looked for it, and its' : 'Its'} handler called create ${made(call)} anyway, without a claim of its own.`;
   }),
 });
 
-/** What `get` resolves to where there is no record. */
-const nothing = '{"value":null}';
+const isAnsweredWrite = ({ name: called, outcome }: Call): boolean =>
+  (called === 'insert' || called === 'update') && outcome?.kind === 'answered';
+
+const foundNothing = ({ name: called, outcome }: Call): boolean =>
+  called === 'get' && outcome?.kind === 'answered' && outcome.value === resolvedNull;
 
 export const savedBeforeAnswered = invariant<History>({
   id: 'saved-before-answered',
@@ -45,7 +49,9 @@ export const savedBeforeAnswered = invariant<History>({
   check: ofAnyRun((run, { schedule }) => {
     const answer = answerOf(run);
     if (!answer || run.storeFailedInTime) return null;
-    const late = run.calls.find((call) => call.settlesClaim && call.effectIn! > run.endedIn && !wasSlowed(call, schedule)); // prettier-ignore
+    const late = run.calls.find(
+      (call) => call.settlesClaim && call.effectIn! > run.endedIn && !wasSlowed(call, schedule),
+    );
     if (!late) return null;
     return finding`${Name(run)} got ${answer.status} ${ended(run)}, but the ${late.name} that ${late.name === 'delete' ? 'releases its key' : 'saves its response'} only took effect ${done(late)}. A retry in between finds the key claimed, and a failure of that call goes unnoticed. Await it before responding.`;
   }),
@@ -82,10 +88,10 @@ export const noReprocessing = invariant<History>({
   }),
 });
 
-/** The request asks the processor, and had heard nothing from it when it made this call take effect. */
+/** Whether the request calls the processor, but had no outcome from it yet when this call took effect. */
 function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {
   const charges = creates(run);
-  return charges.length > 0 && !charges.some(({ settledIn }) => settledIn >= 0 && settledIn <= effectIn!);
+  return charges.length > 0 && !charges.some((charge) => settledBy(charge, effectIn!));
 }
 
 export const completedIsTerminal = invariant<History>({

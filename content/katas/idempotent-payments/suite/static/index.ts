@@ -1,4 +1,7 @@
-/** Rules about what is handed in: the length of one function, and a table's definition. Runs outside the sandbox. Hidden from learners. */
+/**
+ * Rules for the source itself: one function's length, and a table's definition. Runs outside the sandbox. Hidden from
+ * learners.
+ */
 import { countLines, type LineCount } from '../../../../source/line-count.ts';
 import { handlerLimit } from '../../../../source/line-limit.ts';
 import type { StaticChecks, StaticFinding } from '../../../../../contract/static-checks.ts';

@@ -1,4 +1,7 @@
-/** What the static checks ask for, in words. They run outside the suite, which describes its other rules beside their checks. */
+/**
+ * The texts of the static rules. They are here because these checks run outside the suite, which describes its other
+ * rules beside their checks.
+ */
 
 export const schemaIsAValidTable = {
   id: 'schema-is-a-valid-table',

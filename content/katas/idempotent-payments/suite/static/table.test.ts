@@ -13,7 +13,7 @@ const table = (changes: Partial<Record<keyof typeof columns, string>> = {}, more
     .filter(Boolean)
     .join(', ')}${more});`;
 
-test('a table with the five columns is one', async () => {
+test('a table with the five columns is accepted', async () => {
   expect(await tableProblem(table())).toBeNull();
 });
 
@@ -26,14 +26,15 @@ test('keys may be unique in each of the ways that PostgreSQL has', async () => {
   expect(await tableProblem(table({ key: 'id bigserial PRIMARY KEY, key uuid UNIQUE' }))).toBeNull();
 });
 
-test('a key that can be inserted twice is none', async () => {
+test('a key that can be inserted twice is rejected', async () => {
   const key = 'key text NOT NULL';
   expect(await tableProblem(table({ key }))).toContain('no column for the key');
   expect(await tableProblem(table({ key }, ', UNIQUE (key, request_hash)'))).toContain('no column for the key');
-  expect(await tableProblem(`${table({ key })} CREATE UNIQUE INDEX ON keys (key) WHERE status = 'x';`)).toContain('no column for the key'); // prettier-ignore
+  const partialIndex = "CREATE UNIQUE INDEX ON keys (key) WHERE status = 'x';";
+  expect(await tableProblem(`${table({ key })} ${partialIndex}`)).toContain('no column for the key');
 });
 
-test('a table that refuses two keys with one body is none', async () => {
+test('a table that refuses two keys with one body is rejected', async () => {
   const refuses = async (schema: string) => expect(await tableProblem(schema), schema).toContain('only once');
   await refuses(table({ hash: 'request_hash char(64) NOT NULL UNIQUE' }));
   await refuses(table({}, ', UNIQUE (request_hash)'));
@@ -50,7 +51,7 @@ test('a table that refuses two keys with one body is none', async () => {
   await refuses(table({ key: 'key text UNIQUE', hash: 'request_hash text PRIMARY KEY' }));
 });
 
-test('what keeps no two keys apart may be unique', async () => {
+test('a unique constraint is fine if it never blocks a second key', async () => {
   expect(await tableProblem(table({}, ', UNIQUE (idempotency_key, request_hash)'))).toBeNull();
   expect(await tableProblem(table({}, ', charge_id text UNIQUE'))).toBeNull();
   expect(
@@ -75,12 +76,14 @@ test.each([
   ['status', 'the status'],
   ['response', 'the response'],
   ['created', 'the creation time'],
-] as const)('without its %s column it is not one', async (column, name) => {
+] as const)('a table without its %s column is rejected', async (column, name) => {
   expect(await tableProblem(table({ [column]: '' }))).toContain(name);
 });
 
-test('what PostgreSQL would refuse is refused, with its own words where it has some', async () => {
-  expect(await tableProblem('CREATE TABLE keys (key text')).toBe('PostgreSQL cannot parse the schema: syntax error at end of input, at character 28.'); // prettier-ignore
+test('a schema that PostgreSQL would refuse is rejected, with PostgreSQL’s message if there is one', async () => {
+  expect(await tableProblem('CREATE TABLE keys (key text')).toBe(
+    'PostgreSQL cannot parse the schema: syntax error at end of input, at character 28.',
+  );
   expect(await tableProblem(table({ hash: 'request_hash STRING' }))).toContain('the type string');
   expect(await tableProblem(table({ hash: 'request_hash text, status text' }))).toContain('the column status twice');
   expect(await tableProblem(table({}, ', UNIQUE (token)'))).toContain('no column token');
@@ -94,7 +97,7 @@ test('hostile text is refused like any other', async () => {
   expect(await tableProblem(table())).toBeNull();
 });
 
-test('after a text that takes the parser’s stack the parser is to be asked no more', async () => {
+test('the parser counts as unsound after a text overflows its stack', async () => {
   expect(parserIsSound()).toBe(true);
   expect(await tableProblem(`SELECT 1${'+1'.repeat(9_900)}`)).toContain('cannot parse');
   expect(parserIsSound()).toBe(false);

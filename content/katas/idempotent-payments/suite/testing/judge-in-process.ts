@@ -1,9 +1,9 @@
-/** The suite on a guest in this very process: its microtasks run while the event loop turns. */
+/** Runs the suite on a guest in this process. The guest's microtasks run between turns of the event loop. */
 import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
 import type { Steps } from '../../../../../grader/check/steps.ts';
 import suite from '../index.ts';
 
-/** Does work in steps, as the sandbox does from outside the isolate. */
+/** Drives `steps` to the end, as the sandbox does from outside the isolate. */
 export async function inTime<Result>(steps: Steps<Result>): Promise<Result> {
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done) return step.value;
@@ -11,17 +11,19 @@ export async function inTime<Result>(steps: Steps<Result>): Promise<Result> {
   }
 }
 
+/** Explores the schedules with a source, and returns the session's result. Static checks do not run. */
 export async function judge(source: string, { seed = 1, schedules = 800 } = {}) {
   const session = suite.open(inProcessGuest(source), { seed, schedules });
   await inTime(session.exploring(Infinity));
   return inTime(session.concluding());
 }
 
-/** Ids of the broken invariants, bonuses apart; or the error. */
+/** The broken invariants other than bonuses, each as "id: message", or the error if the guest crashed. */
 export async function brokenBy(source: string, options?: { seed?: number; schedules?: number }): Promise<string[]> {
   const result = await judge(source, options);
   if (result.kind === 'crashed') return [`crashed: ${result.error}`];
   return result.violations.filter(({ bonus }) => !bonus).map(({ invariant, message }) => `${invariant}: ${message}`);
 }
 
+/** Plays the visible scenario with a source, as Run does. */
 export const run = (source: string) => inTime(suite.running(inProcessGuest(source), { seed: 1 }));
