@@ -21,7 +21,7 @@ interface AttemptPageProps {
   searchParams: Promise<{ before?: string | string[] }>;
 }
 
-/** Limits each of up to 200 diffs to about a millisecond. */
+/** Limits each of up to 200 diffs to a few milliseconds. */
 const cellsMax = 250_000;
 
 export async function generateMetadata({ params }: AttemptPageProps): Promise<Metadata> {
