@@ -1,13 +1,15 @@
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { allowed, denied } from '../../records/decision.ts';
+import { denied } from '../../records/decision.ts';
 import { answerForm } from './form-action.ts';
 import type { FormSteps } from './form-action.ts';
 
-const steps = (over: Partial<FormSteps<{ name: string }, string>> = {}): FormSteps<{ name: string }, string> => ({
+const ada = { address: 'ada' };
+type Steps = FormSteps<{ name: string }, typeof ada>;
+
+const steps = (over: Partial<Steps> = {}): Steps => ({
   schema: z.object({ name: z.string('Give a name.').min(1, 'Give a name.') }),
-  who: async () => 'ada',
-  may: () => allowed,
+  who: async () => ada,
   act: async () => ({ kind: 'done', message: 'Done.' }),
   ...over,
 });
@@ -18,15 +20,16 @@ const form = (fields: [string, string | Blob][]): FormData => {
   return data;
 };
 
-it('does what was asked with what was parsed, by whoever asks', async () => {
+it('passes the sender and the parsed fields to the action', async () => {
   const act = vi.fn(steps().act);
-  expect(await answerForm(steps({ act }), form([['name', 'x'], ['$ACTION_ID', 'y']]))).toEqual({ kind: 'done', message: 'Done.' }); // prettier-ignore
-  expect(act).toHaveBeenCalledExactlyOnceWith('ada', { name: 'x' });
+  const data = form(Object.entries({ name: 'x', $ACTION_ID: 'y' }));
+  expect(await answerForm(steps({ act }), data)).toEqual({ kind: 'done', message: 'Done.' }); // prettier-ignore
+  expect(act).toHaveBeenCalledExactlyOnceWith(ada, { name: 'x' }, undefined);
 });
 
 it('names the field that is wrong, gives back what was typed, and never a secret', async () => {
-  const secrets: [string, string][] = [['password', 'p'], ['current', 'c'], ['token', 't']]; // prettier-ignore
-  expect(await answerForm(steps(), form([['name', ''], ['email', 'e'], ...secrets]))).toEqual({
+  const fields = { name: '', email: 'e', password: 'p', current: 'c', token: 't' }; // prettier-ignore
+  expect(await answerForm(steps(), form(Object.entries(fields)))).toEqual({
     kind: 'refused',
     message: 'Give a name.',
     field: 'name',
@@ -50,12 +53,12 @@ it.each([
 
 it('does nothing that the policy denies', async () => {
   const act = vi.fn(steps().act);
-  const outcome = await answerForm(steps({ act, may: (who) => denied(`Not ${who}.`) }), form([['name', 'x']]));
+  const outcome = await answerForm(steps({ act, may: (who) => denied(`Not ${who.address}.`) }), form([['name', 'x']]));
   expect(outcome).toEqual({ kind: 'refused', message: 'Not ada.', values: { name: 'x' } });
   expect(act).not.toHaveBeenCalled();
 });
 
-it('asks nobody who they are over a form that is wrong', async () => {
+it('refuses an invalid form before it identifies the sender', async () => {
   const who = vi.fn(steps().who);
   await answerForm(steps({ who }), form([]));
   expect(who).not.toHaveBeenCalled();

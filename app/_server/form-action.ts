@@ -1,37 +1,39 @@
-/** The one way in which a form's action goes about it: parse, then actor, then policy, then do. */
-import type { z } from 'zod';
+/** Answers a server action that an HTML form posts to, with or without JavaScript. */
 import type { FormField, FormState } from '../../contract/form-state.ts';
-import type { Decision } from '../../records/decision.ts';
+import type { Actor } from './account/actor.ts';
+import type { Visitor } from './account/visitor.ts';
+import { runSteps } from './action-steps.ts';
+import type { Steps } from './action-steps.ts';
+import { refused } from './refusal.ts';
+import type { Refused } from './refusal.ts';
 
-export interface FormSteps<Input, Who> {
-  schema: z.ZodType<Input>;
+export interface FormSteps<Input, Who, Subject = unknown> extends Steps<Input, Who, Subject, Outcome> {
+  /** `requireActor`, which redirects a signed-out user to the sign-in page, or `anybody`. */
   who: () => Promise<Who>;
-  may: (who: Who, input: Input) => Decision | Promise<Decision>;
-  act: (who: Who, input: Input) => Promise<Outcome>;
 }
 
-/** What became of it; the fields that were typed are put back by `answerForm`. */
-export type Outcome = Extract<FormState, { kind: 'done' }> | { kind: 'refused'; message: string; field?: FormField };
+/** The result of `act`. `answerForm` adds the typed values to a refusal. */
+export type Outcome = Extract<FormState, { kind: 'done' }> | (Refused & { field?: FormField });
 
-/** Never put back into a page. */
+/** Fields that are never sent back to the page. */
 const secrets = new Set(['password', 'current', 'token']);
 
-/** Answers a form. Files and repeated fields are not what our forms send: they are left out, and then missed by the schema. */
-export async function answerForm<Input, Who>(steps: FormSteps<Input, Who>, data: FormData): Promise<FormState> {
+/** Runs `steps` on a form's fields. A refusal carries the typed values, except secrets, so the form can refill itself. */
+export async function answerForm<Input, Who extends Actor | Visitor, Subject>(
+  steps: FormSteps<Input, Who, Subject>,
+  data: FormData,
+): Promise<FormState> {
   const fields = textFields(data);
-  const values = Object.fromEntries(Object.entries(fields).filter(([name]) => !secrets.has(name)));
-  const parsed = steps.schema.safeParse(fields);
-  if (!parsed.success) {
-    const issue = parsed.error.issues[0]!;
-    return { kind: 'refused', message: issue.message, field: issue.path[0] as FormField | undefined, values };
-  }
-  const who = await steps.who();
-  const decision = await steps.may(who, parsed.data);
-  if (decision.kind === 'denied') return { kind: 'refused', message: decision.message, values };
-  const outcome = await steps.act(who, parsed.data);
-  return outcome.kind === 'done' ? outcome : { ...outcome, values };
+  const outcome = await runSteps(steps, {
+    given: fields,
+    who: steps.who,
+    invalid: ({ message, path }) => ({ ...refused(message), field: path[0] as FormField | undefined }),
+  });
+  if (outcome.kind === 'done') return outcome;
+  return { ...outcome, values: Object.fromEntries(Object.entries(fields).filter(([name]) => !secrets.has(name))) };
 }
 
+/** Our forms send neither files nor repeated fields, so this drops both and the schema reports them as missing. */
 function textFields(data: FormData): Record<string, string> {
   const fields: Record<string, string> = {};
   for (const name of new Set(data.keys())) {

@@ -1,12 +1,9 @@
 'use server';
-/** The account pages' forms. Each goes parse → actor → policy → do (form-action.ts). */
+/** The account pages' forms. */
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
-import { allowed } from '../../../records/decision.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
 import { signUpSetting } from '../settings.ts';
 import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions } from './end-sessions.ts';
@@ -39,13 +36,8 @@ export async function signUp(_state: FormState, data: FormData): Promise<FormSta
       schema: newAccountSchema,
       who: anybody,
       may: async () => maySignUp({ isNew: await installationIsNew(), signUp: signUpSetting() }),
-      async act({ address }, account) {
-        const taken = await limits.signUpByAddress.take(address);
-        if (taken.kind === 'exceeded')
-          return {
-            kind: 'refused',
-            message: `Too many accounts were created from your network. Try again in ${inWords(taken.retryInMs)}.`,
-          };
+      limit: 'signUpByAddress',
+      async act(_visitor, account) {
         const creation = await createAccount(database(), account);
         if (creation.kind === 'created') return { kind: 'done', message: 'Account created.' };
         return refusedEmail(creation.kind);
@@ -63,11 +55,8 @@ export async function setUp(_state: FormState, data: FormData): Promise<FormStat
     {
       schema: newAccountSchema.extend({ token: z.string().max(200, linkSpent) }),
       who: anybody,
-      may: () => allowed,
-      async act({ address }, { token, ...account }) {
-        const taken = await limits.setUpByAddress.take(address);
-        if (taken.kind === 'exceeded')
-          return { kind: 'refused', message: `Too many tries. Try again in ${inWords(taken.retryInMs)}.` };
+      limit: 'setUpByAddress',
+      async act(_visitor, { token, ...account }) {
         // Before the password is hashed, which costs something.
         if ((await selectOptionalSetUpLink(token)) === null)
           return { kind: 'refused', field: 'token', message: linkSpent };
@@ -93,7 +82,6 @@ export async function signOutEverywhere(_state: FormState, data: FormData): Prom
     {
       schema: z.object({}),
       who: requireActor,
-      may: () => allowed,
       async act(actor) {
         await endSessions(database(), actor.id);
         return { kind: 'done', message: 'Signed out everywhere.' };
@@ -109,7 +97,6 @@ export async function changePassword(_state: FormState, data: FormData): Promise
     {
       schema: z.object({ current: givenPasswordSchema, password: newPasswordSchema }),
       who: requireActor,
-      may: () => allowed,
       async act(actor, { current, password }) {
         const refusal = await refusalOfOwnPassword(actor.id, current);
         if (refusal !== null) return refusal;

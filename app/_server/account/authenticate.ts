@@ -2,19 +2,17 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
+import { inWords, tryAgainIn } from '../limit/in-words.ts';
 import { emailKey, limits } from '../limit/limits.ts';
 import { freeTries, slowDownMs } from '../limit/slow-down.ts';
+import { refused, type Refused } from '../refusal.ts';
 import { emailSchema, givenPasswordSchema } from './fields.ts';
 import type { KnownBrowser } from './known-browser.ts';
 import { verifyPassword } from '../../../records/account/password.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
 
-export type Authentication =
-  { kind: 'authenticated'; accountId: string; sessionVersion: number } | { kind: 'refused'; message: string };
-
-const refused = (message: string): Authentication => ({ kind: 'refused', message });
+export type Authentication = { kind: 'authenticated'; accountId: string; sessionVersion: number } | Refused;
 
 /**
  * Counts a try before the password is looked at, so that tries made at the same moment are all counted, and gives it back when the password
@@ -39,8 +37,8 @@ export async function authenticate(
   if (taken.kind === 'exceeded')
     return refused(
       isKnown
-        ? `Too many tries for this email. Try again in ${inWords(taken.retryInMs)}.`
-        : `Too many tries for this email from your network. Try again in ${inWords(taken.retryInMs)}, or use a browser you’ve signed in with before.`,
+        ? `Too many tries for this email. ${tryAgainIn(taken.retryInMs)}.`
+        : `Too many tries for this email from your network. ${tryAgainIn(taken.retryInMs)}, or use a browser you’ve signed in with before.`,
     );
   const giveBack = isKnown ? async () => undefined : await slowDown(email, address);
 
@@ -48,7 +46,7 @@ export async function authenticate(
     const { left, resetsInMs } = taken;
     const rest =
       left === 0
-        ? `No tries left. Try again in ${inWords(resetsInMs)}.`
+        ? `No tries left. ${tryAgainIn(resetsInMs)}.`
         : `${left} ${left === 1 ? 'try' : 'tries'} left in the next ${inWords(resetsInMs)}.`;
     return refused(`Incorrect email or password. ${rest}`);
   }

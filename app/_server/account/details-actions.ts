@@ -1,11 +1,9 @@
 'use server';
-/** The settings' forms for one's own name and address. Each goes parse → actor → policy → do (form-action.ts). */
+/** The settings' forms for one's own name and address. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
+import { overLimit } from '../limit/over-limit.ts';
 import { changeEmail, changeName } from './details.ts';
 import { emailSchema, givenPasswordSchema, nameSchema } from './fields.ts';
 import type { FormState } from '../../../contract/form-state.ts';
@@ -18,7 +16,6 @@ export async function changeNameByForm(_state: FormState, data: FormData): Promi
     {
       schema: z.object({ name: nameSchema }),
       who: requireActor,
-      may: () => allowed,
       async act(actor, { name }) {
         await changeName(database(), actor.id, name);
         return { kind: 'done', message: 'Name changed.' };
@@ -34,13 +31,12 @@ export async function changeEmailByForm(_state: FormState, data: FormData): Prom
     {
       schema: z.object({ email: emailSchema, current: givenPasswordSchema }),
       who: requireActor,
-      may: () => allowed,
       async act(actor, { email, current }) {
         const refusal = await refusalOfOwnPassword(actor.id, current);
         if (refusal !== null) return refusal;
-        const taken = await limits.ownEmail.take(actor.id);
-        if (taken.kind === 'exceeded')
-          return { kind: 'refused', message: `Too many changes. Try again in ${inWords(taken.retryInMs)}.` };
+        // Counted after the password check, so that a mistyped password costs no change.
+        const tooMany = await overLimit('ownEmail', actor.id);
+        if (tooMany !== null) return tooMany;
         return (await changeEmail(database(), actor.id, email))
           ? { kind: 'done', message: 'Email changed. Use the new address to sign in from now on.' }
           : {

@@ -2,8 +2,7 @@
 import { listHidings } from '../attempt/hiding.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
+import { overLimit } from '../limit/over-limit.ts';
 import type { Actor } from './actor.ts';
 import { ownRecords } from './own-records.ts';
 
@@ -20,9 +19,8 @@ export async function whyNoDownload(actor: Actor): Promise<string | null> {
 export async function exportOwnData(actor: Actor): Promise<OwnData> {
   const message = await whyNoDownload(actor);
   if (message !== null) return { kind: 'refused', status: 409, message };
-  const taken = await limits.ownData.take(actor.id);
-  if (taken.kind === 'exceeded')
-    return { kind: 'refused', status: 429, message: `Too many downloads. Try again in ${inWords(taken.retryInMs)}.` };
+  const tooMany = await overLimit('ownData', actor.id);
+  if (tooMany !== null) return { ...tooMany, status: 429 };
   const pieces = piecesOf(actor);
   const body = new ReadableStream<Uint8Array>({
     async pull(controller) {

@@ -1,10 +1,8 @@
 'use server';
-/** The forms of somebody who lost their password. Each goes parse → actor → policy → do (form-action.ts). */
+/** The forms of somebody who lost their password. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
-import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { forgetTries } from './authenticate.ts';
 import { emailSchema, newPasswordSchema } from './fields.ts';
@@ -21,11 +19,8 @@ export async function requestPasswordByForm(_state: FormState, data: FormData): 
     {
       schema: z.object({ email: emailSchema }),
       who: anybody,
-      may: () => allowed,
-      async act({ address }, { email }) {
-        const taken = await limits.passwordRequestsByAddress.take(address);
-        if (taken.kind === 'exceeded')
-          return { kind: 'refused', message: `Too many requests. Try again in ${inWords(taken.retryInMs)}.` };
+      limit: 'passwordRequestsByAddress',
+      async act(_visitor, { email }) {
         await requestPassword(database(), email);
         const message =
           'If an account exists for this email, the operator can now see your request. Ask them for your reset link.';
@@ -42,11 +37,8 @@ export async function setPasswordByLink(_state: FormState, data: FormData): Prom
     {
       schema: z.object({ token: z.string().max(200, 'This link isn’t valid.'), password: newPasswordSchema }),
       who: anybody,
-      may: () => allowed,
+      limit: 'passwordLinksByAddress',
       async act({ address }, { token, password }) {
-        const taken = await limits.passwordLinksByAddress.take(address);
-        if (taken.kind === 'exceeded')
-          return { kind: 'refused', message: `Too many tries. Try again in ${inWords(taken.retryInMs)}.` };
         const link = await usePasswordLink(database(), token, password);
         if (link.kind !== 'set') {
           const { what, advice } = shutLinkWords[link.kind];

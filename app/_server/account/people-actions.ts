@@ -5,6 +5,7 @@ import { database } from '../database.ts';
 import type { Decision } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
+import { refused } from '../refusal.ts';
 import type { Actor } from './actor.ts';
 import { removeAndEndSessions } from './end-sessions.ts';
 import type { FormState } from '../../../contract/form-state.ts';
@@ -46,7 +47,7 @@ export async function removeAccount(_state: FormState, data: FormData): Promise<
   return answer(data, mayRemoveAccount, async (actor, accountId) =>
     (await removeAndEndSessions(database(), accountId, actor.id))
       ? { kind: 'done', message: 'Account removed.' }
-      : { kind: 'refused', message: 'This account has already been removed, or you’re no longer an operator.' },
+      : refused('This account has already been removed, or you’re no longer an operator.'),
   );
 }
 
@@ -54,7 +55,7 @@ export async function restoreAccountByForm(_state: FormState, data: FormData): P
   return answer(data, mayManageAccounts, async (actor, accountId) =>
     (await restoreAccount(database(), accountId, actor.id))
       ? { kind: 'done', message: 'Account restored.' }
-      : { kind: 'refused', message: 'This account hasn’t been removed.' },
+      : refused('This account hasn’t been removed.'),
   );
 }
 

@@ -1,10 +1,10 @@
 /** Who may do what with accounts. Plain functions of plain values; every action and query asks them. */
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
+import { operatorsOnly } from '../refusal.ts';
 import type { Actor } from './actor.ts';
 
-export const mayManageAccounts = (actor: Actor): Decision =>
-  actor.operator ? allowed : denied('Only an operator can do this.');
+export const mayManageAccounts = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));
 
 /** An operator cannot remove themself, so that an installation never stands without one. */
 export function mayRemoveAccount(actor: Actor, accountId: string): Decision {

@@ -2,9 +2,9 @@
 /** The settings' list of sessions. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { FormState } from '../../../contract/form-state.ts';
+import { refused } from '../refusal.ts';
 import { requireActor } from './session.ts';
 import { endOwnSession } from './sessions.ts';
 
@@ -14,11 +14,10 @@ export async function endSessionByForm(_state: FormState, data: FormData): Promi
     {
       schema: z.object({ session: z.uuid('Session not found.') }),
       who: requireActor,
-      may: () => allowed,
       async act(actor, { session }) {
         return (await endOwnSession(database(), actor.id, session))
           ? { kind: 'done', message: 'Session signed out.' }
-          : { kind: 'refused', message: 'This session has already ended.' };
+          : refused('This session has already ended.');
       },
     },
     data,

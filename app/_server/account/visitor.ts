@@ -2,6 +2,9 @@
 import { headers } from 'next/headers';
 import { addressOf } from '../limit/address.ts';
 
-export const anybody = async (): Promise<{ address: string }> => ({
+export type Visitor = { address: string };
+
+/** Identifies the sender by network address, even if they are signed in. */
+export const anybody = async (): Promise<Visitor> => ({
   address: addressOf((await headers()).get('x-forwarded-for')),
 });

@@ -6,17 +6,16 @@ import { keepChange } from '../../../records/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
+import { refused, missing } from '../refusal.ts';
 import { isOutOfOrder, mergePlans } from './plan.ts';
 import type { Conflict, Plan } from './plan.ts';
 import type { PlanChange } from './plan-form.ts';
 import { readPlan } from './select-plan.ts';
 import { placeOf } from './zones.ts';
 
-const refused = (message: string): Outcome => ({ kind: 'refused', message });
-
 /** All of it or nothing. What somebody else changed since `seen` stays, and where both changed the same, they are asked first. */
 export async function setPlan(actor: Actor, { cohort: id, seen, mine }: PlanChange): Promise<Outcome> {
-  if ((await selectManagedCohort(actor, id)) === null) return refused('Cohort not found.');
+  if ((await selectManagedCohort(actor, id)) === null) return refused(missing.cohort);
   return database().$transaction(async (transaction) => {
     // One after the other: the second sees what the first has saved.
     await transaction.$queryRaw`select id from "Cohort" where id = ${id}::uuid for update`;

@@ -5,6 +5,8 @@ import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
+import { answerJson } from '../json-action.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
 import { enqueue } from '../submission/queue.ts';
 import { lockAttempt } from './current.ts';
 import { attemptDetail, detailIncludes } from './detail.ts';
@@ -17,21 +19,17 @@ export type End = z.infer<typeof endSchema>;
 
 export type Ended =
   /** `submission`, `writing`: handed in by this very end; null where nothing was left to hand in. */
-  | { kind: 'ended'; attempt: AttemptDetail; submission: string | null; writing: string | null }
-  | { kind: 'refused'; message: string };
-
-const refused = (message: string) => ({ kind: 'refused' as const, message });
+  { kind: 'ended'; attempt: AttemptDetail; submission: string | null; writing: string | null } | Refused;
 
 /** Ends an open attempt. One that has ended stays as it ended, and is answered with: a second press is no second end. */
-export async function end(actor: Actor | null, given: unknown): Promise<Ended> {
+export const end = (actor: Actor | null, given: unknown): Promise<Ended> =>
+  answerJson({ schema: endSchema, invalid: 'Invalid request to end an attempt.', act: endNow }, actor, given);
+
+async function endNow(actor: Actor, { attempt: id, as }: End): Promise<Ended> {
   const at = now();
-  const parsed = endSchema.safeParse(given);
-  if (!parsed.success) return refused('Invalid request to end an attempt.');
-  if (actor === null) return refused('You’re signed out. Sign in from another tab, then try again here.');
-  const { attempt: id, as } = parsed.data;
   const outcome = await database().$transaction(async (transaction) => {
     const attempt = await lockAttempt(transaction, actor.id, id);
-    if (attempt === null) return refused('Attempt not found.');
+    if (attempt === null) return refused(missing.attempt);
     const nothing = { kind: 'ended' as const, submission: null, writing: null };
     if (attempt.endedAt !== null) return nothing;
     if (attemptState(attempt, at).kind === 'expiring')

@@ -2,10 +2,14 @@
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { Attempt } from '../../../prisma/generated/client.ts';
+import { allowed, denied } from '../../../records/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
+import { answerJson } from '../json-action.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
 import { mayOpenHint, mayWorkAt } from './policy.ts';
 import { takesWork } from '../../../records/attempt/state.ts';
 
@@ -23,19 +27,31 @@ export type HintOpened =
   | { kind: 'noted'; hintsOpened: number[] }
   /** To be said again, after signing in. */
   | { kind: 'signed-out' }
-  | { kind: 'refused'; message: string };
-
-const refused = (message: string): HintOpened => ({ kind: 'refused', message });
+  | Refused;
 
 /** Notes that a hint was opened; the first time counts. What was opened before the attempt ended may be said after. */
-export async function noteHint(actor: Actor | null, given: unknown): Promise<HintOpened> {
+export function noteHint(actor: Actor | null, given: unknown): Promise<HintOpened> {
   const at = now();
-  const parsed = openHintSchema.safeParse(given);
-  if (!parsed.success) return refused('Invalid hint request.');
-  if (actor === null) return { kind: 'signed-out' };
-  const { attempt: attemptId, hint, openedMsAgo } = parsed.data;
-  const attempt = await database().attempt.findUnique({ where: { id: attemptId } });
-  if (attempt === null || mayWorkAt(actor, attempt).kind === 'denied') return refused('Attempt not found.');
+  return answerJson(
+    {
+      schema: openHintSchema,
+      invalid: 'Invalid hint request.',
+      signedOut: { kind: 'signed-out' },
+      find: {
+        subject: (_actor, { attempt: id }) => database().attempt.findUnique({ where: { id } }),
+        orSay: missing.attempt,
+      },
+      may: (actor, _input, attempt) =>
+        mayWorkAt(actor, attempt).kind === 'denied' ? denied(missing.attempt) : allowed,
+      act: (_actor, input, attempt) => note(attempt, input, at),
+    },
+    actor,
+    given,
+  );
+}
+
+async function note(attempt: Attempt, input: z.output<typeof openHintSchema>, at: Date): Promise<HintOpened> {
+  const { attempt: attemptId, hint, openedMsAgo } = input;
   const openedAt = new Date(Math.max(at.getTime() - openedMsAgo, attempt.startedAt.getTime()));
   const wasOpen = attempt.endedAt === null || openedAt <= attempt.endedAt;
   const decision = mayOpenHint(modeOf(attempt.mode));

@@ -1,14 +1,16 @@
 /** Starting an attempt. Two starts at once are one attempt. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
+import type { Kata } from '../../../content/kata.ts';
 import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
+import { answerJson } from '../json-action.ts';
+import { missing, type Refused } from '../refusal.ts';
 import { lockNewest } from './current.ts';
 import { attemptDetail, detailIncludes } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
@@ -16,36 +18,42 @@ import { modes } from '../../../records/attempt/mode.ts';
 import { openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
 
+const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
+
 export const startSchema = z.object({
   kata: z.string().max(100),
   mode: z.enum(modes),
   /** The slug of what is analysed: of outage-postmortem alone. */
-  incident: z.string().max(100).regex(/^[a-z0-9]+(-[a-z0-9]+)*$/).optional(), // prettier-ignore
+  incident: z.string().max(100).regex(slug).optional(),
 });
 export type Start = z.infer<typeof startSchema>;
 
-export type Started =
-  { kind: 'started' | 'already-open'; attempt: AttemptDetail } | { kind: 'refused'; message: string };
-
-const refused = (message: string): Started => ({ kind: 'refused', message });
+export type Started = { kind: 'started' | 'already-open'; attempt: AttemptDetail } | Refused;
 
 /** Starts an attempt, which gives up an open practice attempt unless practice is asked for; where any other is open, answers with that one. */
-export async function start(actor: Actor | null, given: unknown): Promise<Started> {
-  const parsed = startSchema.safeParse(given);
-  if (!parsed.success) return refused('Invalid request to start an attempt.');
-  if (actor === null) return refused('You’re signed out. Sign in from another tab, then try again here.');
-  const { mode } = parsed.data;
-  const kata = findKata(parsed.data.kata);
-  if (kata === undefined) return refused('Kata not found.');
-  const decision = mayStart(kata, mode);
-  if (decision.kind === 'denied') return refused(decision.message);
-  const incident = parsed.data.incident ?? null;
-  if ((kata.prose === 'analysis') !== (incident !== null))
-    return refused(incident === null ? 'Choose an incident first.' : 'This kata has no incidents.');
-  if (incident !== null && findIncident(incident) === undefined) return refused('Incident not found.');
-  const taken = await limits.attempts.take(actor.id);
-  if (taken.kind === 'exceeded') return refused(`Too many attempts started. Try again in ${inWords(taken.retryInMs)}.`);
+export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
+  answerJson(
+    {
+      schema: startSchema,
+      invalid: 'Invalid request to start an attempt.',
+      find: { subject: (_actor, { kata }) => findKata(kata), orSay: missing.kata },
+      may: (_actor, input, kata) => mayStartWith(kata, input),
+      limit: 'attempts',
+      act: startOrResume,
+    },
+    actor,
+    given,
+  );
 
+function mayStartWith(kata: Kata, { mode, incident }: Start): Decision {
+  const decision = mayStart(kata, mode);
+  if (decision.kind === 'denied') return decision;
+  if (kata.prose !== 'analysis') return incident === undefined ? allowed : denied('This kata has no incidents.');
+  if (incident === undefined) return denied('Choose an incident first.');
+  return findIncident(incident) === undefined ? denied(missing.incident) : allowed;
+}
+
+async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata): Promise<Started> {
   const open = async (transaction: Prisma.TransactionClient) => {
     const newest = await lockNewest(transaction, actor.id, kata.slug);
     // The learner's time begins once it is their turn: waiting for another start is not their time.
@@ -55,7 +63,7 @@ export async function start(actor: Actor | null, given: unknown): Promise<Starte
       await transaction.attempt.update({ where: { id: newest.id }, data: { endedAt: at, end: 'abandoned' } });
       await tell(transaction, { kind: 'attempt', id: newest.id });
     }
-    const opening = { accountId: actor.id, kata, mode, incident, at };
+    const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
     const attempt = await openAttempt(transaction, opening, (newest?.number ?? 0) + 1);
     return { kind: 'started' as const, id: attempt.id };
   };

@@ -7,19 +7,18 @@ import { emailSchema, nameSchema } from '../account/fields.ts';
 import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import type { Actor } from '../account/session.ts';
-import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
+import { missing } from '../refusal.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode } from './cohorts.ts';
 import type { CohortDone } from './cohorts.ts';
-import { takeTry } from './join-code-lookup.ts';
 import { appointInstructor, dismissMember, joinCohort, leaveCohort, stepDown } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
 import { timeZoneSchema } from './time-zone.ts';
 import { typedCodeLimit } from '../../../records/cohort/typed-code.ts';
 
-const cohort = z.uuid('Cohort not found.');
+const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
 
 /** Answers the form of somebody who is signed in: what they may do depends on the cohort. `message`: once it is done. */
@@ -33,7 +32,6 @@ const answer = <Input>(
     {
       schema,
       who: requireActor,
-      may: () => allowed,
       async act(actor, input): Promise<Outcome> {
         const done = await act(actor, input);
         return done.kind === 'done' ? { kind: 'done', message: message(input) } : done;
@@ -48,7 +46,7 @@ export async function makeCohortByForm(_state: FormState, data: FormData): Promi
     {
       schema: z.object({ name: nameSchema, timeZone: timeZoneSchema.catch('UTC') }),
       who: requireActor,
-      may: (actor: Actor) => mayMakeCohort(actor),
+      may: mayMakeCohort,
       async act(actor, { name, timeZone }): Promise<Outcome> {
         const made = await makeCohort(actor, name, timeZone);
         if (made.kind === 'refused') return made;
@@ -90,10 +88,8 @@ export async function joinCohortByForm(_state: FormState, data: FormData): Promi
     {
       schema: z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') }),
       who: requireActor,
-      may: () => allowed,
+      limit: 'joining',
       async act(actor, { code }): Promise<Outcome> {
-        const refusal = await takeTry(actor);
-        if (refusal !== null) return refusal;
         const joined = await joinCohort(actor, code);
         return joined.kind === 'done' ? { kind: 'done', message: `You’ve joined ${joined.name}.` } : joined;
       },

@@ -2,6 +2,7 @@
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
+import { refused } from '../refusal.ts';
 import { isOfCohort } from '../review/policy.ts';
 import type { CohortDone } from './cohorts.ts';
 import { mayAnswerSharing } from './policy.ts';
@@ -86,7 +87,7 @@ export async function answerSharing(actor: Actor, cohortId: string, shares: bool
     },
     shares,
   );
-  if (decision.kind === 'denied') return { kind: 'refused', message: decision.message };
+  if (decision.kind === 'denied') return refused(decision.message);
   // Where two tabs agree, the first moment stays.
   await database().membership.updateMany({
     where: { ...present, sharesSince: null },

@@ -6,12 +6,11 @@ import { keepChange } from '../../../records/change/keep-change.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { newJoinCode } from '../../../records/cohort/join-code.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
 import { roleIn } from './role-in.ts';
 
-export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | { kind: 'refused'; message: string };
-
-export const refused = (message: string) => ({ kind: 'refused' as const, message });
+export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
 /** A cohort of this name, instructed by whoever makes it. */
 export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> {
@@ -39,7 +38,7 @@ async function manage<Value>(
   return database().$transaction(async (transaction) => {
     await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
     const cohort = await transaction.cohort.findUnique({ where: { id: cohortId } });
-    return cohort === null ? refused('Cohort not found.') : change(transaction, cohort);
+    return cohort === null ? refused(missing.cohort) : change(transaction, cohort);
   });
 }
 

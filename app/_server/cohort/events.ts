@@ -4,6 +4,7 @@ import { currentActor, watchSession } from '../account/session.ts';
 import { eventStream } from '../event-stream/event-stream.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { lastEventId, plain } from '../event-stream/stream-request.ts';
+import { signInFirst } from '../refusal.ts';
 import { selectOptionalPulse } from './pulse.ts';
 
 /** A class hands in all at once: news within this time makes one reading. */
@@ -12,7 +13,7 @@ const soonMs = 500;
 /** Answers GET /api/cohorts/:id/events with the cohort's pulse. 401 signed out; 404 where there is none that the actor manages. */
 export async function cohortEvents(given: string, request: Request): Promise<Response> {
   const actor = await currentActor();
-  if (actor === null) return plain(401, 'Sign in first.');
+  if (actor === null) return plain(401, signInFirst);
   const sessionHolds = await watchSession();
   const id = z.uuid().safeParse(given).data;
   if (id === undefined || (await selectOptionalPulse(actor, id)) === null) return plain(404, 'Not found.');

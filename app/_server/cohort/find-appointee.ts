@@ -2,19 +2,22 @@
 /** What the page shows before somebody is appointed: whose address it is. */
 import { z } from 'zod';
 import { emailSchema } from '../account/fields.ts';
-import { currentActor } from '../account/session.ts';
+import { currentActor, type Actor } from '../account/session.ts';
+import { answerJson } from '../json-action.ts';
+import { missing, type Refused } from '../refusal.ts';
 import { findAppointee } from './members.ts';
 import type { Appointee } from './members.ts';
 
-export type Found = { kind: 'found'; appointee: Appointee } | { kind: 'refused'; message: string };
+export type Found = { kind: 'found'; appointee: Appointee } | Refused;
 
-const schema = z.object({ cohort: z.uuid('Cohort not found.'), email: emailSchema });
+const schema = z.object({ cohort: z.uuid(missing.cohort), email: emailSchema });
 
+/** Looks up the account with this email, for an actor who may appoint instructors in the cohort. Changes nothing. */
 export async function findAppointeeByEmail(given: { cohort: string; email: string }): Promise<Found> {
-  const parsed = schema.safeParse(given);
-  if (!parsed.success) return { kind: 'refused', message: parsed.error.issues[0]!.message };
-  const actor = await currentActor();
-  if (actor === null) return { kind: 'refused', message: 'You’re signed out. Sign in from another tab, then try again here.' }; // prettier-ignore
-  const found = await findAppointee(actor, parsed.data.cohort, parsed.data.email);
+  return answerJson({ schema, act: find }, await currentActor(), given);
+}
+
+async function find(actor: Actor, { cohort, email }: z.infer<typeof schema>): Promise<Found> {
+  const found = await findAppointee(actor, cohort, email);
   return found.kind === 'done' ? { kind: 'found', appointee: found.appointee } : found;
 }

@@ -1,28 +1,20 @@
 /** What a join code opens, told before anybody joins. Looking and joining are tries alike, or codes could be guessed by looking. */
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
 import { readJoinCode } from '../../../records/cohort/join-code.ts';
+import { overLimit } from '../limit/over-limit.ts';
+import type { Refused } from '../refusal.ts';
 import { mayJoin } from './policy.ts';
 
 export type Joinable =
   | { kind: 'open'; code: string; name: string; instructors: string[] }
   /** The actor is in that cohort already. */
   | { kind: 'member'; name: string; message: string }
-  | { kind: 'refused'; message: string };
-
-/** Counts one try; null where it is free. */
-export async function takeTry(actor: Actor): Promise<{ kind: 'refused'; message: string } | null> {
-  const taken = await limits.joining.take(actor.id);
-  return taken.kind === 'exceeded'
-    ? { kind: 'refused', message: `Too many tries. Try again in ${inWords(taken.retryInMs)}.` }
-    : null;
-}
+  | Refused;
 
 /** The cohort that a code would open to this actor. Counts as a try. */
 export async function lookUpJoinCode(actor: Actor, typed: string): Promise<Joinable> {
-  const refusal = await takeTry(actor);
+  const refusal = await overLimit('joining', actor.id);
   if (refusal !== null) return refusal;
   const code = readJoinCode(typed);
   const cohort =

@@ -5,7 +5,7 @@ import type { Actor } from '../account/actor.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { refused } from './cohorts.ts';
+import { refused } from '../refusal.ts';
 import type { CohortDone } from './cohorts.ts';
 import { readJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';

@@ -2,6 +2,7 @@
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
+import { missing } from '../refusal.ts';
 
 /** What somebody is in a cohort; null where they are not in it, or have left. */
 export type Role = 'learner' | 'instructor' | null;
@@ -11,7 +12,7 @@ export const mayMakeCohort = (actor: Actor): Decision =>
 
 /** Its instructors, and the operator, who appoints them. */
 export const mayManageCohort = (actor: Actor, role: Role): Decision =>
-  actor.operator || role === 'instructor' ? allowed : denied('Cohort not found.');
+  actor.operator || role === 'instructor' ? allowed : denied(missing.cohort);
 
 export function mayJoin(cohort: { archived: boolean } | null, role: Role): Decision {
   if (cohort === null || cohort.archived) return denied('This join code isn’t valid. Check it with your instructor.');

@@ -5,13 +5,14 @@ import { keepChange } from '../../../records/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
+import { refused, missing } from '../refusal.ts';
 import { extraWords, minutesMax, percentMax } from './extra-time.ts';
 
 /** An empty field is 0. */
 const upTo = (most: number, message: string) => z.coerce.number(message).int(message).min(0, message).max(most, message); // prettier-ignore
 
 export const extraTimeSchema = z.object({
-  cohort: z.uuid('Cohort not found.'),
+  cohort: z.uuid(missing.cohort),
   account: z.uuid('Learner not found.'),
   percent: upTo(percentMax, `Percent must be a whole number from 0 to ${percentMax}.`),
   minutes: upTo(minutesMax, `Minutes must be a whole number from 0 to ${minutesMax}.`),
@@ -19,13 +20,13 @@ export const extraTimeSchema = z.object({
 
 export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTimeSchema>): Promise<Outcome> {
   const { cohort: cohortId, account: accountId, percent, minutes } = given;
-  if ((await selectManagedCohort(actor, cohortId)) === null) return { kind: 'refused', message: 'Cohort not found.' }; // prettier-ignore
+  if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort); // prettier-ignore
   return database().$transaction(async (transaction) => {
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId, role: 'learner', leftAt: null },
       data: { extraPercent: percent, extraMinutes: minutes, extraById: actor.id },
     });
-    if (count === 0) return { kind: 'refused', message: 'They’re no longer a learner in this cohort.' };
+    if (count === 0) return refused('They’re no longer a learner in this cohort.');
     const detail = { percent, minutes };
     await keepChange(transaction, { kind: 'extra-time-set', detail, by: actor.id, cohort: cohortId, about: accountId });
     const words = extraWords(detail);

@@ -6,3 +6,6 @@ export function inWords(ms: number): string {
   if (minutes > 120) return `${Math.ceil(minutes / 60)} hours`;
   return minutes === 1 ? '1 minute' : `${minutes} minutes`;
 }
+
+/** The advice that follows a rate-limit refusal. It has no full stop, so that a caller can continue the sentence. */
+export const tryAgainIn = (ms: number): string => `Try again in ${inWords(ms)}`;

@@ -5,11 +5,11 @@ import type { Verbatim } from '../../../content/katas/outage-postmortem/findings
 import { fieldLimits } from '../../../content/katas/outage-postmortem/structure.ts';
 import { currentActor } from '../account/session.ts';
 import { database } from '../database.ts';
-import { limits } from '../limit/limits.ts';
 import { type Done, removeText, undoText } from '../../../records/publication/keep-text.ts';
-import { mayManagePublications, signedOutMessage } from './policy.ts';
+import { answerJson } from '../json-action.ts';
+import type { Refused } from '../refusal.ts';
+import { mayManagePublications } from './policy.ts';
 import { verbatimOf } from './queries.ts';
-import { type Refused, refused } from '../../../records/publication/reading/report.ts';
 
 const quotationSchema = z.object({
   incident: z.string().max(fieldLimits.incident),
@@ -21,13 +21,18 @@ export type QuotationChecked = { kind: 'checked'; state: Verbatim } | { kind: 'l
 
 /** Compares a quotation with the publisher's text, which stays where it is. */
 export async function checkQuotation(given: unknown): Promise<QuotationChecked> {
-  const actor = await currentActor();
-  const parsed = quotationSchema.safeParse(given);
-  if (actor === null || !parsed.success) return { kind: 'later' };
-  // What is found is told in one word, and often enough asked it would tell the text.
-  if ((await limits.quotations.take(actor.id)).kind === 'exceeded') return { kind: 'later' };
-  const { incident, quotation } = parsed.data;
-  return { kind: 'checked', state: await verbatimOf(incident, quotation) };
+  const answer = await answerJson(
+    {
+      schema: quotationSchema,
+      // Each answer is only one word, but enough of them would reveal the text.
+      limit: 'quotations',
+      act: async (_actor, { incident, quotation }) =>
+        ({ kind: 'checked', state: await verbatimOf(incident, quotation) }) as const,
+    },
+    await currentActor(),
+    given,
+  );
+  return answer.kind === 'refused' ? { kind: 'later' } : answer;
 }
 
 const removalSchema = z.object({
@@ -53,10 +58,14 @@ async function asOperator<Input>(
   given: unknown,
   act: (input: Input, by: string) => Promise<Done | Refused>,
 ): Promise<Done | Refused> {
-  const parsed = schema.safeParse(given);
-  if (!parsed.success) return refused('This page is out of date. Reload it and try again.');
-  const actor = await currentActor();
-  if (actor === null) return refused(signedOutMessage);
-  const decision = mayManagePublications(actor);
-  return decision.kind === 'denied' ? refused(decision.message) : act(parsed.data, actor.id);
+  return answerJson(
+    {
+      schema,
+      invalid: 'This page is out of date. Reload it and try again.',
+      may: mayManagePublications,
+      act: (actor, input) => act(input, actor.id),
+    },
+    await currentActor(),
+    given,
+  );
 }

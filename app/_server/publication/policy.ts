@@ -2,8 +2,6 @@
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
+import { operatorsOnly } from '../refusal.ts';
 
-export const mayManagePublications = (actor: Actor): Decision =>
-  actor.operator ? allowed : denied('Only an operator can do this.');
-
-export const signedOutMessage = 'You’re signed out. Sign in from another tab, then try again here.';
+export const mayManagePublications = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));

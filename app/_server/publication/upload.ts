@@ -3,9 +3,10 @@ import { findIncident } from '../../../content/katas/outage-postmortem/incidents
 import type { Actor } from '../account/actor.ts';
 import { boundedBytes } from '../bounded-body.ts';
 import { database } from '../database.ts';
+import { signedOut, missing } from '../refusal.ts';
 import { isSameOrigin } from '../same-origin.ts';
 import { type Done, type Doubted, keepText } from '../../../records/publication/keep-text.ts';
-import { mayManagePublications, signedOutMessage } from './policy.ts';
+import { mayManagePublications } from './policy.ts';
 import { readApart } from '../../../records/publication/reading/read-apart.ts';
 import { fileLimitBytes, fileTooLarge, type Refused, refused } from '../../../records/publication/reading/report.ts';
 
@@ -19,11 +20,11 @@ const answer = (outcome: Uploaded, status = 200): Response => Response.json(outc
  */
 export async function answerUpload(actor: Actor | null, slug: string, request: Request): Promise<Response> {
   if (!isSameOrigin(request)) return answer(refused('Upload the file on the Publications page.'), 403);
-  if (actor === null) return answer(refused(signedOutMessage), 401);
+  if (actor === null) return answer(signedOut, 401);
   const decision = mayManagePublications(actor);
   if (decision.kind === 'denied') return answer(refused(decision.message), 403);
   const incident = findIncident(slug);
-  if (incident === undefined) return answer(refused('Incident not found.'), 404);
+  if (incident === undefined) return answer(refused(missing.incident), 404);
   const bytes = await boundedBytes(request, fileLimitBytes);
   if (bytes === null) return answer(fileTooLarge, 413);
   const query = new URL(request.url).searchParams;

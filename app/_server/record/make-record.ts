@@ -1,10 +1,11 @@
 /** Makes a learner's record of completion, and withdraws it. */
 import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
+import { answerJson } from '../json-action.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
 import { selectStanding } from '../standing/queries.ts';
 import { snapshotOf, writingsIn } from './snapshot.ts';
 import { selectTextHashes } from './text-hashes.ts';
@@ -13,14 +14,13 @@ export type RecordMade =
   | { kind: 'made'; token: string }
   /** There is a valid one, and at a time there is one. */
   | { kind: 'already-made'; token: string }
-  | { kind: 'refused'; message: string };
-
-const refused = (message: string) => ({ kind: 'refused', message }) as const;
+  | Refused;
 
 /** Of the standing as it is now: refused unless all five requirements are met. Asked twice at once, it makes one. */
-export async function makeRecord(learner: Actor): Promise<RecordMade> {
-  const taken = await limits.records.take(learner.id);
-  if (taken.kind === 'exceeded') return refused(`Too many requests. Try again in ${inWords(taken.retryInMs)}.`);
+export const makeRecord = (learner: Actor | null): Promise<RecordMade> =>
+  answerJson({ schema: z.undefined(), limit: 'records', act: issue }, learner, undefined);
+
+async function issue(learner: Actor): Promise<RecordMade> {
   const standing = await selectStanding(learner);
   const snapshot = snapshotOf(standing, await selectTextHashes(learner.id, writingsIn(standing)));
   return database().$transaction(async (transaction) => {
@@ -44,16 +44,18 @@ export async function makeRecord(learner: Actor): Promise<RecordMade> {
   });
 }
 
-export type RecordWithdrawn = { kind: 'withdrawn' } | { kind: 'refused'; message: string };
+export type RecordWithdrawn = { kind: 'withdrawn' } | Refused;
 
 /** For good: its link says from now on that it was withdrawn. Withdrawing it twice is withdrawing it once. */
-export async function withdrawRecord(learner: Actor, given: unknown): Promise<RecordWithdrawn> {
-  if (typeof given !== 'string' || given.length > 100) return refused('Record not found.');
-  const own = { token: given, accountId: learner.id };
+export const withdrawRecord = (learner: Actor | null, token: unknown): Promise<RecordWithdrawn> =>
+  answerJson({ schema: z.string().max(100), invalid: missing.record, act: withdraw }, learner, token);
+
+async function withdraw(learner: Actor, token: string): Promise<RecordWithdrawn> {
+  const own = { token, accountId: learner.id };
   const { count } = await database().completionRecord.updateMany({
     where: { ...own, withdrawnAt: null },
     data: { withdrawnAt: now() },
   });
   if (count === 1 || (await database().completionRecord.count({ where: own })) === 1) return { kind: 'withdrawn' };
-  return refused('Record not found.');
+  return refused(missing.record);
 }

@@ -6,11 +6,6 @@ import { handInExplanation, handInRevision } from './hand-in-again.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import type { Reviewed } from './record-review.ts';
 
-const signedOut = {
-  kind: 'refused',
-  message: 'You’re signed out. Sign in from another tab, then try again here.',
-} as const;
-
 /** Hands in one sentence about a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingHandedIn> {
   return handInExplanation(await currentActor(), given);
@@ -23,12 +18,10 @@ export async function submitRevision(given: unknown): Promise<WritingHandedIn> {
 
 /** Accepts or returns somebody's prose. */
 export async function submitReview(given: unknown): Promise<Reviewed> {
-  const actor = await currentActor();
-  return actor === null ? signedOut : recordReview(actor, given);
+  return recordReview(await currentActor(), given);
 }
 
 /** The writer's own marks, where no instructor reviews. */
 export async function submitSelfAssessment(given: unknown): Promise<Reviewed> {
-  const actor = await currentActor();
-  return actor === null ? signedOut : recordSelfAssessment(actor, given);
+  return recordSelfAssessment(await currentActor(), given);
 }

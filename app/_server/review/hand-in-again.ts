@@ -6,46 +6,54 @@ import type { Actor } from '../account/actor.ts';
 import { handInRefusal } from '../attempt/quota.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
 import { handInWriting } from '../../../records/writing/hand-in.ts';
 import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
+import { answerJson } from '../json-action.ts';
+import { refused, changedElsewhere, missing } from '../refusal.ts';
 import { dropLeisureDraft, leisureRevision, revisionField } from './leisure-drafts.ts';
 import { explanationOf, nextText, selectLatest } from './leisure.ts';
 import type { About } from './leisure.ts';
 import { mayHandInAgain } from './policy.ts';
 
-const refused = (message: string): WritingHandedIn => ({ kind: 'refused', message });
-const signedOut = refused('You’re signed out. Sign in from another tab, then try again here.');
-
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
 /** `given`, which may be anything, as this actor's explanation of a kata: the first one, or a new one after a return. */
-export async function handInExplanation(actor: Actor | null, given: unknown): Promise<WritingHandedIn> {
-  const parsed = explanationSchema.safeParse(given);
-  if (!parsed.success) return refused('Invalid explanation.');
-  const { kata, sentence, revision } = parsed.data;
-  if (findExplanationTask(kata) === undefined) return refused('Kata not found.');
-  if (actor === null) return signedOut;
-  return handInLater(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return');
-}
+export const handInExplanation = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
+  answerJson(
+    {
+      schema: explanationSchema,
+      invalid: 'Invalid explanation.',
+      find: { subject: (_actor, { kata }) => findExplanationTask(kata), orSay: missing.kata },
+      limit: 'writings',
+      act: (actor, { kata, sentence, revision }) =>
+        handInLater(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
+    },
+    actor,
+    given,
+  );
 
-const againSchema = z.object({
-  writing: z.uuid('Written work not found.'),
-  prose: z.unknown(),
-  revision: revisionField,
-});
+const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
 
 /** A new version of what was returned, of the same kind about the same thing, in the same sitting's name. */
-export async function handInRevision(actor: Actor | null, given: unknown): Promise<WritingHandedIn> {
-  const parsed = againSchema.safeParse(given);
-  if (!parsed.success) return refused('Written work not found.');
-  const { writing, prose, revision } = parsed.data;
-  const row = await database().writing.findUnique({ where: { id: writing }, omit: { text: true } });
-  if (row === null || actor === null || row.accountId !== actor.id) return refused('Written work not found.');
-  const { accountId, kind, kata, incident, attemptId } = row;
-  return handInLater(actor, { accountId, kind, kata, incident, attemptId }, prose, revision, 'after-return');
-}
+export const handInRevision = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
+  answerJson(
+    {
+      schema: againSchema,
+      invalid: missing.writing,
+      signedOut: refused(missing.writing),
+      find: { subject: (actor, { writing }) => selectOptionalAbout(actor, writing), orSay: missing.writing },
+      limit: 'writings',
+      act: (actor, { prose, revision }, about) => handInLater(actor, about, prose, revision, 'after-return'),
+    },
+    actor,
+    given,
+  );
+
+const selectOptionalAbout = (actor: Actor, id: string): Promise<About | null> =>
+  database().writing.findFirst({
+    where: { id, accountId: actor.id },
+    select: { accountId: true, kind: true, kata: true, incident: true, attemptId: true },
+  });
 
 async function handInLater(
   actor: Actor,
@@ -54,8 +62,6 @@ async function handInLater(
   revision: number,
   when: 'first-or-after-return' | 'after-return',
 ): Promise<WritingHandedIn> {
-  const taken = await limits.writings.take(actor.id);
-  if (taken.kind === 'exceeded') return refused(`Too many submissions. Try again in ${inWords(taken.retryInMs)}.`);
   const refusal = await handInRefusal(database(), actor.id, now());
   if (refusal !== null) return refused(refusal);
   return database().$transaction(async (transaction) => {
@@ -72,8 +78,7 @@ async function handInLater(
     const decision = mayHandInAgain(latest?.state ?? null);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = nextText(about, latest);
-    if ((await leisureRevision(transaction, actor.id, text)) > revision)
-      return refused('This draft was changed elsewhere. Check the newer version, then submit again.');
+    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
     const handedIn = await handInWriting(transaction, { ...about, by: 'learner', prose, at: now() });
     if (handedIn.kind !== 'accepted') return handedIn;
     await dropLeisureDraft(transaction, actor.id, text);

@@ -1,21 +1,24 @@
-/** How a judgement is recorded. One at a time per writing, and never over one that its author had not seen. */
+/** The two ways to judge a writing: an instructor's review and the writer's self-assessment. */
 import { z } from 'zod';
 import { assess, marksSchema } from '../../../content/prose/rubric.ts';
+import type { Rubric } from '../../../content/prose/rubric.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
-import { now } from '../../../records/clock.ts';
-import { database } from '../database.ts';
+import { answerJson } from '../json-action.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
 import { nextReview } from './judgement.ts';
-import { dropLeisureDraft, leisureRevision, revisionField } from './leisure-drafts.ts';
+import { revisionField } from './leisure-drafts.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { remarksSchema } from './queries.ts';
-import { rubricOf } from '../../../records/writing/rubric-of.ts';
-import { cohortBetween, standpointOf } from './standpoint.ts';
-import { writingState } from './state.ts';
+import { recordJudgement } from './record-judgement.ts';
+import type { Conclusion, JudgedWriting } from './record-judgement.ts';
+import { cohortBetween } from './standpoint.ts';
 
 export const reviewSchema = z.object({
-  writing: z.uuid('Written work not found.'),
+  writing: z.uuid(missing.writing),
   outcome: z.enum(['accepted', 'returned']),
   marks: marksSchema,
   remarks: remarksSchema,
@@ -26,137 +29,75 @@ export const reviewSchema = z.object({
 });
 export type ReviewGiven = z.infer<typeof reviewSchema>;
 
-export type Reviewed = { kind: 'recorded'; outcome: 'accepted' | 'returned' } | { kind: 'refused'; message: string };
+export type Reviewed = { kind: 'recorded'; outcome: 'accepted' | 'returned' } | Refused;
 
-const refused = (message: string): Reviewed => ({ kind: 'refused', message });
-const changedElsewhere = refused('This draft was changed elsewhere. Check the newer version, then submit again.');
+/** Records an instructor's review, logs it as a change and notifies the writer's open pages. */
+export const recordReview = (actor: Actor | null, given: unknown): Promise<Reviewed> =>
+  answerJson({ schema: reviewSchema, signedOutFirst: true, act: review }, actor, given);
 
-/** An instructor's review; `given` may be anything. */
-export async function recordReview(actor: Actor, given: unknown): Promise<Reviewed> {
-  const parsed = reviewSchema.safeParse(given);
-  if (!parsed.success) return refused(parsed.error.issues[0]?.message ?? 'Invalid review.');
-  const { writing: id, outcome, marks, remarks, seen, revision } = parsed.data;
-  const reasons = parsed.data.reasons.trim();
-  return locked(actor, id, async (transaction, row) => {
-    const { rubric, reviews, state } = row;
-    const decision = mayReview(actor, { accountId: row.accountId, state }, await standpointOf(actor, row, transaction));
-    if (decision.kind === 'denied') return refused(decision.message);
-    const latest = reviews.at(-1);
-    if ((latest?.id ?? null) !== seen)
-      return refused(
-        `${latest?.by ?? 'Someone'} has reviewed this since you opened it. Reload the page before you decide.`,
-      );
-    if (row.superseded) return refused('The learner has submitted a newer version. Review that one instead.');
-    const text = await nextReview(transaction, actor.id, id);
-    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
-    if (outcome === 'returned' && reasons === '' && remarks.every(({ text }) => text.trim() === ''))
-      return refused('Give at least one reason for returning this work.');
-    const unmarked = rubric.lines.filter(({ id: line }) => marks[line] === undefined);
-    if (outcome === 'accepted' && unmarked.length > 0)
-      return refused(`Mark every line before accepting: ${leftText(unmarked.length)}.`);
-    await transaction.review.create({
-      data: {
-        writingId: id,
-        reviewerId: actor.id,
-        selfAssessed: false,
-        outcome,
-        marks: known(marks, rubric),
-        remarks: remarks.filter(({ text }) => text.trim() !== ''),
-        reasons,
-        createdAt: now(),
-      },
-    });
-    await keepChange(transaction, {
-      ...{ kind: 'text-reviewed', detail: { kata: row.kata, writing: id, outcome } },
-      ...{ by: actor.id, about: row.accountId, cohort: await cohortBetween(transaction, actor.id, row.accountId) },
-    });
-    await dropLeisureDraft(transaction, actor.id, text);
-    await tell(transaction, { kind: 'writing', id });
-    return { kind: 'recorded', outcome };
+const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
+  recordJudgement(actor, given, {
+    selfAssessed: false,
+    may(writing, standpoint) {
+      const decision = mayReview(actor, writing, standpoint);
+      return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
+    },
+    draft: (transaction) => nextReview(transaction, actor.id, given.writing),
+    conclude: (rubric) => concludeReview(rubric, given),
+    async announce(transaction, { id, kata, accountId }) {
+      const cohort = await cohortBetween(transaction, actor.id, accountId);
+      const detail = { kata, writing: id, outcome: given.outcome };
+      await keepChange(transaction, { kind: 'text-reviewed', detail, by: actor.id, about: accountId, cohort });
+      await tell(transaction, { kind: 'writing', id });
+    },
   });
+
+/** An instructor may not overrule a review that they have not seen, or review an outdated version. */
+function stillAsSeen({ reviews, superseded }: JudgedWriting, seen: string | null): Decision {
+  const latest = reviews.at(-1);
+  if ((latest?.id ?? null) !== seen)
+    return denied(
+      `${latest?.by ?? 'Someone'} has reviewed this since you opened it. Reload the page before you decide.`,
+    );
+  return superseded ? denied('The learner has submitted a newer version. Review that one instead.') : allowed;
+}
+
+function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {
+  const { outcome, marks } = given;
+  const reasons = given.reasons.trim();
+  const remarks = given.remarks.filter(({ text }) => text.trim() !== '');
+  if (outcome === 'returned' && reasons === '' && remarks.length === 0)
+    return refused('Give at least one reason for returning this work.');
+  const unmarked = rubric.lines.filter(({ id }) => marks[id] === undefined);
+  if (outcome === 'accepted' && unmarked.length > 0)
+    return refused(`Mark every line before accepting: ${counted(unmarked.length, 'line')} left.`);
+  return { kind: 'concluded', outcome, remarks, reasons };
 }
 
 export const selfAssessmentSchema = z.object({
-  writing: z.uuid('Written work not found.'),
+  writing: z.uuid(missing.writing),
   marks: marksSchema,
   revision: revisionField,
 });
 export type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 
-/** The writer's own marks against the key, where no instructor would: what they come to is computed, not chosen. */
-export async function recordSelfAssessment(actor: Actor, given: unknown): Promise<Reviewed> {
-  const parsed = selfAssessmentSchema.safeParse(given);
-  if (!parsed.success) return refused(parsed.error.issues[0]?.message ?? 'Invalid assessment.');
-  const { writing: id, marks, revision } = parsed.data;
-  return locked(actor, id, async (transaction, row) => {
-    const { rubric, state } = row;
-    const decision = maySelfAssess(
-      actor,
-      { accountId: row.accountId, state },
-      await standpointOf(actor, row, transaction),
-    );
-    if (decision.kind === 'denied') return refused(decision.message);
-    const text = { kind: 'assessment', writing: id } as const;
-    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
-    const assessment = assess(rubric, marks);
-    if (assessment.kind === 'unfinished') return refused(`Mark every line: ${leftText(assessment.unmarked.length)}.`);
-    const { outcome } = assessment;
-    const reasons = outcome === 'accepted' ? '' : 'Your marks show that this doesn’t cover the required points yet.';
-    await transaction.review.create({
-      data: {
-        writingId: id,
-        reviewerId: actor.id,
-        selfAssessed: true,
-        outcome,
-        marks: known(marks, rubric),
-        remarks: [],
-        reasons,
-        createdAt: now(),
-      },
-    });
-    await dropLeisureDraft(transaction, actor.id, text);
-    return { kind: 'recorded', outcome };
+/** Records the marks of a writer who has no instructor. The marks determine the outcome: the writer cannot choose it. */
+export const recordSelfAssessment = (actor: Actor | null, given: unknown): Promise<Reviewed> =>
+  answerJson({ schema: selfAssessmentSchema, act: selfAssess }, actor, given);
+
+const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed> =>
+  recordJudgement(actor, given, {
+    selfAssessed: true,
+    may: (writing, standpoint) => maySelfAssess(actor, writing, standpoint),
+    draft: async () => ({ kind: 'assessment', writing: given.writing }),
+    conclude: (rubric) => concludeSelfAssessment(rubric, given),
   });
+
+function concludeSelfAssessment(rubric: Rubric, { marks }: SelfAssessmentGiven): Conclusion {
+  const assessment = assess(rubric, marks);
+  if (assessment.kind === 'unfinished')
+    return refused(`Mark every line: ${counted(assessment.unmarked.length, 'line')} left.`);
+  const { outcome } = assessment;
+  const reasons = outcome === 'accepted' ? '' : 'Your marks show that this doesn’t cover the required points yet.';
+  return { kind: 'concluded', outcome, remarks: [], reasons };
 }
-
-type Transaction = Parameters<Parameters<ReturnType<typeof database>['$transaction']>[0]>[0];
-
-/** Runs `work` while nobody else can review the same writing, and nothing is saved of what this actor drafts. */
-async function locked(
-  actor: Actor,
-  id: string,
-  work: (transaction: Transaction, row: Awaited<ReturnType<typeof read>>) => Promise<Reviewed>,
-): Promise<Reviewed> {
-  return database().$transaction(async (transaction) => {
-    await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
-    const [found] = await transaction.$queryRaw<{ id: string }[]>`
-      select id from "Writing" where id = ${id}::uuid for update`;
-    return found === undefined ? refused('Written work not found.') : work(transaction, await read(transaction, id));
-  });
-}
-
-async function read(transaction: Transaction, id: string) {
-  const row = await transaction.writing.findUniqueOrThrow({
-    where: { id },
-    omit: { text: true },
-    include: { reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } } },
-  });
-  const { accountId, kind, kata, incident, attemptId, createdAt } = row;
-  const reviews = row.reviews.map((review) => ({ ...review, by: review.reviewer.name, at: review.createdAt }));
-  const superseding = await transaction.writing.count({
-    where: { accountId, kind, kata, incident, attemptId, createdAt: { gt: createdAt } },
-  });
-  return {
-    ...{ accountId, kind, kata, incident, createdAt },
-    rubric: rubricOf(row),
-    reviews,
-    state: writingState(row.complete, reviews),
-    superseded: superseding > 0,
-  };
-}
-
-const leftText = (lines: number): string => (lines === 1 ? '1 line left' : `${lines} lines left`);
-
-/** Marks of lines that the rubric has, and no others. */
-const known = (marks: Record<string, string>, { lines }: { lines: readonly { id: string }[] }) =>
-  Object.fromEntries(lines.flatMap(({ id }) => (marks[id] === undefined ? [] : [[id, marks[id]]])));

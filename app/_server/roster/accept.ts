@@ -8,10 +8,11 @@ import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { addLearner } from '../cohort/members.ts';
 import type { Role } from '../cohort/policy.ts';
 import { database } from '../database.ts';
+import type { Refused } from '../refusal.ts';
 import { mayAccept } from './policy.ts';
 
 type Person = { id: string; email: string };
-export type Accepted = { kind: 'done' } | { kind: 'email-taken' } | { kind: 'refused'; message: string };
+export type Accepted = { kind: 'done' } | { kind: 'email-taken' } | Refused;
 
 /** Whoever is signed in joins. */
 export const joinInvited = (typed: string, person: Person): Promise<Accepted> =>

@@ -5,9 +5,10 @@ import type { FormState } from '../../../contract/form-state.ts';
 import { currentActor, requireActor } from '../account/session.ts';
 import type { Actor } from '../account/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { allowed, denied } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
+import { answerJson } from '../json-action.ts';
+import { refused, missing } from '../refusal.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
 import type { Imported } from './import-roster.ts';
@@ -17,9 +18,10 @@ import { readFile, readText } from './reading/read-roster.ts';
 import type { Read } from './reading/read-roster.ts';
 import { fileBytesMax, legacyEncodings, rowsMax } from './row.ts';
 
-const refused = (message: string) => ({ kind: 'refused' as const, message });
-const signedOut = refused('You’re signed out. Sign in from another tab, then try again here.');
-const noCohort = refused('Cohort not found.');
+const managedCohort = {
+  subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),
+  orSay: missing.cohort,
+};
 
 const readingSchema = z.object({
   cohort: z.string(),
@@ -32,13 +34,17 @@ const readingSchema = z.object({
 
 /** Fields `cohort`, `what` (a file, or text that was pasted) and, for a file that is not Unicode, `encoding`. Nothing is kept. */
 export async function readRoster(data: FormData): Promise<Read> {
-  const actor = await currentActor();
-  if (actor === null) return signedOut;
-  const parsed = readingSchema.safeParse(Object.fromEntries(data));
-  if (!parsed.success) return refused(parsed.error.issues[0]!.message);
-  const { cohort, what, encoding } = parsed.data;
-  if ((await selectManagedCohort(actor, cohort)) === null) return noCohort;
-  return typeof what === 'string' ? readText(what) : readFile(new Uint8Array(await what.arrayBuffer()), encoding);
+  return answerJson(
+    {
+      schema: readingSchema,
+      signedOutFirst: true,
+      find: managedCohort,
+      act: async (_actor, { what, encoding }) =>
+        typeof what === 'string' ? readText(what) : readFile(new Uint8Array(await what.arrayBuffer()), encoding),
+    },
+    await currentActor(),
+    Object.fromEntries(data),
+  );
 }
 
 const field = z.string().max(1000, 'A name or email address is too long.');
@@ -53,16 +59,24 @@ const rosterSchema = z.object({
 
 /** Invites everybody on a roster, or, where a single row is not in order, nobody. */
 export async function inviteRoster(given: unknown): Promise<Imported> {
-  const actor = await currentActor();
-  if (actor === null) return signedOut;
-  const parsed = rosterSchema.safeParse(given);
-  if (!parsed.success) return refused(parsed.error.issues[0]!.message);
-  const { cohort, ...roster } = parsed.data;
-  if ((await selectManagedCohort(actor, cohort)) === null) return noCohort;
-  return importRoster(actor.id, { cohortId: cohort, ...roster });
+  return answerJson(
+    {
+      schema: rosterSchema,
+      signedOutFirst: true,
+      find: managedCohort,
+      act: (actor, { cohort, rows, gone }) => importRoster(actor.id, { cohortId: cohort, rows, gone }),
+    },
+    await currentActor(),
+    given,
+  );
 }
 
-const invitationSchema = z.object({ invitation: z.uuid('Invitation not found.') });
+const invitationSchema = z.object({ invitation: z.uuid(missing.invitation) });
+
+async function selectManagedInvitation(actor: Actor, input: { invitation: string }): Promise<Invitation | null> {
+  const invitation = await selectOptionalInvitation(input.invitation);
+  return invitation && (await selectManagedCohort(actor, invitation.cohortId)) && invitation;
+}
 
 /** Changes one invitation for somebody who manages its cohort. */
 const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
@@ -74,12 +88,8 @@ const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
     {
       schema,
       who: requireActor,
-      async may(actor: Actor, { invitation: id }) {
-        const invitation = await selectOptionalInvitation(id);
-        const managed = invitation && (await selectManagedCohort(actor, invitation.cohortId));
-        return managed ? allowed : denied('Invitation not found.');
-      },
-      act: async (actor, input) => change(actor.id, (await selectOptionalInvitation(input.invitation))!, input),
+      find: { subject: selectManagedInvitation, orSay: missing.invitation },
+      act: (actor, input, invitation) => change(actor.id, invitation, input),
     },
     data,
   );

@@ -8,6 +8,7 @@ import { now } from '../../../records/clock.ts';
 import { newJoinCode } from '../../../records/cohort/join-code.ts';
 import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
 import { compareRoster } from './compare.ts';
 import { nameFromAddress } from './name-from-address.ts';
 import type { Person } from './person.ts';
@@ -22,8 +23,7 @@ export interface Roster {
   gone: readonly string[];
 }
 
-export type Imported =
-  { kind: 'done'; added: number; updated: number; unlisted: number } | { kind: 'refused'; message: string };
+export type Imported = { kind: 'done'; added: number; updated: number; unlisted: number } | Refused;
 
 /** `by`: the account that imports it, which may do so. Two rosters imported at the same moment come one after the other. */
 export const importRoster = (by: string, { cohortId, rows, gone }: Roster): Promise<Imported> =>
@@ -32,10 +32,10 @@ export const importRoster = (by: string, { cohortId, rows, gone }: Roster): Prom
       const [cohort] = await transaction.$queryRaw<{ archivedAt: Date | null }[]>`
         select "closedAt" as "archivedAt" from "Cohort" where id = ${cohortId}::uuid for no key update`;
       if (!cohort || cohort.archivedAt !== null)
-        return { kind: 'refused', message: 'This cohort is archived. Restore it to invite people.' };
+        return refused('This cohort is archived. Restore it to invite people.');
       const people = await listPeople(cohortId, transaction);
       const problem = firstProblem(rows, people);
-      if (problem !== null) return { kind: 'refused', message: problem };
+      if (problem !== null) return refused(problem);
 
       const { known, missing } = compareRoster(rows, people);
       const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, rows));

@@ -6,14 +6,10 @@ import { emailSchema, nameSchema, newPasswordSchema } from '../account/fields.ts
 import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import { anybody } from '../account/visitor.ts';
-import { allowed } from '../../../records/decision.ts';
 import { answerForm } from '../form-action.ts';
 import type { Outcome } from '../form-action.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
+import { refused } from '../refusal.ts';
 import { joinInvited, signUpInvited } from './accept.ts';
-
-const refused = (message: string) => ({ kind: 'refused' as const, message });
 
 /** Fields `token` (the link's code), `name`, `email` and `password`. After `done` the form signs in with what was typed. */
 export async function signUpByLink(_state: FormState, data: FormData): Promise<FormState> {
@@ -21,11 +17,8 @@ export async function signUpByLink(_state: FormState, data: FormData): Promise<F
     {
       schema: z.object({ token: z.string(), name: nameSchema, email: emailSchema, password: newPasswordSchema }),
       who: anybody,
-      may: () => allowed,
-      async act({ address }, { token, ...account }): Promise<Outcome> {
-        const taken = await limits.signUpByAddress.take(address);
-        if (taken.kind === 'exceeded')
-          return refused(`Too many accounts were created from your network. Try again in ${inWords(taken.retryInMs)}.`);
+      limit: 'signUpByAddress',
+      async act(_visitor, { token, ...account }): Promise<Outcome> {
         const accepted = await signUpInvited(token, account);
         if (accepted.kind !== 'email-taken')
           return accepted.kind === 'done' ? { kind: 'done', message: 'You’ve joined.' } : accepted;
@@ -43,10 +36,8 @@ export async function joinByLink(_state: FormState, data: FormData): Promise<For
     {
       schema: z.object({ token: z.string() }),
       who: requireActor,
-      may: () => allowed,
+      limit: 'joining',
       async act(actor, { token }): Promise<Outcome> {
-        const taken = await limits.joining.take(actor.id);
-        if (taken.kind === 'exceeded') return refused(`Too many tries. Try again in ${inWords(taken.retryInMs)}.`);
         const accepted = await joinInvited(token, actor);
         if (accepted.kind === 'done') redirect('/');
         return accepted.kind === 'refused' ? accepted : refused('An account with this email already exists.');

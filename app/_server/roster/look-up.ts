@@ -3,22 +3,17 @@ import type { Actor } from '../account/actor.ts';
 import { readJoinCode } from '../../../records/cohort/join-code.ts';
 import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
+import { overLimit } from '../limit/over-limit.ts';
+import { refused, type Refused } from '../refusal.ts';
 import { mayAccept } from './policy.ts';
 
-export type OpenedLink =
-  | { kind: 'open'; cohort: string; instructors: string[]; name: string; email: string }
-  | { kind: 'refused'; message: string };
+export type OpenedLink = { kind: 'open'; cohort: string; instructors: string[]; name: string; email: string } | Refused;
 
 /** `address`: of the network, for which links that lead nowhere are counted. */
 export async function lookUpInvitation(typed: string, actor: Actor | null, address: string): Promise<OpenedLink> {
-  const taken = await limits.invitationsByAddress.take(address);
-  if (taken.kind === 'exceeded')
-    return {
-      kind: 'refused',
-      message: `Too many links were tried from your network. Try again in ${inWords(taken.retryInMs)}.`,
-    };
+  const tooMany = await overLimit('invitationsByAddress', address);
+  if (tooMany !== null) return tooMany;
   const code = readJoinCode(typed, personalLength);
   const invitation =
     code === null
@@ -39,7 +34,7 @@ export async function lookUpInvitation(typed: string, actor: Actor | null, addre
     invitation && { used: invitation.accountId !== null, archived: invitation.cohort.archivedAt !== null },
     members.find(({ accountId }) => accountId === actor?.id)?.role ?? null,
   );
-  if (decision.kind === 'denied') return { kind: 'refused', message: decision.message };
+  if (decision.kind === 'denied') return refused(decision.message);
   const { cohort, name, email } = invitation!;
   const instructors = members
     .filter(({ role, account }) => role === 'instructor' && account.removedAt === null)

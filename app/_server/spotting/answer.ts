@@ -6,9 +6,11 @@ import { nextReturn, nextVignettes, type SpottingAnswer } from '../../../content
 import type { Vignette } from '../../../content/spotting/vignette.ts';
 import { findVignette } from '../../../content/spotting/vignettes.ts';
 import { now } from '../../../records/clock.ts';
+import { allowed, denied, type Decision } from '../../../records/decision.ts';
+import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { inWords } from '../limit/in-words.ts';
-import { limits } from '../limit/limits.ts';
+import { answerJson } from '../json-action.ts';
+import type { Refused } from '../refusal.ts';
 import { listAnswers } from './queries.ts';
 
 export interface SpottingResult {
@@ -29,9 +31,7 @@ export interface SpottingResult {
   againAt: number | null;
 }
 
-export type Answered = SpottingResult | { kind: 'refused'; message: string };
-
-const refused = (message: string): Answered => ({ kind: 'refused', message });
+export type Answered = SpottingResult | Refused;
 
 const answerSchema = z.object({
   vignette: z.string().max(100),
@@ -42,18 +42,27 @@ const answerSchema = z.object({
 });
 
 /** `given` may be anything. One answer for each time that a question is to be asked: a repeat gets the result of the first. */
-export async function answerVignette(learner: { id: string }, given: unknown): Promise<Answered> {
-  const parsed = answerSchema.safeParse(given);
-  if (!parsed.success) return refused('Invalid answer.');
-  const { picked } = parsed.data;
-  const vignette = findVignette(parsed.data.vignette);
-  if (vignette === undefined) return refused('Story not found.');
-  if (picked.length === 0) return refused('Select a concept first.');
-  if (picked.length > vignette.concepts.length)
-    return refused(`Select only ${vignette.concepts.length === 1 ? 'one concept' : 'two concepts'}.`);
-  const taken = await limits.spottings.take(learner.id);
-  if (taken.kind === 'exceeded')
-    return refused(`You’re answering too quickly. Try again in ${inWords(taken.retryInMs)}.`);
+export const answerVignette = (learner: Actor | null, given: unknown): Promise<Answered> =>
+  answerJson(
+    {
+      schema: answerSchema,
+      invalid: 'Invalid answer.',
+      find: { subject: (_learner, { vignette }) => findVignette(vignette), orSay: 'Story not found.' },
+      may: (_learner, { picked }, vignette) => mayPick(vignette, picked),
+      limit: 'spottings',
+      act: (learner, { picked }, vignette) => recordAnswer(learner, vignette, picked),
+    },
+    learner,
+    given,
+  );
+
+function mayPick({ concepts }: Vignette, picked: readonly ConceptId[]): Decision {
+  if (picked.length === 0) return denied('Select a concept first.');
+  if (picked.length <= concepts.length) return allowed;
+  return denied(`Select only ${concepts.length === 1 ? 'one concept' : 'two concepts'}.`);
+}
+
+function recordAnswer(learner: Actor, vignette: Vignette, picked: ConceptId[]): Promise<Answered> {
   return database().$transaction(async (transaction) => {
     // Two tabs that answer at once take turns, and the second finds the first one's answer.
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;

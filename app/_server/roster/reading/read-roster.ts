@@ -1,4 +1,5 @@
 /** A roster from a file's bytes or from pasted text. Pure: the same bytes give the same people. */
+import { refused, type Refused } from '../../refusal.ts';
 import { fileBytesMax, legacyEncodings, rowsMax } from '../row.ts';
 import type { LegacyEncoding, Reading } from '../row.ts';
 import { decode } from './decode.ts';
@@ -7,12 +8,10 @@ import { pairLines } from './pair-lines.ts';
 import { readTable } from './read-table.ts';
 import type { TableRead } from './read-table.ts';
 
-export type Read = { kind: 'read'; reading: Reading } | { kind: 'refused'; message: string };
+export type Read = { kind: 'read'; reading: Reading } | Refused;
 
 /** Of a list in a document: a dash, a box to tick, a number. Not a number in a column of its own. */
 const bullet = /^ *(?:[-*•–—☐☑✓]|\[[ x]?\]|\d{1,4}[.)]) +(?=[^ ;,|\t])/gm;
-
-const refused = (message: string): Read => ({ kind: 'refused', message });
 
 const tooMany = (rows: number) => `This list has ${rows} rows. A roster can have at most ${rowsMax}.`;
 

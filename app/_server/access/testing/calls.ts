@@ -1,0 +1,133 @@
+/** How to call each server action in a scene. */
+import { randomUUID } from 'node:crypto';
+import type { serverActions } from '../../../../contract/access/server-actions.ts';
+import { idle } from '../../../../contract/form-state.ts';
+import type { FormState } from '../../../../contract/form-state.ts';
+import { vignettes } from '../../../../content/spotting/vignettes.ts';
+import * as account from '../../account/actions.ts';
+import * as details from '../../account/details-actions.ts';
+import * as lostPassword from '../../account/password-actions.ts';
+import * as people from '../../account/people-actions.ts';
+import { endSessionByForm } from '../../account/session-actions.ts';
+import { openToken } from '../../account/session-token.ts';
+import * as assignment from '../../assignment/actions.ts';
+import * as attempt from '../../attempt/actions.ts';
+import * as cohort from '../../cohort/actions.ts';
+import { findAppointeeByEmail } from '../../cohort/find-appointee.ts';
+import { database } from '../../database.ts';
+import * as extraTime from '../../extra-time/actions.ts';
+import * as publication from '../../publication/actions.ts';
+import * as record from '../../record/actions.ts';
+import * as review from '../../review/actions.ts';
+import * as roster from '../../roster/actions.ts';
+import * as invited from '../../roster/join-actions.ts';
+import * as spotting from '../../spotting/actions.ts';
+import * as submission from '../../submission/actions.ts';
+import { someActor } from '../../testing/database.ts';
+import { password, secret, sentence } from './scene.ts';
+import type { Scene } from './scene.ts';
+
+function form(fields: Record<string, string | File>): FormData {
+  const data = new FormData();
+  for (const [name, value] of Object.entries(fields)) data.set(name, value);
+  return data;
+}
+
+const post = (action: (state: FormState, data: FormData) => Promise<FormState>, fields: Record<string, string>) =>
+  action(idle, form(fields));
+
+const incident = 'github-2018-10-21';
+const solution = { kata: 'logical-clocks', language: 'typescript', source: 'export class Process {}' } as const;
+const somebodyNew = () => ({ name: 'Somebody', email: `${randomUUID()}@example.test`, password });
+const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
+const acceptance = { outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen: null, revision: 0 };
+const emptyPlan = JSON.stringify({ zone: 'UTC', katas: {} });
+const [vignette] = vignettes;
+
+/** One valid call per action. */
+export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise<unknown>> = {
+  'account/signUp': () => post(account.signUp, somebodyNew()),
+  'account/setUp': () => post(account.setUp, { ...somebodyNew(), token: 'a guess' }),
+  'account/signOutEverywhere': () => post(account.signOutEverywhere, {}),
+  async 'account/endSessionByForm'({ cookie }) {
+    const token = cookie && (await openToken(cookie, secret));
+    const other = { id: randomUUID(), accountId: token ? token.accountId : (await someActor()).id };
+    await database().session.create({ data: other });
+    return post(endSessionByForm, { session: other.id });
+  },
+  'account/changeNameByForm': () => post(details.changeNameByForm, { name: 'Somebody Else' }),
+  'account/changeEmailByForm': () => post(details.changeEmailByForm, { email: somebodyNew().email, current: password }),
+  'account/changePassword': () => post(account.changePassword, { current: password, password: `${password} again` }),
+  'account/requestPasswordByForm': ({ owner }) =>
+    post(lostPassword.requestPasswordByForm, { email: `${owner}@example.test` }),
+  'account/setPasswordByLink': () => post(lostPassword.setPasswordByLink, { token: 'a guess', password }),
+  'account/makePasswordLinkByForm': ({ owner }) => post(people.makePasswordLinkByForm, { accountId: owner }),
+  'account/removeAccount': ({ owner }) => post(people.removeAccount, { accountId: owner }),
+  async 'account/restoreAccountByForm'({ owner }) {
+    await database().account.update({ where: { id: owner }, data: { removedAt: new Date() } });
+    return post(people.restoreAccountByForm, { accountId: owner });
+  },
+  'account/makeOperatorByForm': ({ owner }) => post(people.makeOperatorByForm, { accountId: owner }),
+  async 'account/dismissOperatorByForm'({ owner }) {
+    await database().account.update({ where: { id: owner }, data: { operator: true } });
+    return post(people.dismissOperatorByForm, { accountId: owner });
+  },
+  'attempt/startAttempt': () => attempt.startAttempt({ kata: 'raft-election', mode: 'practice' }),
+  'attempt/postStart': () => attempt.postStart(null, form({ kata: 'raft-election', mode: 'practice' })),
+  'attempt/endAttempt': ({ attempt: id }) => attempt.endAttempt({ attempt: id, as: 'abandoned' }),
+  'attempt/openHint': ({ attempt: id }) => attempt.openHint({ attempt: id, hint: 1 }),
+  'attempt/compareCopy': ({ attempt: id }) => attempt.compareCopy({ attempt: id, source: 'a copy', prose: null }),
+  'attempt/grantMinutes': ({ attempt: id }) => attempt.grantMinutes({ attempt: id, minutes: 5 }),
+  'submission/submitSolution': () => submission.submitSolution(solution),
+  'submission/requestRun': () => submission.requestRun(solution),
+  'review/submitExplanation': () => review.submitExplanation({ kata: 'idempotent-payments', sentence, revision: 0 }),
+  'review/submitRevision': ({ returned }) =>
+    review.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),
+  'review/submitReview': ({ waiting }) => review.submitReview({ writing: waiting, ...acceptance }),
+  'review/submitSelfAssessment': ({ waiting }) =>
+    review.submitSelfAssessment({ writing: waiting, marks: allMet, revision: 0 }),
+  'spotting/submitSpotting': () => spotting.submitSpotting({ vignette: vignette!.id, picked: vignette!.concepts }),
+  'publication/checkQuotation': () => publication.checkQuotation({ incident, quotation: 'A line of the report.' }),
+  async 'publication/undoPublication'() {
+    const { id: step } = await database().publisherTextUndo.create({ data: { incident } });
+    return publication.undoPublication({ incident, step });
+  },
+  async 'publication/removePublication'() {
+    const stored = { text: new Uint8Array([32]), importedAt: new Date() };
+    await database().publisherText.upsert({ where: { incident }, create: { incident, ...stored }, update: stored });
+    return publication.removePublication({ incident });
+  },
+  'record/makeOwnRecord': () => record.makeOwnRecord(),
+  'record/withdrawOwnRecord': ({ record: token }) => record.withdrawOwnRecord(token),
+  'cohort/makeCohortByForm': () => post(cohort.makeCohortByForm, { name: 'New' }),
+  'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode }),
+  'cohort/leaveCohortByForm': ({ cohort: id }) => post(cohort.leaveCohortByForm, { cohort: id }),
+  'cohort/answerSharingByForm': ({ cohort: id }) => post(cohort.answerSharingByForm, { cohort: id, shares: 'yes' }),
+  'cohort/appointInstructorByForm': ({ cohort: id, owner }) =>
+    post(cohort.appointInstructorByForm, { cohort: id, email: `${owner}@example.test` }),
+  'cohort/renameCohortByForm': ({ cohort: id }) => post(cohort.renameCohortByForm, { cohort: id, name: 'Spring' }),
+  'cohort/replaceJoinCodeByForm': ({ cohort: id }) => post(cohort.replaceJoinCodeByForm, { cohort: id }),
+  'cohort/findAppointeeByEmail': ({ cohort, owner }) =>
+    findAppointeeByEmail({ cohort, email: `${owner}@example.test` }),
+  'cohort/dismissMemberByForm': ({ cohort: id, owner }) =>
+    post(cohort.dismissMemberByForm, { cohort: id, account: owner }),
+  async 'cohort/stepDownByForm'({ cohort: id }) {
+    const { id: accountId } = await someActor();
+    await database().membership.create({ data: { cohortId: id, accountId, role: 'instructor' } });
+    return post(cohort.stepDownByForm, { cohort: id });
+  },
+  'cohort/archiveCohortByForm': ({ cohort: id }) => post(cohort.archiveCohortByForm, { cohort: id, archived: 'yes' }),
+  'roster/readRoster': ({ cohort: id }) => roster.readRoster(form({ cohort: id, what: 'new@example.test' })),
+  'roster/inviteRoster': ({ cohort: id }) =>
+    roster.inviteRoster({ cohort: id, rows: [{ row: 1, name: 'New', email: 'new@example.test' }], gone: [] }),
+  'roster/correctInvitationByForm': ({ invitation }) =>
+    post(roster.correctInvitationByForm, { invitation, name: 'Grace', email: `${randomUUID()}@example.test` }),
+  'roster/replaceLinkByForm': ({ invitation }) => post(roster.replaceLinkByForm, { invitation }),
+  'roster/removeInvitationByForm': ({ invitation }) => post(roster.removeInvitationByForm, { invitation }),
+  'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code }),
+  'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code }),
+  'assignment/setDatesByForm': ({ cohort: id }) =>
+    post(assignment.setDatesByForm, { cohort: id, seen: emptyPlan, zone: 'Asia/Taipei' }),
+  'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
+    post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
+};

@@ -1,0 +1,84 @@
+/** The transaction that records a review or a self-assessment. Only one runs at a time per writing. */
+import type { z } from 'zod';
+import type { Rubric } from '../../../content/prose/rubric.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import { now } from '../../../records/clock.ts';
+import { type Decision } from '../../../records/decision.ts';
+import { rubricOf } from '../../../records/writing/rubric-of.ts';
+import type { Actor } from '../account/actor.ts';
+import { database } from '../database.ts';
+import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';
+import { dropLeisureDraft, leisureRevision } from './leisure-drafts.ts';
+import type { Standpoint } from './policy.ts';
+import type { remarksSchema } from './queries.ts';
+import type { Reviewed } from './record-review.ts';
+import { standpointOf } from './standpoint.ts';
+import { writingState } from './state.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+export type JudgedWriting = Awaited<ReturnType<typeof readWriting>>;
+
+/** What the marks and remarks amount to, or why they are not enough. */
+export type Conclusion =
+  | { kind: 'concluded'; outcome: 'accepted' | 'returned'; remarks: z.infer<typeof remarksSchema>; reasons: string }
+  | Refused;
+
+/** What differs between a review and a self-assessment. The functions run in this order. */
+interface Procedure {
+  selfAssessed: boolean;
+  may: (writing: JudgedWriting, standpoint: Standpoint) => Decision;
+  /** Names the leisure draft that holds the actor's unsent marks. */
+  draft: (transaction: Transaction) => Promise<Parameters<typeof leisureRevision>[2]>;
+  conclude: (rubric: Rubric) => Conclusion;
+  announce?: (transaction: Transaction, writing: JudgedWriting) => Promise<void>;
+}
+
+/** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than `revision`. */
+export const recordJudgement = (
+  actor: Actor,
+  { writing: id, marks, revision }: { writing: string; marks: Record<string, string>; revision: number },
+  { selfAssessed, may, draft, conclude, announce }: Procedure,
+): Promise<Reviewed> =>
+  database().$transaction(async (transaction) => {
+    const writing = await lockWriting(transaction, actor, id);
+    if (writing === null) return refused(missing.writing);
+    const decision = may(writing, await standpointOf(actor, writing, transaction));
+    if (decision.kind === 'denied') return refused(decision.message);
+    const text = await draft(transaction);
+    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
+    const conclusion = conclude(writing.rubric);
+    if (conclusion.kind === 'refused') return conclusion;
+
+    const { outcome, remarks, reasons } = conclusion;
+    const judgement = { selfAssessed, outcome, marks: knownMarks(marks, writing.rubric), remarks, reasons };
+    await transaction.review.create({ data: { writingId: id, reviewerId: actor.id, ...judgement, createdAt: now() } });
+    await dropLeisureDraft(transaction, actor.id, text);
+    await announce?.(transaction, writing);
+    return { kind: 'recorded', outcome };
+  });
+
+/** Until the transaction ends, nobody else can judge this writing and none of the actor's drafts can be saved. */
+async function lockWriting(transaction: Transaction, actor: Actor, id: string): Promise<JudgedWriting | null> {
+  await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
+  const found = await transaction.$queryRaw<unknown[]>`select id from "Writing" where id = ${id}::uuid for update`;
+  return found.length === 0 ? null : readWriting(transaction, id);
+}
+
+async function readWriting(transaction: Transaction, id: string) {
+  const row = await transaction.writing.findUniqueOrThrow({
+    where: { id },
+    omit: { text: true },
+    include: { reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } } },
+  });
+  const { accountId, kind, kata, incident, attemptId, createdAt } = row;
+  const reviews = row.reviews.map((review) => ({ ...review, by: review.reviewer.name, at: review.createdAt }));
+  const newer = await transaction.writing.count({
+    where: { accountId, kind, kata, incident, attemptId, createdAt: { gt: createdAt } },
+  });
+  return { ...row, reviews, rubric: rubricOf(row), state: writingState(row.complete, reviews), superseded: newer > 0 };
+}
+
+/** Drops the marks for lines that the rubric does not have. */
+const knownMarks = (marks: Record<string, string>, { lines }: Rubric) =>
+  Object.fromEntries(lines.flatMap(({ id }) => (marks[id] === undefined ? [] : [[id, marks[id]]])));
