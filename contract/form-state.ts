@@ -1,11 +1,11 @@
-/** What a form of the account pages shows after it was sent. Shared with the browser: nothing of the server may be imported here. */
+/** What a form shows after it was sent. Shared with the browser, so it must not import server code. */
 export type FormField = 'name' | 'email' | 'password' | 'current' | 'token';
 
 export type FormState =
   | { kind: 'idle' }
-  /** `values`: what was typed, to be put back into the form; never a password or a token. */
+  /** `values` refills the form with what the user typed. It never holds a password or a token. */
   | { kind: 'refused'; message: string; field?: FormField; values: Record<string, string> }
-  /** `link`: a one-time link that was made, to be handed over. */
+  /** `link` is a newly created one-time link for the user to pass on. */
   | { kind: 'done'; message: string; link?: { path: string; expiresAtMs: number } };
 
 export const idle: FormState = { kind: 'idle' };

@@ -1,7 +1,7 @@
-/** Reading a request's body without believing what it says of its length. */
+/** Reads a request's body without trusting its declared length. */
 import { decodeText } from '../../contract/text/codec.ts';
 
-/** The body as text, or null as soon as it is longer than `limitBytes`; what is not UTF-8 becomes U+FFFD. */
+/** Returns the body as text, or null as soon as it exceeds `limitBytes`. Invalid UTF-8 becomes U+FFFD. */
 export async function boundedBody(request: Request, limitBytes: number): Promise<string | null> {
   const bytes = await boundedBytes(request, limitBytes);
   return bytes && decodeText(bytes);

@@ -18,7 +18,9 @@ export type Outcome = Extract<FormState, { kind: 'done' }> | (Refused & { field?
 /** Fields that are never sent back to the page. */
 const secrets = new Set(['password', 'current', 'token']);
 
-/** Runs `steps` on a form's fields. A refusal carries the typed values, except secrets, so the form can refill itself. */
+/**
+ * Runs `steps` on a form's fields. A refusal carries the typed values, except secrets, so the form can refill itself.
+ */
 export async function answerForm<Input, Who extends Actor | Visitor, Subject>(
   steps: FormSteps<Input, Who, Subject>,
   data: FormData,

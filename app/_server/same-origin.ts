@@ -1,8 +1,11 @@
-/** Whether a browser sent this from a page of this very site: asked where a route changes something, as server actions ask by themselves. */
+/**
+ * Checks that a request came from one of this site's pages. Routes that change data call it. Next does the same for
+ * server actions.
+ */
 
 /**
- * By Sec-Fetch-Site, which pages cannot forge; where it is missing (browsers leave it out on plain HTTP, localhost apart), by Origin
- * against the host that was asked. A request with neither does not come from a page of ours.
+ * Uses Sec-Fetch-Site, which pages cannot forge. Browsers omit it on plain HTTP except for localhost, and then this
+ * compares Origin with the requested host. A request with neither header did not come from our pages.
  */
 export function isSameOrigin({ headers }: Request): boolean {
   const site = headers.get('sec-fetch-site');

@@ -1,18 +1,20 @@
-/** The settings that the site looks at while it answers. The launcher has validated them (ops/settings.ts) and hands them down. */
+/**
+ * The settings that the site reads at request time. The launcher validates them (ops/settings.ts) and passes them down.
+ */
 
 export const signUpSetting = (): 'open' | 'closed' => (process.env['SIGN_UP'] === 'closed' ? 'closed' : 'open');
 
-/** Whether the database is the one that the start brings along. */
+/** Whether the site uses the database that the launcher starts. */
 export const isDatabaseBuiltIn = (): boolean => process.env['DATABASE_BUILT_IN'] === '1';
 
-/** Where the built-in database is, and its secrets. */
+/** The directory of the built-in database and its secrets. */
 export const dataDirectory = (): string => process.env['DATA_DIR'] ?? '.data';
 
 export const backupDirectory = (): string => process.env['BACKUP_DIR'] || `${dataDirectory()}/backups`;
 
 export const makesDailyBackups = (): boolean => process.env['DAILY_BACKUPS'] !== '0';
 
-/** Null: only this machine may read /metrics. */
+/** The token for /metrics. If it is null, only this machine may read them. */
 export const metricsToken = (): string | null => process.env['METRICS_TOKEN'] || null;
 
 /** Where browsers reach the site, without a trailing slash. */
@@ -20,6 +22,6 @@ export const publicUrl = (): string => process.env['PUBLIC_URL'] ?? '';
 
 const isLoopback = (host: string): boolean => /^(localhost|127\.[\d.]+|\[?::1\]?)$/.test(host);
 
-/** Whether other machines reach the site: it binds to an address that they see, or a proxy in front of it does. */
+/** Whether other machines can reach the site, either directly or through a proxy. */
 export const isOpenToNetwork = (): boolean =>
   !isLoopback(process.env['HOST'] ?? '127.0.0.1') || !isLoopback(URL.parse(publicUrl())?.hostname ?? 'localhost');

@@ -9,14 +9,14 @@ import { serverActions } from '../../../contract/access/server-actions.ts';
 const app = join(import.meta.dirname, '../..');
 const files = readdirSync(app, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
 
-/** The names that a module exports, types apart. */
+/** The names that a module exports, excluding types. */
 async function exportsOf(file: string): Promise<string[]> {
   await init();
   const { code } = await transform(readFileSync(join(app, file), 'utf8'), { loader: 'ts' });
   return parse(code)[1].flatMap((one) => ('name' in one ? [one.name] : []));
 }
 
-/** A file's address: groups do not show in it, and what lies in a private folder has none. */
+/** A file's URL path. Route groups do not appear in it, and files in private folders have none. */
 function addressOf(file: string): string | null {
   const folders = dirname(file).split('/');
   if (folders.some((folder) => folder.startsWith('_'))) return null;

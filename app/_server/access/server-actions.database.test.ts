@@ -10,7 +10,7 @@ import { calls } from './testing/calls.ts';
 import { secret, someScene } from './testing/scene.ts';
 import type { Scene } from './testing/scene.ts';
 
-/** The cookie of the browser that asks. */
+/** The calling browser's session cookie. */
 const browser = vi.hoisted(() => ({ cookie: null as string | null }));
 vi.mock('next/cache', () => ({ refresh: () => undefined }));
 vi.mock('next/headers', () => ({
@@ -37,7 +37,7 @@ async function enterAs(role: Role): Promise<Scene> {
 
 const refusals = ['refused', 'signed-out', 'later'];
 
-/** Actions answer with a value, with a sentence where they refuse, or by leading to another page, which Next has them throw. */
+/** An action returns a value, returns a string to refuse, or redirects, which Next implements by throwing. */
 async function effectOf(call: Promise<unknown>): Promise<Effect> {
   try {
     const answer = await call;
@@ -69,7 +69,10 @@ it.each(names)('%s goes through answerForm or answerJson', async (name) => {
   expect(runSteps).toHaveBeenCalledOnce();
 });
 
-/** Those who teach or operate act on somebody else's place or work with these; learners are refused. Reading, looking up and joining change nobody else. */
+/**
+ * The actions that instructors or operators may call and learners may not. Those that only read, look up or join change
+ * nothing for anyone else.
+ */
 const acts = names.filter((name) => {
   const [, owner, classmate, instructor, , operator]: Row<Effect> = serverActions[name];
   const forLearners = owner === 'done' || classmate === 'done';

@@ -108,7 +108,7 @@ describe('an account', () => {
     const operator = { id: randomUUID(), name: 'Olga', email: '', operator: true };
     const { rows } = await listPeople(operator, { find: email, most: 50 });
     expect(rows).toMatchObject([{ id, submissions: 1, removedAt: expect.any(Date) }]);
-    // A save that was on its way when the account went brings nothing back.
+    // A save that was in flight when the account was removed restores nothing.
     expect(await save()).toMatchObject({ kind: 'refused', because: 'unknown' });
     expect(await database().leisureDraft.count({ where: { accountId: id } })).toBe(0);
   });

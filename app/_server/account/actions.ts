@@ -29,7 +29,7 @@ const refusedEmail = (kind: keyof typeof refusals): Outcome => ({
   message: refusals[kind],
 });
 
-/** Fields `name`, `email`, `password`. After `done` the form signs in with what was typed. */
+/** Fields `name`, `email` and `password`. After `done`, the form signs in with the same credentials. */
 export async function signUp(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -49,7 +49,7 @@ export async function signUp(_state: FormState, data: FormData): Promise<FormSta
 
 const linkSpent = 'This link has already been used or has expired. Restart the server to get a new one.';
 
-/** Fields `token`, `name`, `email`, `password`. Makes the first account, which runs the installation. */
+/** Fields `token`, `name`, `email` and `password`. Creates the first account, which becomes the operator. */
 export async function setUp(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -57,7 +57,7 @@ export async function setUp(_state: FormState, data: FormData): Promise<FormStat
       who: anybody,
       limit: 'setUpByAddress',
       async act(_visitor, { token, ...account }) {
-        // Before the password is hashed, which costs something.
+        // Check the token first, because hashing the password is expensive.
         if ((await selectOptionalSetUpLink(token)) === null)
           return { kind: 'refused', field: 'token', message: linkSpent };
         const creation = await createFirstAccount(database(), token, account);
@@ -76,7 +76,7 @@ export async function setUp(_state: FormState, data: FormData): Promise<FormStat
   );
 }
 
-/** No fields. Ends every session of the account, this one too. */
+/** No fields. Ends all of the account's sessions, including this one. */
 export async function signOutEverywhere(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -91,7 +91,7 @@ export async function signOutEverywhere(_state: FormState, data: FormData): Prom
   );
 }
 
-/** Fields `current` and `password`. Ends every other session; this one goes on. */
+/** Fields `current` and `password`. Ends every session except this one. */
 export async function changePassword(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {

@@ -1,12 +1,15 @@
-/** Whoever asks for something, as policies see them. Roles within a cohort will be asked of the cohort, not stored here. */
+/** The signed-in user, as policies see them. Cohort roles are not stored here: policies read them from the cohort. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
 import type { Session } from './session-token.ts';
 
 export type Actor = { id: string; name: string; email: string; operator: boolean };
 
-/** Whose a session is, as the database has it now: null where it was signed out of, its version has moved on, or the account was removed. */
+/**
+ * Looks up a session's owner. Returns null if the session was signed out, its version is outdated, or the account was
+ * removed.
+ */
 export const actorOfSession = (database: PrismaClient, { id, accountId, version }: Session): Promise<Actor | null> =>
-  // Not findUnique: Prisma would put those that are asked at once into one transaction, which costs two more round trips.
+  // Not findUnique: Prisma would batch concurrent calls into one transaction, which costs two more round trips.
   database.account.findFirst({
     where: {
       id: accountId,

@@ -1,4 +1,7 @@
-/** How next-auth keeps sessions: e-mail and password, and a signed cookie that carries nothing but whose it is and its version. */
+/**
+ * Configures next-auth: sign-in by email and password, and a signed cookie that only identifies the account, the
+ * session and its version.
+ */
 import type { NextAuthOptions, User } from 'next-auth';
 import Credentials from 'next-auth/providers/credentials';
 import { database } from '../database.ts';
@@ -13,20 +16,20 @@ declare module 'next-auth' {
   interface User {
     id: string;
     sessionVersion: number;
-    /** Its id. */
+    /** The session's id. */
     session: string;
   }
 }
 
 const isSecure = (): boolean => process.env['NEXTAUTH_URL']?.startsWith('https://') ?? false;
 
-/** The cookie's name and attributes, spelt out because a session is also renewed without next-auth (session.ts). */
+/** The cookie's name and attributes, spelt out because session.ts also renews sessions without next-auth. */
 export const sessionCookie = () => ({
   name: isSecure() ? '__Secure-quorum-dojo' : 'quorum-dojo',
   options: { httpOnly: true, sameSite: 'lax' as const, path: '/', secure: isSecure() },
 });
 
-/** Read anew on each call, because a build evaluates modules without any settings. */
+/** A function, because a build evaluates modules without any settings. */
 export const authOptions = (): NextAuthOptions => ({
   secret: process.env['NEXTAUTH_SECRET'],
   session: { strategy: 'jwt', maxAge: sessionMaxAgeSeconds },
@@ -47,7 +50,7 @@ export const authOptions = (): NextAuthOptions => ({
         const told = request.headers ?? {};
         const address = addressOf(told['x-forwarded-for'] as string | undefined);
         const outcome = await authenticate(credentials, address, await thisBrowser());
-        // next-auth hands an error's message to the form as it is.
+        // next-auth passes an error's message to the form unchanged.
         if (outcome.kind === 'refused') throw new Error(outcome.message);
         const { accountId, sessionVersion: version } = outcome;
         await rememberBrowser(accountId);

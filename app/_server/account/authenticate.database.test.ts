@@ -19,7 +19,7 @@ async function signedUp(): Promise<{ id: string; email: string }> {
   return { id: creation.accountId, email };
 }
 
-/** What somebody reads who signs in with this; "in" once they are. */
+/** The message that a sign-in with these credentials produces, or "in" if it succeeds. */
 async function say(email: string, given: string, address: string, browser?: KnownBrowser | null): Promise<string> {
   const outcome = await authenticate({ email, password: given }, address, browser);
   return outcome.kind === 'refused' ? outcome.message : 'in';
@@ -41,7 +41,7 @@ it('says how many tries are left, the same for an e-mail that nobody has', async
   expect(known[5]).toBe(
     'Too many tries for this email from your network. Try again in 10 minutes, or use a browser you’ve signed in with before.',
   );
-  // Not even the right password, or else guessing would go on.
+  // Even the right password is refused, or guessing could continue.
   expect(await say(email, password, 'c')).toBe(known[5]);
 });
 

@@ -1,4 +1,7 @@
-/** Whether e-mail and password belong to somebody. Slow for guessers, equally slow for e-mails that nobody has, and never shut for the owner. */
+/**
+ * Checks an email and password. It slows guessers down, takes equally long for unknown emails, and never locks the
+ * owner out.
+ */
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { database } from '../database.ts';
@@ -15,9 +18,9 @@ const credentialsSchema = z.object({ email: emailSchema, password: givenPassword
 export type Authentication = { kind: 'authenticated'; accountId: string; sessionVersion: number } | Refused;
 
 /**
- * Counts a try before the password is looked at, so that tries made at the same moment are all counted, and gives it back when the password
- * was right. Whose tries are counted together: those of a browser with which this account has signed in before, by themselves; all others by
- * e-mail and address together, so that a stranger's guesses stop the stranger alone.
+ * Counts a try before checking the password, so that concurrent tries all count, and refunds it if the password is
+ * right. A browser that has signed in to this account before has its own count. All other tries are counted per email
+ * and network address, so a stranger's guesses block only the stranger.
  */
 export async function authenticate(
   given: unknown,
@@ -51,13 +54,13 @@ export async function authenticate(
     return refused(`Incorrect email or password. ${rest}`);
   }
   await Promise.all([limiter.forget(key), giveBack()]);
-  // Whoever asked for a new password has found the old one.
+  // The user asked for a new password but has remembered the old one.
   if (account.passwordAskedAt !== null)
     await database().account.update({ where: { id: account.id }, data: { passwordAskedAt: null } });
   return { kind: 'authenticated', accountId: account.id, sessionVersion: account.sessionVersion };
 }
 
-/** Somebody who has just been given a new password signs in with it at once, however often they tried the old one from here. */
+/** Clears the failed tries of a user who has just set a new password, so that they can sign in at once. */
 export async function forgetTries(
   { id, email }: { id: string; email: string },
   address: string,
@@ -71,8 +74,9 @@ export async function forgetTries(
 }
 
 /**
- * Has whoever guesses wait, the longer the more was guessed: at one account from many addresses, or at many accounts from one. Nobody is
- * refused by these counts, because everybody behind an address, and an account's owner, would be, too.
+ * Delays the request in proportion to earlier failures, whether at one account from many addresses or at many accounts
+ * from one. These counts never refuse a try, because that would also lock out the account's owner and everyone else
+ * behind the address.
  */
 async function slowDown(email: string, address: string): Promise<() => Promise<unknown>> {
   const key = emailKey(email);

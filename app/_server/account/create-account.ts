@@ -1,4 +1,4 @@
-/** Accounts come into being here and nowhere else. */
+/** The only module that creates accounts. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
 import { hashPassword } from '../../../records/account/password.ts';
 import { hashToken } from '../../../records/account/set-up-link.ts';
@@ -8,24 +8,24 @@ export type NewAccount = { name: string; email: string; password: string };
 export type Creation =
   | { kind: 'created'; accountId: string }
   | { kind: 'email-taken' }
-  /** The e-mail is that of an account that was removed, and may be restored. */
+  /** The email belongs to a removed account, which may yet be restored. */
   | { kind: 'removed' };
 
-/** An account like any other. */
+/** Creates an ordinary account, unless the email is taken. */
 export async function createAccount(database: PrismaClient, account: NewAccount): Promise<Creation> {
   return insertAccount(database, await hashAccount(account));
 }
 
 /**
- * The first account, which runs the installation. The link is spent in the same transaction that makes the account, so of
- * any number of uses at the same moment one makes it; the lock keeps two different links from making two.
+ * Creates the first account, which becomes the operator. The same transaction spends the link, so only one of several
+ * concurrent uses succeeds. The lock stops two different links from creating two accounts.
  */
 export async function createFirstAccount(
   database: PrismaClient,
   token: string,
   account: NewAccount,
 ): Promise<Creation | { kind: 'link-spent' }> {
-  // Hashed first: a transaction should not wait for the processor.
+  // Hash first, so that the transaction does not wait for the CPU.
   const row = await hashAccount(account, true);
   return database.$transaction(async (transaction) => {
     await transaction.$executeRaw`select pg_advisory_xact_lock(hashtext('first account'))`;
@@ -42,7 +42,7 @@ export async function createFirstAccount(
 
 type Row = Awaited<ReturnType<typeof hashAccount>>;
 
-/** What is kept of an account. Apart from its insertion for those who make one in a transaction with something else. */
+/** Builds an account's row. It is separate from the insert so that callers can insert within their own transaction. */
 export const hashAccount = async ({ name, email, password }: NewAccount, operator = false) => ({
   name,
   email,
@@ -50,7 +50,10 @@ export const hashAccount = async ({ name, email, password }: NewAccount, operato
   operator,
 });
 
-/** Inserts unless the e-mail has an account, removed or not. One statement, so that two at the same moment make one account. */
+/**
+ * Inserts the account unless its email is taken, even by a removed account. It is one statement, so two concurrent
+ * calls create one account.
+ */
 export async function insertAccount(database: Pick<PrismaClient, 'account'>, row: Row): Promise<Creation> {
   const [created] = await database.account.createManyAndReturn({
     data: [row],

@@ -1,5 +1,5 @@
 'use server';
-/** The settings' forms for one's own name and address. */
+/** The forms in Settings for changing your own name and email. */
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { answerForm } from '../form-action.ts';
@@ -25,7 +25,7 @@ export async function changeNameByForm(_state: FormState, data: FormData): Promi
   );
 }
 
-/** Fields `email` and `current`, the password: the address is half of what one signs in with. */
+/** Fields `email` and `current`. It asks for the password because the email is half of the user's credentials. */
 export async function changeEmailByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {

@@ -17,13 +17,13 @@ const password = 'correct horse battery';
 
 async function withPassword(): Promise<Actor> {
   const actor = await someActor();
-  // The cheapest that Argon2 allows: how hard it is to guess is tested elsewhere.
+  // Argon2's cheapest settings. Other tests cover the hash's strength.
   const passwordHash = await hash(password, { memoryCost: 8, timeCost: 1 });
   await database().account.update({ where: { id: actor.id }, data: { passwordHash } });
   return actor;
 }
 
-/** Sends the settings' form for a new address. */
+/** Submits the form that changes the email. */
 function send(actor: Actor, email: string, current = password) {
   asking.actor = actor;
   const data = new FormData();

@@ -1,11 +1,11 @@
-/** What people change about their own account. Everybody who may see them sees the new name and address from then on. */
+/** Changes that users make to their own account. Everyone who can see the user sees the new name and email at once. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
 
 export async function changeName(database: PrismaClient, accountId: string, name: string): Promise<void> {
   await database.account.update({ where: { id: accountId }, data: { name } });
 }
 
-/** Returns whether the address was free. That of a removed account is not: it may be restored. */
+/** Returns whether the email was free. A removed account's email is not, because the account may be restored. */
 export async function changeEmail(database: PrismaClient, accountId: string, email: string): Promise<boolean> {
   try {
     await database.account.update({ where: { id: accountId }, data: { email } });
@@ -16,5 +16,5 @@ export async function changeEmail(database: PrismaClient, accountId: string, ema
   }
 }
 
-/** As Prisma names it. */
+/** Prisma's error code. */
 const uniqueViolation = 'P2002';

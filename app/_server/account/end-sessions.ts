@@ -1,4 +1,4 @@
-/** What ends sessions: one by its id, all by raising the version that every session carries. */
+/** Ends sessions: one by its id, or all of an account's by raising the version that each carries. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
 import { isStillOperator } from '../../../records/account/operators.ts';
@@ -9,8 +9,9 @@ import { endPasswordLinks } from '../../../records/account/set-password.ts';
 const raised = { sessionVersion: { increment: 1 } };
 
 /**
- * Ends one session for good. That its browser forgets the cookie is not enough: an answer that is on its way may bring a renewed one, and a
- * copy would be renewed for ever. No cookie is renewed after the end, so a row may go once the last one has long run out.
+ * Ends one session permanently. Clearing the cookie is not enough: a response in flight may set a renewed one, and a
+ * copy could be renewed for ever. An ended session is never renewed, so its row can be deleted long after its last
+ * cookie has expired.
  */
 export async function endSession(database: PrismaClient, { id, accountId }: Session): Promise<void> {
   const endedAt = new Date();
@@ -24,8 +25,8 @@ export async function endSessions(database: PrismaClient, accountId: string): Pr
 }
 
 /**
- * Removes an account. Its record of completion is withdrawn with it, and what it never handed in of texts written at leisure goes.
- * `by`: null at the terminal. Returns whether there was such an account, and whoever removes it still runs the installation.
+ * Removes an account, withdraws its completion record and deletes its leisure drafts. `by` is null for a terminal
+ * command. Returns false if there is no such account, or if `by` is no longer an operator.
  */
 export async function removeAndEndSessions(
   database: PrismaClient,

@@ -1,4 +1,7 @@
-/** What an account may be made of. Names are shown to other people, so whatever could disturb a page's text is removed or refused. */
+/**
+ * Schemas for an account's fields. Other people see names, so these strip or refuse characters that could disrupt a
+ * page's text.
+ */
 import { z } from 'zod';
 import { withoutInvisibleMarks } from '../../../content/prose/invisible-marks.ts';
 import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
@@ -6,7 +9,7 @@ import { isEmailAddress, plainEmail } from '../../../records/account/email-addre
 const unprintable = /[\p{Cc}\p{Cs}\p{Co}\p{Cn}]/u;
 const stackedMarks = /\p{M}{5}/u;
 
-/** 1–80 characters, without control or private-use characters. Invisible marks go, and a run of white space becomes one space. */
+/** 1–80 characters, without control or private-use characters. Strips invisible marks and collapses white space. */
 export const nameSchema = z
   .string()
   .max(1000, 'Name must be 80 characters or fewer.')
@@ -38,11 +41,11 @@ const normalisedPassword = z
   .max(256, 'Password must be 256 characters or fewer.')
   .transform((password) => password.normalize('NFKC'));
 
-/** A password that someone chooses: 12–256 characters. */
+/** A newly chosen password: 12–256 characters. */
 export const newPasswordSchema = normalisedPassword.refine(
   (password) => [...password].length >= 12,
   'Password must be at least 12 characters.',
 );
 
-/** A password as it is given to sign in: whatever it is, it either matches or does not. */
+/** A password typed to sign in. Any value is valid input: it either matches or it does not. */
 export const givenPasswordSchema = normalisedPassword.refine((password) => password !== '', 'Enter your password.');

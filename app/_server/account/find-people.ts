@@ -1,14 +1,20 @@
-/** Who is found by what an operator types, and in which order. Pure, because PostgreSQL has no way of its own to find Novák by "novak". */
+/**
+ * Filters and orders the operator's search for people. It runs here because PostgreSQL has no built-in way to match
+ * "novak" to Novák.
+ */
 
 export interface Findable {
   name: string;
   email: string;
   removedAt: Date | null;
-  /** Since when they wait for a new password. */
+  /** When they asked for a new password. */
   passwordAskedAt: Date | null;
 }
 
-/** Those whose name or address holds every word: first those who wait for a password, the longest wait first; then by name, the removed last. */
+/**
+ * Returns the people whose name or email contains every word. Those waiting for a password come first, longest wait
+ * first. The rest follow by name, with removed accounts last.
+ */
 export function findPeople<Person extends Findable>(people: readonly Person[], find: string): Person[] {
   const words = plain(find).split(/\s+/).filter(Boolean);
   return people

@@ -1,38 +1,40 @@
 /**
- * Which accounts have signed in with this browser before, in a cookie of its own that outlives the sessions. Strangers' guesses never count
- * against such a browser, so that nobody can lock an account's owner out.
+ * A cookie that lists the accounts that have signed in from this browser, and outlives their sessions. Strangers'
+ * guesses never count against a known browser, so nobody can lock an account's owner out.
  */
 import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { z } from 'zod';
 
 export interface KnownBrowser {
-  /** Its tries are counted by this. */
+  /** The key under which this browser's tries are counted. */
   id: string;
-  /** Those that signed in last come first. */
+  /** Most recent sign-in first. */
   accounts: readonly string[];
 }
 
-/** next-auth takes every cookie whose name begins with the session's for a piece of the session, and forgets it at signing out. */
+/**
+ * next-auth treats any cookie whose name starts with the session cookie's as a chunk of it, and clears it at sign-out.
+ */
 export const browserCookieName = 'known-browser';
 export const browserMaxAgeSeconds = 365 * 24 * 3600;
 
-/** A family's or a laboratory's computer has several; the cookie stays small. */
+/** A family or lab computer has several accounts. The cap keeps the cookie small. */
 const accountsMax = 10;
 
-/** Apart from the sessions': neither cookie opens the other's door. */
+/** Differs from the session's salt, so that neither cookie can pass for the other. */
 const salt = 'known browser';
 
 const payloadSchema = z.object({ browser: z.uuid(), accounts: z.array(z.uuid()).max(accountsMax) });
 
-/** Null for what is not sealed with our secret. */
+/** Decodes the cookie. Returns null unless it was sealed with our secret. */
 export async function openBrowser(cookie: string | undefined, secret: string): Promise<KnownBrowser | null> {
   if (cookie === undefined) return null;
   const payload = payloadSchema.safeParse(await decode({ token: cookie, secret, salt }).catch(() => null)).data;
   return payload ? { id: payload.browser, accounts: payload.accounts } : null;
 }
 
-/** The cookie of a browser with which this account has just signed in. */
+/** Builds the cookie for a browser from which this account has just signed in. */
 export function sealBrowser(before: KnownBrowser | null, accountId: string, secret: string): Promise<string> {
   const others = before?.accounts.filter((other) => other !== accountId) ?? [];
   const token = { browser: before?.id ?? randomUUID(), accounts: [accountId, ...others].slice(0, accountsMax) };

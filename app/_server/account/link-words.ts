@@ -1,4 +1,4 @@
-/** What somebody is told whose link sets no password. */
+/** What a user reads when their password link does not work. */
 import type { PasswordLinkState } from '../../../records/account/password-link.ts';
 
 type Shut = Exclude<PasswordLinkState['kind'], 'open'>;

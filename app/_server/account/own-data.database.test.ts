@@ -15,7 +15,7 @@ async function download(actor: Actor): Promise<string> {
   return new Response(data.body).text();
 }
 
-/** So many drafts and submissions of this source, and a reviewed sentence. */
+/** Creates the given number of drafts and submissions with this source, and one reviewed sentence. */
 async function work({ id: accountId }: Actor, source: string, times: number): Promise<void> {
   const { id: attemptId } = await someAttempt(database(), accountId);
   const code = { attemptId, language: 'typescript', source: Buffer.from(source) };

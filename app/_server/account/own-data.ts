@@ -1,4 +1,4 @@
-/** Somebody's own account and work as one JSON file. */
+/** Exports a user's own account and work as one JSON file. */
 import { listHidings } from '../attempt/hiding.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -9,7 +9,9 @@ import { ownRecords } from './own-records.ts';
 export type OwnData =
   { kind: 'file'; body: ReadableStream<Uint8Array> } | { kind: 'refused'; status: 409 | 429; message: string };
 
-/** Why the download is unavailable for now, or null. The file would hold the old work that an attempt from memory hides. */
+/**
+ * Why the download is unavailable for now, or null. The file would hold the old work that an attempt from memory hides.
+ */
 export async function whyNoDownload(actor: Actor): Promise<string | null> {
   const hidings = await listHidings(actor);
   return hidings.length > 0 ? 'You can download your data once your from-memory attempt has ended.' : null;

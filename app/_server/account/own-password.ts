@@ -1,11 +1,14 @@
-/** The present password, asked for again of somebody who is signed in: whoever finds a browser open must not be able to take the account. */
+/**
+ * Asks a signed-in user for their password again, so that someone who finds the browser open cannot take over the
+ * account.
+ */
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { limits } from '../limit/limits.ts';
 import { verifyPassword } from '../../../records/account/password.ts';
 import { overLimit } from '../limit/over-limit.ts';
 
-/** Null where `current` is the account's password; else the answer for the form, whose field is `current`. */
+/** Returns null if `current` is the account's password, or else a refusal for the form. */
 export async function refusalOfOwnPassword(accountId: string, current: string): Promise<Outcome | null> {
   const tooMany = await overLimit('ownPassword', accountId);
   if (tooMany !== null) return tooMany;

@@ -1,8 +1,11 @@
-/** Where someone may be sent after signing in: a path of this site and nothing else. */
+/** Restricts the redirect after sign-in to paths on this site. */
 
 const base = 'http://own.invalid';
 
-/** `to` if it is a path of this site, else `/`. Refuses what browsers read as another host: `//host`, `/\host`, `https:host`. */
+/**
+ * `to` if it is a path of this site, else `/`. Refuses what browsers read as another host: `//host`, `/\host`,
+ * `https:host`.
+ */
 export function ownPath(to: string | null | undefined): string {
   if (typeof to !== 'string' || !to.startsWith('/') || /[\p{Cc}\\]/u.test(to)) return '/';
   try {
@@ -13,7 +16,7 @@ export function ownPath(to: string | null | undefined): string {
   }
 }
 
-/** The sign-in page, to come back from to `path`. */
+/** The path of the sign-in page, which returns to `path` afterwards. */
 export const signInPath = (path: string | null): string => {
   const to = ownPath(path);
   return to === '/' ? '/sign-in' : `/sign-in?to=${encodeURIComponent(to)}`;

@@ -1,4 +1,7 @@
-/** An account's records, list by list, as its owner downloads them. Fields are named one by one, so that a new column is never exported by accident. */
+/**
+ * An account's records, list by list, as its owner downloads them. Fields are named one by one, so that a new column is
+ * never exported by accident.
+ */
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { Draft } from '../../../prisma/generated/client.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';

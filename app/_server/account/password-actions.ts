@@ -1,5 +1,5 @@
 'use server';
-/** The forms of somebody who lost their password. */
+/** The forms for a user who has lost their password. */
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { answerForm } from '../form-action.ts';
@@ -13,7 +13,7 @@ import { thisBrowser } from './remember-browser.ts';
 import { requestPassword } from './request-password.ts';
 import { anybody } from './visitor.ts';
 
-/** Field `email`. The answer does not tell whether anybody has it. */
+/** Field `email`. The answer does not reveal whether an account has that email. */
 export async function requestPasswordByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -31,7 +31,7 @@ export async function requestPasswordByForm(_state: FormState, data: FormData): 
   );
 }
 
-/** Fields `token` and `password`. After `done` the form signs in with what was typed. */
+/** Fields `token` and `password`. After `done`, the form signs in with the new password. */
 export async function setPasswordByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -44,7 +44,7 @@ export async function setPasswordByLink(_state: FormState, data: FormData): Prom
           const { what, advice } = shutLinkWords[link.kind];
           return { kind: 'refused', field: 'token', message: `${what}. ${advice}` };
         }
-        // Whoever forgot a password has often used up their tries.
+        // A user who forgot their password has often used up their tries.
         await Promise.all([
           limits.passwordLinksByAddress.giveBack(address),
           forgetTries({ id: link.accountId, email: link.email }, address, await thisBrowser()),

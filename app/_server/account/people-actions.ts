@@ -1,5 +1,5 @@
 'use server';
-/** What an operator does with accounts. Each form has one field, `accountId`, and goes parse → actor → policy → do (form-action.ts). */
+/** An operator's actions on accounts. Each form has one field, `accountId`. */
 import { z } from 'zod';
 import { database } from '../database.ts';
 import type { Decision } from '../../../records/decision.ts';
@@ -32,7 +32,7 @@ const answer = (
     data,
   );
 
-/** The link comes back with the answer, once: the database cannot tell it again. */
+/** Only this answer contains the link: the database cannot reproduce it. */
 export async function makePasswordLinkByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayMakePasswordLink, async (actor, accountId) => {
     const made = await makePasswordLink(database(), accountId, actor.id);
@@ -42,7 +42,7 @@ export async function makePasswordLinkByForm(_state: FormState, data: FormData):
   });
 }
 
-/** Sign-in and all sessions end at once; what the account handed in is kept. */
+/** Blocks sign-in and ends all sessions at once. The account's submitted work is kept. */
 export async function removeAccount(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayRemoveAccount, async (actor, accountId) =>
     (await removeAndEndSessions(database(), accountId, actor.id))

@@ -1,4 +1,4 @@
-/** The page of people: everybody with an account, as its operator looks for them. */
+/** The data for the People page, where an operator searches all accounts. */
 import { notFound } from 'next/navigation';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -17,24 +17,24 @@ export type PersonRow = {
   createdAt: Date;
   removedAt: Date | null;
   passwordAskedAt: Date | null;
-  /** Of the link for a new password that they have not used yet. */
+  /** When their unused password link was created. */
   linkMadeAt: Date | null;
-  /** How many they have handed in. */
+  /** How many submissions they have made. */
   submissions: number;
 };
 
 export type People = {
-  /** Of everybody, whoever is looked for. */
+  /** Counts all accounts that are not removed, regardless of the search. */
   accounts: number;
   removed: number;
-  /** Those who asked for a new password since an operator last made them a link. */
+  /** How many people have asked for a new password since an operator last created a link for them. */
   waiting: number;
-  /** How many are found, of whom `rows` holds the first. */
+  /** How many people match the search. `rows` holds the first of them. */
   found: number;
   rows: PersonRow[];
 };
 
-/** At most `most` of those who are found by `find`. Does not exist for anyone but an operator. */
+/** Lists up to `most` people who match `find`. Anyone but an operator gets a 404. */
 export async function listPeople(actor: Actor, { find, most }: { find: string; most: number }): Promise<People> {
   if (mayManageAccounts(actor).kind === 'denied') notFound();
   const [everybody, links] = await Promise.all([
@@ -60,7 +60,7 @@ export async function listPeople(actor: Actor, { find, most }: { find: string; m
   };
 }
 
-/** In the order of the ids. */
+/** Returns the rows in the order of `ids`. */
 async function rowsOf(ids: readonly string[], linkMadeAt: ReadonlyMap<string, Date>): Promise<PersonRow[]> {
   const accounts = await database().account.findMany({
     where: { id: { in: [...ids] } },

@@ -1,13 +1,13 @@
-/** What pages ask about accounts. */
+/** Account queries for pages. */
 import { database } from '../database.ts';
 import { hashToken } from '../../../records/account/set-up-link.ts';
 
-/** Whether nobody has an account yet but for the demo, so that only the printed link opens the door. */
+/** Whether only demo accounts exist so far. Until that changes, only the printed set-up link can create an account. */
 export async function installationIsNew(): Promise<boolean> {
   return (await database().account.findFirst({ where: { demo: false }, select: { id: true } })) === null;
 }
 
-/** The set-up link of this token, if it still opens the door. */
+/** Returns the set-up link with this token, or null if it is no longer valid. */
 export async function selectOptionalSetUpLink(token: string): Promise<{ expiresAt: Date } | null> {
   const link = await database().setUpLink.findUnique({
     where: { tokenHash: hashToken(token), usedAt: null, expiresAt: { gt: new Date() } },

@@ -1,4 +1,4 @@
-/** The cookie by which a browser is known again (known-browser.ts), on the request at hand. */
+/** Reads and writes the known-browser cookie (known-browser.ts) on the current request. */
 import { cookies } from 'next/headers';
 import { browserCookieName, browserMaxAgeSeconds, openBrowser, sealBrowser } from './known-browser.ts';
 import type { KnownBrowser } from './known-browser.ts';
@@ -6,7 +6,7 @@ import type { KnownBrowser } from './known-browser.ts';
 export const thisBrowser = async (): Promise<KnownBrowser | null> =>
   openBrowser((await cookies()).get(browserCookieName)?.value, secret());
 
-/** After this account has signed in with it. */
+/** Adds the account to the cookie. Call it after a successful sign-in. */
 export async function rememberBrowser(accountId: string): Promise<void> {
   (await cookies()).set(browserCookieName, await sealBrowser(await thisBrowser(), accountId, secret()), {
     httpOnly: true,

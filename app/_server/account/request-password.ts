@@ -1,8 +1,11 @@
-/** Somebody who lost their password asks for a new one: the operator sees it on the page of people, and makes them a link. */
+/** Records a request for a new password. The operator sees it on the People page and creates a link. */
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
 import { now } from '../../../records/clock.ts';
 
-/** Does nothing where no account has the address. Asking again counts as asking now: an earlier link may be lost. */
+/**
+ * Does nothing if no account has this email. A repeated request updates the time, because an earlier link may have been
+ * lost.
+ */
 export async function requestPassword(database: PrismaClient, email: string): Promise<void> {
   await database.account.updateMany({
     where: { email, removedAt: null, demo: false },

@@ -1,5 +1,5 @@
 'use server';
-/** The settings' list of sessions. */
+/** The form behind the list of sessions in Settings. */
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { answerForm } from '../form-action.ts';

@@ -13,7 +13,10 @@ import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { currentActor } from './session.ts';
 import { setPassword } from '../../../records/account/set-password.ts';
 
-/** A browser's one cookie, which it forgets when its time is over; `inPage`: while a page is rendered, Next sets none. */
+/**
+ * A browser with one cookie, which it drops on expiry. `inPage` means that a page is rendering, when Next cannot set
+ * cookies.
+ */
 const browser = vi.hoisted(() => ({
   cookie: null as { value: string; maxAge: number; endsAt: number } | null,
   sets: 0,
@@ -46,13 +49,13 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-/** A cookie as next-auth makes it at signing in. */
+/** Creates a cookie as next-auth does at sign-in. */
 async function signIn(accountId: string): Promise<void> {
   const value = await encode({ token: { sub: accountId, version: 1 }, secret });
   browser.cookie = { value, maxAge: 30 * 24 * 3600, endsAt: Date.now() + 30 * days };
 }
 
-/** Somebody who has signed in on day 0. */
+/** Creates a user who signed in on day 0. */
 async function signedIn(): Promise<string> {
   const { id } = await someActor();
   await signIn(id);
@@ -66,7 +69,7 @@ const save = (attempt: string, base: number): Promise<Response> => {
   return PUT(request, { params: Promise.resolve({ attempt }) });
 };
 
-/** What the browser asks to sign out, as far as next-auth leaves it to us. */
+/** Runs our part of a sign-out. next-auth does the rest. */
 async function signOut(): Promise<void> {
   const token = (await decode({ token: browser.cookie!.value, secret }))!;
   await authOptions().events!.signOut!({ token, session: undefined as never });

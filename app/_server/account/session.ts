@@ -1,4 +1,7 @@
-/** The one module that knows how sessions are kept: who is asking, on every request, as the database has it now. */
+/**
+ * The only module that knows how sessions are stored. It identifies the user on every request, from the database's
+ * current state.
+ */
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
@@ -16,7 +19,10 @@ import type { OwnSession } from './sessions.ts';
 
 export type { Actor } from './actor.ts';
 
-/** The session that a request came with, and whose it is; null where nobody is signed in, it was ended, or the account was removed. Read once per page. */
+/**
+ * The request's session and its owner. Null if nobody is signed in, the session has ended, or the account was removed.
+ * Read once per page.
+ */
 const present = cache(async (): Promise<{ session: Session; actor: Actor } | null> => {
   const session = await ownSession();
   const actor = session && (await actorOfSession(database(), session));
@@ -24,8 +30,8 @@ const present = cache(async (): Promise<{ session: Session; actor: Actor } | nul
 });
 
 /**
- * Who is asking by an action or a route; null where nobody is signed in. Gives the session its full time again, once a day: nobody who is
- * here every day is signed out, least of all in the middle of an attempt.
+ * The user who calls an action or a route, or null if nobody is signed in. Renews the session once a day, so that a
+ * daily user is never signed out, least of all during an attempt.
  */
 export async function currentActor(): Promise<Actor | null> {
   const found = await present();
@@ -34,45 +40,51 @@ export async function currentActor(): Promise<Actor | null> {
   return found.actor;
 }
 
-/** What next-auth's own address tells of a session, `{}` where there is none. next-auth would renew any cookie, even that of an ended one. */
+/**
+ * The body for next-auth's session endpoint, or `{}` without a session. We answer it because next-auth would renew any
+ * cookie, even that of an ended session.
+ */
 export async function tellSession(): Promise<{ expires?: Date; accountId?: string; version?: number }> {
   if ((await currentActor()) === null) return {};
   const { endsAt, accountId, version } = (await ownSession())!;
   return { expires: endsAt, accountId, version };
 }
 
-/** For what outlives a request: tells, as often as it is asked, whether the session that it began with still holds. */
+/** For work that outlives a request. Returns a function that checks whether the request's session is still valid. */
 export async function watchSession(): Promise<() => Promise<boolean>> {
   const session = await ownSession();
   return async () => session !== null && (await actorOfSession(database(), session)) !== null;
 }
 
-/** Who is asking for a page, or by a form of one; whoever is nobody goes to sign in and comes back to the page they asked for. */
+/**
+ * The user who requests a page or posts one of its forms. Redirects a signed-out user to sign in, and then back to that
+ * page.
+ */
 export async function requireActor(): Promise<Actor> {
   const found = await present();
   if (found !== null) return found.actor;
   redirect(signInPath((await headers()).get('x-own-path')));
 }
 
-/** Who is asking, if they run the installation; for everybody else the page does not exist. */
+/** The signed-in user, if they are an operator. Other users get a 404. */
 export async function requireOperator(): Promise<Actor> {
   const actor = await requireActor();
   if (!actor.operator) notFound();
   return actor;
 }
 
-/** Where the one who asks is signed in; nowhere for nobody. */
+/** Lists the current user's sessions. The list is empty if nobody is signed in. */
 export async function ownSessions(): Promise<OwnSession[]> {
   const found = await present();
   if (found === null) return [];
   const sessions = await listOwnSessions(database(), found.session);
   if (sessions.some(({ current }) => current)) return sessions;
-  // It began before sessions had rows, and was not renewed since.
+  // This session began before sessions had rows, and has not been renewed since.
   await keepSeen(database(), found.session, (await headers()).get('user-agent'));
   return listOwnSessions(database(), found.session);
 }
 
-/** Gives this browser a new session, after `sessionVersion` was raised to end all others. */
+/** Gives this browser a new session. Call it after raising `sessionVersion`, which ends all the others. */
 export async function beginSession(accountId: string, sessionVersion: number): Promise<void> {
   const session = { accountId, version: sessionVersion };
   const id = await recordSession(database(), session, (await headers()).get('user-agent'));
@@ -86,13 +98,14 @@ async function renew(session: Session): Promise<void> {
   try {
     setSessionCookie(jar, token);
   } catch {
-    // A page asked, which cannot set cookies; Next says so only when it tries. The next action or save renews the session.
+    // The caller is a page, which cannot set cookies, and Next only reveals that by throwing. The next action or save
+    // renews the session.
     return;
   }
   await keepSeen(database(), session, (await headers()).get('user-agent'));
 }
 
-/** What this browser's cookie says. Whether the session was ended meanwhile only the database knows. */
+/** The session in this browser's cookie. Only the database knows whether it has ended since. */
 async function ownSession(): Promise<Session | null> {
   const token = (await cookies()).get(sessionCookie().name)?.value;
   return token === undefined ? null : openToken(token, secret());

@@ -52,7 +52,7 @@ it('lists neither what was signed out of nor what a new password ended, nor what
   expect(await list(new Date('2026-04-02T10:00:00Z'))).toEqual([]);
   await endSession(database(), { ...own, id });
   expect(await list()).toEqual([]);
-  // A cookie that was on its way brings an ended session back neither to the list nor to life.
+  // A cookie that was in flight neither revives an ended session nor puts it back on the list.
   await withClock(friday, () => keepSeen(database(), { ...own, id }, firefox));
   expect(await list()).toEqual([]);
   await endSessions(database(), accountId);

@@ -1,4 +1,4 @@
-/** Where an account is signed in: a row for each browser's session, so that people can see and end them. */
+/** Stores one row per browser session, so that users can see where they are signed in and end sessions. */
 import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
 import type { PrismaClient } from '../../../prisma/generated/client.ts';
@@ -6,7 +6,7 @@ import { now } from '../../../records/clock.ts';
 import { sessionMaxAgeSeconds } from './session-token.ts';
 import type { Session } from './session-token.ts';
 
-/** "Firefox on Windows", from what the browser says of itself; empty where it says nothing that is known. */
+/** Turns a user agent into "Firefox on Windows". Returns an empty string if it recognises nothing. */
 export function browserName(userAgent: string | null | undefined): string {
   if (!userAgent) return '';
   const { browser, os } = Bowser.parse(userAgent.slice(0, 500));
@@ -26,7 +26,10 @@ export async function recordSession(
   return id;
 }
 
-/** Keeps that a session is in use, once a day. One that began before rows were kept gets its row now; an ended one stays ended. */
+/**
+ * Records that a session is in use, once a day. A session that predates the table gets its row now. An ended session
+ * stays ended.
+ */
 export async function keepSeen(database: PrismaClient, session: Session, userAgent: string | null): Promise<void> {
   const { id, accountId, version } = session;
   const seen = { version, browser: browserName(userAgent), seenAt: now() };
@@ -38,11 +41,11 @@ export interface OwnSession {
   browser: string;
   startedAt: Date | null;
   seenAt: Date;
-  /** The browser that asks. */
+  /** Whether this is the requesting browser's session. */
   current: boolean;
 }
 
-/** The account's sessions that still open something, this one first, then by when they were last used. */
+/** Lists the account's live sessions: the current one first, then by last use. */
 export async function listOwnSessions(database: PrismaClient, own: Session): Promise<OwnSession[]> {
   const since = new Date(now().getTime() - sessionMaxAgeSeconds * 1000);
   const rows = await database.session.findMany({

@@ -1,4 +1,4 @@
-/** Who asks by a form that needs no account: nobody but a network address, by which tries are counted. */
+/** The sender of a form that needs no account. We know only their network address, which rate limits count by. */
 import { headers } from 'next/headers';
 import { addressOf } from '../limit/address.ts';
 

@@ -1,12 +1,12 @@
 'use server';
-/** The forms by which instructors plan a cohort's work. */
+/** The forms with which instructors plan a cohort's work. */
 import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import { answerForm } from '../form-action.ts';
 import { planFormSchema } from './plan-form.ts';
 import { setPlan } from './set-plan.ts';
 
-/** The fields are those of `planFormSchema`. Whether the actor manages the cohort is asked by `setPlan`. */
+/** Takes the fields of `planFormSchema`. `setPlan` checks that the actor manages the cohort. */
 export async function setDatesByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm({ schema: planFormSchema, who: requireActor, act: setPlan }, data);
 }

@@ -1,8 +1,8 @@
-/** When a cohort's katas are due, for its board: one query. */
+/** Reads a cohort's due dates for its board, in one query. */
 import { database } from '../database.ts';
 import { momentOf } from './moment-of.ts';
 
-/** By kata; those that have a date. */
+/** Returns the due dates by kata. Katas without one are left out. */
 export async function listDues({ id, timeZone }: { id: string; timeZone: string }) {
   const rows = await database().assignment.findMany({ where: { cohortId: id }, select: { kata: true, due: true } });
   return new Map(

@@ -1,26 +1,32 @@
-/** Where the clock on a wall and time itself meet: the one importer of the library that knows when clocks are changed. */
+/**
+ * Converts between wall-clock times and instants. Only this module imports the library that knows when clocks change.
+ */
 import { Temporal } from 'temporal-polyfill';
 
-/** What a date is for: learners never lose by a change of clocks. */
+/** A date's purpose. It decides ambiguous times, so that a clock change never costs learners time. */
 export type DateRole = 'opens' | 'due';
 
 /**
- * The moment, in ms since 1970, at which clocks in a zone show `wall`. An hour that exists twice opens a kata the first time, and is due the
- * second. For an hour that the clocks skip, 02:30 say, a kata opens at 01:30 and is due at 03:30.
+ * The instant, in ms since 1970, at which clocks in a zone show `wall`. In an hour that occurs twice, a kata opens at
+ * the first occurrence and is due at the second. For a skipped time such as 02:30, it opens at 01:30 and is due at
+ * 03:30.
  */
 export function momentOf(wall: string, zone: string, role: DateRole): number {
   const disambiguation = role === 'opens' ? 'earlier' : 'later';
   return Temporal.PlainDateTime.from(wall).toZonedDateTime(zone, { disambiguation }).epochMilliseconds;
 }
 
-/** What clocks in a zone show at a moment: `2027-02-12T23:59`. */
+/** The wall-clock time in a zone at an instant: `2027-02-12T23:59`. */
 export const wallAt = (ms: number, zone: string): string =>
   Temporal.Instant.fromEpochMilliseconds(ms)
     .toZonedDateTimeISO(zone)
     .toPlainDateTime()
     .toString({ smallestUnit: 'minute' });
 
-/** What a change of clocks does to a date: its hour is skipped, and `shown` takes its place; or it comes twice. Null for almost all. */
+/**
+ * How a clock change affects a date: either its hour is skipped and `shown` replaces it, or the hour occurs twice. Null
+ * for almost all dates.
+ */
 export function oddHourOf(
   wall: string,
   zone: string,
@@ -32,14 +38,14 @@ export function oddHourOf(
 }
 
 export interface ClockChange {
-  /** What clocks show after it. */
+  /** The wall-clock time just after the change. */
   wall: string;
   direction: 'forward' | 'back';
 }
 
 const aYearMs = 366 * 86_400_000;
 
-/** When the clocks of a zone are changed next; null where that is not within a year. */
+/** The zone's next clock change, or null if there is none within a year. */
 export function nextClockChange(ms: number, zone: string): ClockChange | null {
   const from = Temporal.Instant.fromEpochMilliseconds(ms).toZonedDateTimeISO(zone);
   const change = from.getTimeZoneTransition('next');

@@ -1,24 +1,24 @@
-/** Which of a kata's dates a learner should know now. Pure. */
+/** Picks the date of a kata that matters to a learner now. Pure. */
 import type { RequirementStanding } from '../../../content/standing/standing.ts';
 import type { KataDates } from './plan.ts';
 
-/** A date as a moment, and as it is said where it was set. */
+/** A date, both as an instant and as the cohort's wall-clock time. */
 export interface DateAt {
   /** ms since 1970. */
   atMs: number;
-  /** What the cohort's clock shows then. */
+  /** The time in the cohort's zone. */
   wall: string;
   zone: string;
   /** The cohort's name. */
   cohort: string;
 }
 
-/** One cohort's dates of a kata. */
+/** One cohort's dates for a kata. */
 export type CohortDates = Readonly<Record<keyof KataDates, DateAt | null>>;
 
 export type NextDate = {
   kind: 'opens' | 'due' | 'late';
-  /** Of a kata that opens later: when it is due after that. */
+  /** The due date of a kata that has not opened yet. */
   due: DateAt | null;
 } & DateAt;
 
@@ -26,8 +26,8 @@ const earliest = (dates: readonly (DateAt | null)[]): DateAt | null =>
   dates.filter((one) => one !== null).toSorted((one, other) => one.atMs - other.atMs)[0] ?? null;
 
 /**
- * The earliest date that still concerns a learner of these cohorts. The kata opens with the first of them; from then on it is due when the
- * first of them says so, and late after that.
+ * The earliest date that still concerns a learner in these cohorts. The kata opens at the earliest opening date. It is
+ * then due at the earliest due date, and late after that.
  */
 export function nextDateOf(dates: readonly CohortDates[], nowMs: number): NextDate | null {
   const isOpen = dates.some(({ opens }) => opens === null || opens.atMs <= nowMs);
@@ -37,11 +37,11 @@ export function nextDateOf(dates: readonly CohortDates[], nowMs: number): NextDa
   return { kind: next.atMs <= nowMs ? 'late' : 'due', due: null, ...next };
 }
 
-/** Whether a learner still has something to hand in for a requirement: what waits for its review is done. */
+/** Whether the learner still has to submit something for a requirement. Work that awaits review counts as submitted. */
 export const isOwed = ({ have, need, evidence }: RequirementStanding): boolean =>
   have + evidence.filter(({ counting }) => counting.kind === 'waits').length < need;
 
-/** Requirements in the order in which their katas are due: what has no date after that, and what opens later last. */
+/** Sorts requirements by their katas' due dates. Katas without a date follow, and those that open later come last. */
 export function inOrderOfDates(
   requirements: readonly RequirementStanding[],
   dates: Readonly<Record<string, NextDate>>,

@@ -1,4 +1,4 @@
-/** The form of a cohort's dates: the names of its fields, and how they are read. */
+/** The form for a cohort's dates: its field names and how to parse them. */
 import { z } from 'zod';
 import { catalogue } from '../../../content/catalogue.ts';
 import { timeZoneSchema } from '../cohort/time-zone.ts';
@@ -10,7 +10,7 @@ export const plannedKatas = catalogue.filter(({ status }) => status === 'open');
 
 const day = /^20\d\d-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 const time = /^([01]\d|2[0-3]):[0-5]\d$/;
-/** 30 February would be 2 March. */
+/** The round trip rejects 30 February, which Date would turn into 2 March. */
 const isDay = (text: string): boolean =>
   day.test(text) && new Date(`${text}T00:00Z`).toISOString().slice(0, 10) === text;
 
@@ -25,7 +25,10 @@ export interface PlanChange {
   mine: Plan;
 }
 
-/** Fields `cohort`, `seen` (JSON), `zone` as it was typed, and for each kata `opens-day:SLUG`, `opens-time:SLUG`, `due-day:SLUG`, `due-time:SLUG`. */
+/**
+ * Fields `cohort`, `seen` (JSON), `zone` as it was typed, and for each kata `opens-day:SLUG`, `opens-time:SLUG`,
+ * `due-day:SLUG`, `due-time:SLUG`.
+ */
 export const planFormSchema = z.record(z.string(), z.string()).transform((fields, context): PlanChange => {
   const refuse = (field: string, message: string): void => context.addIssue({ code: 'custom', path: [field], message });
   const cohort = z.uuid().safeParse(fields['cohort']);

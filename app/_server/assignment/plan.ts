@@ -1,37 +1,40 @@
 /**
- * What a cohort works on from when to when: its zone, and the dates of each kata. Pure, and shared with the browser: nothing of the server
- * may be imported here.
+ * A cohort's plan: its time zone and each kata's dates. Pure, and shared with the browser, so it must not import server
+ * code.
  */
 
 export const dateRoles = ['opens', 'due'] as const;
 
-/** As the clock on the wall shows them in the cohort's zone (wall.ts); null where there is none. */
+/** Wall-clock times in the cohort's zone (wall.ts), or null if not set. */
 export type KataDates = Record<(typeof dateRoles)[number], string | null>;
 
 export interface Plan {
   zone: string;
-  /** By slug, of every kata that can be started. */
+  /** By slug, for every kata that can be started. */
   katas: Readonly<Record<string, KataDates>>;
 }
 
 export const noDates: KataDates = { opens: null, due: null };
 
-/** What the clock shows where only a day was given. */
+/** The default times for a date entered without one. */
 export const usualTimes: Record<keyof KataDates, string> = { opens: '09:00', due: '23:59' };
 
-/** Text of this form compares as the dates do. */
+/** Dates in this format sort correctly as strings. */
 export const isOutOfOrder = ({ opens, due }: KataDates): boolean => opens !== null && due !== null && due <= opens;
 
-/** What both of two instructors changed, to something else each. */
+/** A value that two instructors changed in different ways. */
 export type Conflict = 'zone' | { kata: string; role: keyof KataDates };
 
 export interface Merged {
-  /** Where they conflict, what is there now. */
+  /** Keeps the current value for each conflict. */
   plan: Plan;
   conflicts: readonly Conflict[];
 }
 
-/** Brings together what one instructor changed in `seen` with what is there now: each keeps what the other did not touch. */
+/**
+ * A three-way merge of one instructor's changes to `seen` with the current plan. Each side keeps the changes that the
+ * other did not touch.
+ */
 export function mergePlans(seen: Plan, mine: Plan, current: Plan): Merged {
   const conflicts: Conflict[] = [];
   const merge = <Value>(about: Conflict, before: Value, own: Value, now: Value): Value => {

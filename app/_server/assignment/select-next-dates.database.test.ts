@@ -23,7 +23,7 @@ it('tells a learner what their open cohorts have due, at the moment that each co
   const due = { kind: 'due', due: null, atMs: Date.parse('2027-03-15T03:59Z'), wall: '2027-03-14T23:59', zone: 'America/New_York', cohort: 'New York' }; // prettier-ignore
   expect(await selectNextDates(learner, now)).toEqual({ next: { [kata]: due }, mixed: false });
 
-  // Later on the wall, and earlier all the same.
+  // A later wall-clock time, but an earlier instant.
   await place('Taipei', 'Asia/Taipei', '2027-03-15T09:00');
   await place('Archived', 'UTC', '2027-03-02T09:00', {}, now);
   await place('Left', 'UTC', '2027-03-02T09:00', { leftAt: now });

@@ -1,4 +1,4 @@
-/** When the katas of a learner's cohorts open and are due. */
+/** Reads when the katas of a learner's cohorts open and are due. */
 import type { Assignment } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { momentOf, wallAt } from './moment-of.ts';
@@ -18,13 +18,13 @@ function dateAt(wall: string | null, role: DateRole, { name, timeZone: zone }: P
 }
 
 export interface OwnDates {
-  /** By slug, of the katas that have any. */
+  /** By slug, for the katas that have dates. */
   next: Readonly<Record<string, NextDate>>;
-  /** They come from more than one cohort. */
+  /** Whether the dates come from more than one cohort. */
   mixed: boolean;
 }
 
-/** Of every open cohort in which somebody learns. */
+/** Combines the dates of all open cohorts in which the user is a learner. */
 export async function selectNextDates(learner: { id: string }, now: Date): Promise<OwnDates> {
   const learns = { some: { accountId: learner.id, role: 'learner', leftAt: null } } as const;
   const rows = await database().assignment.findMany({

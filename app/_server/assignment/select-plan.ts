@@ -1,4 +1,4 @@
-/** A cohort's dates, for those who manage it, and what a change of clocks does to them. */
+/** Reads a cohort's dates for its managers, with the effects of clock changes. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
@@ -47,7 +47,7 @@ export async function selectOptionalPlan(actor: Actor, id: string): Promise<Plan
   return { cohort, plan, odd };
 }
 
-/** What clocks in a zone show now, and when they are changed. */
+/** A zone's current time and its next clock change. */
 export interface ZoneClock {
   zone: string;
   wall: string;

@@ -1,4 +1,4 @@
-/** Keeps what an instructor changed in a cohort's dates, and says so in the log. */
+/** Saves an instructor's changes to a cohort's dates, and logs them. */
 import { findKata } from '../../../content/catalogue.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
@@ -13,11 +13,14 @@ import type { PlanChange } from './plan-form.ts';
 import { readPlan } from './select-plan.ts';
 import { placeOf } from './zones.ts';
 
-/** All of it or nothing. What somebody else changed since `seen` stays, and where both changed the same, they are asked first. */
+/**
+ * Saves all changes or none. Other people's changes since `seen` are kept. If both changed the same value, it refuses
+ * and asks the instructor first.
+ */
 export async function setPlan(actor: Actor, { cohort: id, seen, mine }: PlanChange): Promise<Outcome> {
   if ((await selectManagedCohort(actor, id)) === null) return refused(missing.cohort);
   return database().$transaction(async (transaction) => {
-    // One after the other: the second sees what the first has saved.
+    // The lock serialises saves, so the second sees the first one's changes.
     await transaction.$queryRaw`select id from "Cohort" where id = ${id}::uuid for update`;
     const current = await readPlan(transaction, id);
     const { plan, conflicts } = mergePlans(seen, mine, current);
@@ -50,7 +53,7 @@ interface Writing {
   plan: Plan;
 }
 
-/** Whether there was anything to write. */
+/** Returns whether anything changed. */
 async function write(transaction: Prisma.TransactionClient, { actor, id, current, plan }: Writing): Promise<boolean> {
   const common = { by: actor.id, cohort: id };
   const moved = plan.zone !== current.zone;

@@ -1,6 +1,9 @@
-/** The time zones to choose from, in words that people type: "America/New York". Shared with the browser: nothing of the server may be imported here. */
+/**
+ * The time zones on offer, spelt as people type them: "America/New York". Shared with the browser, so it must not
+ * import server code.
+ */
 
-/** Engines list some places by the names that they have given up. */
+/** JavaScript engines list some places under their former names. */
 const presentNames: Readonly<Record<string, string>> = {
   'America/Buenos_Aires': 'America/Argentina/Buenos_Aires',
   'America/Godthab': 'America/Nuuk',
@@ -15,20 +18,20 @@ const presentNames: Readonly<Record<string, string>> = {
 
 const presentName = (zone: string): string => presentNames[zone] ?? zone;
 
-/** As it is shown and typed. */
+/** A zone's name as users see and type it. */
 export const zoneWords = (zone: string): string => presentName(zone).replaceAll('_', ' ');
 
-/** "New York" */
+/** The last part of a zone's name: "New York". */
 const cityOf = (zone: string): string => zoneWords(zone).split('/').at(-1)!;
 
 /** Ends a sentence about a time: "in New York", "UTC". */
 export const placeOf = (zone: string): string => (cityOf(zone) === 'UTC' ? 'UTC' : `in ${cityOf(zone)}`);
 
-/** Every zone that this engine knows, by name. */
+/** Every zone that this engine knows, sorted by name. */
 export const listZones = (): string[] =>
   [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone').map(presentName)])].toSorted();
 
-/** The zone that somebody typed, by its whole name or its city alone; null where none is listed so. */
+/** Finds a zone by its full name or by its city alone. Returns null if none matches. */
 export function findZone(typed: string): string | null {
   const plain = (text: string): string => text.trim().replaceAll('_', ' ').toLowerCase();
   const [wanted, zones] = [plain(typed), listZones()];

@@ -1,5 +1,5 @@
 'use server';
-/** What pages ask for around an attempt. Refusals are values, so that nothing a learner wrote is lost to a redirect. */
+/** The server actions for attempts. Refusals are values, so that a redirect never loses a learner's work. */
 import { redirect } from 'next/navigation';
 import { currentActor } from '../account/session.ts';
 import { end } from './end.ts';
@@ -14,29 +14,29 @@ import { startByForm } from './start-form.ts';
 import { askAboutCopy } from './unsaved-copy.ts';
 import type { CopyKnown, UnsavedCopy } from './unsaved-copy.ts';
 
-/** Starts an attempt of a kata, or answers with the open one. */
+/** Starts an attempt at a kata, or returns the open one. */
 export async function startAttempt(input: Start): Promise<Started> {
   return start(await currentActor(), input);
 }
 
-/** Starts an attempt by a form's own post, and goes to its page; answers with the reason where it may not be. */
+/** Starts an attempt from a native form post and redirects to its page. Returns the reason if the start is refused. */
 export async function postStart(_before: string | null, data: FormData): Promise<string | null> {
   const posted = await startByForm(await currentActor(), data);
   if (posted.kind === 'refused') return posted.message;
   redirect(posted.path);
 }
 
-/** Ends an open attempt, handing in what was saved and not handed in yet, or giving up. Save the draft first. */
+/** Ends an open attempt, either submitting the saved but unsubmitted work or giving up. Save the draft first. */
 export async function endAttempt(input: End): Promise<Ended> {
   return end(await currentActor(), input);
 }
 
-/** Notes that a hint was opened. */
+/** Records that the learner opened a hint. */
 export async function openHint(input: OpenHint): Promise<HintOpened> {
   return noteHint(await currentActor(), input);
 }
 
-/** Says whether the server has a text that only a browser is known to have kept. */
+/** Says whether the server has a text that the browser kept but never saw saved. */
 export async function compareCopy(input: UnsavedCopy): Promise<CopyKnown> {
   return askAboutCopy(await currentActor(), input);
 }

@@ -1,4 +1,4 @@
-/** Ending an attempt: handed in, with whatever was not handed in yet, or given up. */
+/** Ends an attempt, either by submitting its remaining work or by giving up. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import { tell } from '../../../records/queue.ts';
@@ -18,10 +18,10 @@ export const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 
 export type End = z.infer<typeof endSchema>;
 
 export type Ended =
-  /** `submission`, `writing`: handed in by this very end; null where nothing was left to hand in. */
+  /** `submission` and `writing` are the ids of what this call submitted, or null if nothing was left to submit. */
   { kind: 'ended'; attempt: AttemptDetail; submission: string | null; writing: string | null } | Refused;
 
-/** Ends an open attempt. One that has ended stays as it ended, and is answered with: a second press is no second end. */
+/** Ends an open attempt. An attempt that has already ended is returned unchanged, so a second click does no harm. */
 export const end = (actor: Actor | null, given: unknown): Promise<Ended> =>
   answerJson({ schema: endSchema, invalid: 'Invalid request to end an attempt.', act: endNow }, actor, given);
 

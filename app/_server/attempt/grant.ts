@@ -1,4 +1,4 @@
-/** Extra minutes, while the clock runs. The job that waits for the deadline finds out by itself that there is more time. */
+/** Grants extra minutes during an attempt. The deadline's job notices the extra time by itself. */
 import { z } from 'zod';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
@@ -17,7 +17,10 @@ export type GrantMinutes = z.infer<typeof grantSchema>;
 
 export type Granted = { kind: 'granted'; deadlineAt: Date } | Refused;
 
-/** Adds to the attempt's limit. What ran out less than its grace ago, or was not seen by a worker yet, is open again if that is enough. */
+/**
+ * Extends the attempt's limit. Enough minutes reopen an attempt that ran out within its grace period, or that no worker
+ * has ended yet.
+ */
 export const grant = (actor: Actor | null, given: unknown): Promise<Granted> =>
   answerJson(
     {
@@ -40,7 +43,7 @@ export const grant = (actor: Actor | null, given: unknown): Promise<Granted> =>
 
 function addMinutes(actor: Actor, learnerId: string, { attempt: attemptId, minutes }: GrantMinutes): Promise<Granted> {
   return database().$transaction(async (transaction) => {
-    // Locked, so that two grants at once are both counted, and none comes after the worker that ends the attempt.
+    // The lock ensures that concurrent grants both count, and that none lands after the worker has ended the attempt.
     const attempt = await lockAttempt(transaction, learnerId, attemptId);
     if (attempt === null) return refused(missing.attempt);
     if (attempt.endedAt !== null) return refused('This attempt has ended.');

@@ -1,4 +1,4 @@
-/** Hints are noted with the attempt, and never scored. */
+/** Records which hints a learner opened in an attempt. Hints never affect the score. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
@@ -17,19 +17,22 @@ export const openHintSchema = z.object({
   attempt: z.uuid(),
   /** 1, 2, 3… in the order of hints.md. */
   hint: z.number().int().min(1).max(100),
-  /** Where it could not be said at once. */
+  /** Set if the page could not report the hint at once. */
   openedMsAgo: z.number().int().min(0).default(0),
 });
 export type OpenHint = z.input<typeof openHintSchema>;
 
-/** `hintsOpened`: numbers, ascending, of this attempt. */
+/** `hintsOpened` lists the numbers of the hints opened in this attempt, ascending. */
 export type HintOpened =
   | { kind: 'noted'; hintsOpened: number[] }
-  /** To be said again, after signing in. */
+  /** The page should report the hint again after sign-in. */
   | { kind: 'signed-out' }
   | Refused;
 
-/** Notes that a hint was opened; the first time counts. What was opened before the attempt ended may be said after. */
+/**
+ * Records that a hint was opened. Only the first time counts. A hint opened before the attempt ended may be reported
+ * afterwards.
+ */
 export function noteHint(actor: Actor | null, given: unknown): Promise<HintOpened> {
   const at = now();
   return answerJson(

@@ -1,14 +1,19 @@
-/** A start by a form's own post, as a page that has not woken yet sends it. It leads to where the attempt is then open. */
+/** Starts an attempt from a native form post, which a page sends before it has hydrated. */
 import { findKata } from '../../../content/catalogue.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Refused } from '../refusal.ts';
 import { start } from './start.ts';
 
 export type StartPosted =
-  /** `path`: of the page that shows the attempt; by its fragment it knows that somebody has just begun (app/_ui/attempt/use-arrival-focus). */
+  /**
+   * `path` leads to the attempt's page. Its fragment tells the page that the learner has just begun
+   * (app/_ui/attempt/use-arrival-focus).
+   */
   { kind: 'open'; path: string } | Refused;
 
-/** `data`: `kata`, `mode`, `incident` where the kata has incidents, and `language`, which the page is asked to open in. */
+/**
+ * `data` holds `kata`, `mode`, `incident` if the kata has incidents, and the `language` that the page should open in.
+ */
 export async function startByForm(actor: Actor | null, data: FormData): Promise<StartPosted> {
   const given = Object.fromEntries(['kata', 'mode', 'incident'].map((name) => [name, data.get(name) ?? undefined]));
   const answer = await start(actor, given);

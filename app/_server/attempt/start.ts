@@ -1,4 +1,4 @@
-/** Starting an attempt. Two starts at once are one attempt. */
+/** Starts an attempt. Two concurrent starts create one attempt. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
@@ -23,14 +23,17 @@ const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 export const startSchema = z.object({
   kata: z.string().max(100),
   mode: z.enum(modes),
-  /** The slug of what is analysed: of outage-postmortem alone. */
+  /** The slug of the incident to analyse. Only outage-postmortem has incidents. */
   incident: z.string().max(100).regex(slug).optional(),
 });
 export type Start = z.infer<typeof startSchema>;
 
 export type Started = { kind: 'started' | 'already-open'; attempt: AttemptDetail } | Refused;
 
-/** Starts an attempt, which gives up an open practice attempt unless practice is asked for; where any other is open, answers with that one. */
+/**
+ * Starts an attempt. A timed or from-memory start abandons an open practice attempt. In all other cases, an open
+ * attempt is returned instead.
+ */
 export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
   answerJson(
     {
@@ -56,7 +59,7 @@ function mayStartWith(kata: Kata, { mode, incident }: Start): Decision {
 async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata): Promise<Started> {
   const open = async (transaction: Prisma.TransactionClient) => {
     const newest = await lockNewest(transaction, actor.id, kata.slug);
-    // The learner's time begins once it is their turn: waiting for another start is not their time.
+    // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
     const at = now();
     if (newest !== null && newest.endedAt === null) {
       if (newest.mode !== 'practice' || mode === 'practice') return { kind: 'already-open' as const, id: newest.id };

@@ -1,4 +1,4 @@
-/** The log of changes, as its pages read it. */
+/** Queries for the pages that show the change log. */
 import { z } from 'zod';
 import { notFound } from 'next/navigation';
 import type { Prisma } from '../../../prisma/generated/client.ts';
@@ -13,9 +13,9 @@ import type { ChangeKind, ChangeOf } from '../../../records/change/changes.ts';
 export type ChangeRow = ChangeOf & {
   id: string;
   at: Date;
-  /** The name that they had then. Null: a command at the terminal. */
+  /** The author's name at the time, or null for a terminal command. */
   by: string | null;
-  /** The name that they had then, and the address that they have now. */
+  /** The affected person's name at the time, and their current email. */
   about: { name: string; email: string } | null;
   cohort: { id: string; name: string } | null;
 };
@@ -23,19 +23,19 @@ export type ChangeRow = ChangeOf & {
 export interface ChangePage {
   /** Newest first. */
   changes: ChangeRow[];
-  /** The id after which the next page begins; null on the last one. */
+  /** The id after which the next page begins, or null on the last page. */
   next: string | null;
 }
 
 const pageLength = 100;
 
-/** Everything that operators and instructors changed. Does not exist for anyone but an operator. */
+/** Lists all changes by operators and instructors. Anyone but an operator gets a 404. */
 export async function listChanges(actor: Actor, after?: string): Promise<ChangePage> {
   if (mayManageAccounts(actor).kind === 'denied') notFound();
   return read({}, after);
 }
 
-/** What was changed in a cohort, for those who manage it; null for anybody else. */
+/** Lists a cohort's changes. Returns null unless the actor manages the cohort. */
 export async function selectOptionalCohortChanges(
   actor: Actor,
   cohortId: string,
@@ -45,7 +45,7 @@ export async function selectOptionalCohortChanges(
   return cohort && { cohort, page: await read({ cohortId }, after) };
 }
 
-/** Ids are made in the order of time, so that a page begins where the one before it ended, whatever was added since. */
+/** Ids are ordered by time, so a page begins where the previous one ended, even if rows were added since. */
 async function read(where: Prisma.ChangeWhereInput, after: string | undefined): Promise<ChangePage> {
   const before = z.uuid().safeParse(after).data;
   const rows = await database().change.findMany({
@@ -61,6 +61,6 @@ async function read(where: Prisma.ChangeWhereInput, after: string | undefined): 
   return { changes, next: rows.length > pageLength ? changes.at(-1)!.id : null };
 }
 
-/** Throws where a row does not fit its kind: only keep-change.ts writes them. */
+/** Throws if a row does not match its kind, since only keep-change.ts writes rows. */
 const changeOf = (kind: string, detail: unknown): ChangeOf =>
   ({ kind, detail: changeDetails[kind as ChangeKind].parse(detail) }) as ChangeOf;

@@ -1,5 +1,5 @@
 'use server';
-/** The forms of cohorts. Each goes parse → actor → policy → do (form-action.ts); policies that need the cohort are asked where it is read. */
+/** The forms for cohorts. A policy that needs the cohort runs in the function that reads it. */
 import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
@@ -21,7 +21,7 @@ import { typedCodeLimit } from '../../../records/cohort/typed-code.ts';
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
 
-/** Answers the form of somebody who is signed in: what they may do depends on the cohort. `message`: once it is done. */
+/** Answers a signed-in user's form. `act` checks their rights in the cohort, and `message` words its success. */
 const answer = <Input>(
   schema: z.ZodType<Input>,
   data: FormData,
@@ -40,7 +40,7 @@ const answer = <Input>(
     data,
   );
 
-/** Fields `name` and `timeZone`, which the browser fills in. Goes to the new cohort's page. */
+/** Fields `name` and `timeZone`, which the browser fills in. Redirects to the new cohort's page. */
 export async function makeCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -98,7 +98,7 @@ export async function joinCohortByForm(_state: FormState, data: FormData): Promi
   );
 }
 
-/** Fields `cohort` and `email`. Asked for once the page has shown whose address it is (find-appointee.ts). */
+/** Fields `cohort` and `email`. The page posts this after showing who owns the email (find-appointee.ts). */
 export async function appointInstructorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(
     z.object({ cohort, email: emailSchema }),
@@ -118,11 +118,11 @@ export async function dismissMemberByForm(_state: FormState, data: FormData): Pr
   );
 }
 
-/** Field `cohort`. Goes home. */
+/** Field `cohort`. Redirects to the home page. */
 export async function stepDownByForm(_state: FormState, data: FormData): Promise<FormState> {
   const act = async (actor: Actor, { cohort }: { cohort: string }) => {
     const done = await stepDown(actor, cohort);
-    // The cohort's page is gone for them.
+    // They can no longer open the cohort's page.
     if (done.kind === 'done') redirect('/');
     return done;
   };

@@ -22,7 +22,10 @@ interface Class {
   learner: Actor;
 }
 
-/** A cohort whose instructor is no operator, with a learner who joined when instructors saw prose and the open attempt alone. */
+/**
+ * A cohort whose instructor is not an operator. Its learner joined back when instructors saw only prose and the open
+ * attempt.
+ */
 async function earlierMember(): Promise<Class> {
   const [operator, instructor, learner] = [await someActor(true), await someActor(), await someActor()];
   const made = await makeCohort(operator, 'Autumn');

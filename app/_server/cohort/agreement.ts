@@ -1,4 +1,4 @@
-/** What learners agreed to show the instructors of their cohorts, and how they agree to more. */
+/** What learners have agreed to show their instructors, and how they agree to more. */
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -7,25 +7,30 @@ import { isOfCohort } from '../review/policy.ts';
 import type { CohortDone } from './cohorts.ts';
 import { mayAnswerSharing } from './policy.ts';
 
-/** Somebody's place in a cohort, as the settings tell them who sees what. */
+/** A user's membership of a cohort, as Settings describes it: who sees what. */
 export type Place = {
-  /** Of the cohort. */
+  /** The cohort's id. */
   id: string;
   name: string;
-  /** Their names, those who came first in front. */
+  /** The instructors' names, in the order they joined. */
   instructors: string[];
 } & (
   | { kind: 'instructs' }
-  /** A learner in a cohort whose instructors see no work for now. */
+  /** A learner in an archived cohort, whose instructors currently see no work. */
   | { kind: 'archived' }
   | { kind: 'shares'; since: Date }
-  /** Joined when instructors saw less, and has not agreed to more. `asked`: and has said so. */
+  /**
+   * A learner who joined when instructors saw less and has not agreed to more. `asked` means that they have declined.
+   */
   | { kind: 'keeps'; since: Date; asked: boolean }
-  /** Left, with texts there that its instructors still see. */
+  /** A learner who has left, but whose texts the instructors still see. */
   | { kind: 'left'; at: Date }
 );
 
-/** Every cohort that this actor is in, and those they left that still see something of theirs; the oldest membership first. */
+/**
+ * Lists the actor's cohorts, oldest membership first. Includes cohorts they have left that still see some of their
+ * work.
+ */
 export async function listPlaces(actor: Actor): Promise<Place[]> {
   const [memberships, texts] = await Promise.all([
     database().membership.findMany({
@@ -61,7 +66,7 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
   });
 }
 
-/** The cohort whose question this actor has not answered, one at a time; null where there is none. */
+/** The next cohort whose sharing question the actor has not answered, or null. */
 export async function selectOptionalQuestion(actor: Actor): Promise<{ id: string; name: string } | null> {
   return database().cohort.findFirst({
     where: {
@@ -75,7 +80,7 @@ export async function selectOptionalQuestion(actor: Actor): Promise<{ id: string
   });
 }
 
-/** Keeps a learner's answer. Nobody takes back what they agreed to but by leaving. */
+/** Stores a learner's answer. They can withdraw their agreement only by leaving. */
 export async function answerSharing(actor: Actor, cohortId: string, shares: boolean): Promise<CohortDone> {
   const present = { cohortId, accountId: actor.id, leftAt: null };
   const membership = await database().membership.findFirst({ where: present, include: { cohort: true } });
@@ -88,7 +93,7 @@ export async function answerSharing(actor: Actor, cohortId: string, shares: bool
     shares,
   );
   if (decision.kind === 'denied') return refused(decision.message);
-  // Where two tabs agree, the first moment stays.
+  // If two tabs both agree, the earlier time is kept.
   await database().membership.updateMany({
     where: { ...present, sharesSince: null },
     data: shares ? { sharesSince: now(), declinedAt: null } : { declinedAt: now() },

@@ -1,4 +1,4 @@
-/** Which learners of a cohort have an attempt open now, so that whoever instructs them can give them time. */
+/** Lists a cohort's open attempts so that instructors can grant extra time. */
 import { cache } from 'react';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
@@ -15,12 +15,12 @@ export type AtWork = {
   incident: string | null;
   mode: Mode;
   startedAt: Date;
-  /** Null in practice. */
+  /** Null for a practice attempt. */
   deadlineAt: Date | null;
   minutesGranted: number;
 };
 
-/** Those that started last first. None for whoever does not manage the cohort, nor while it is archived. Read once per page. */
+/** Most recently started first. Empty if the actor does not manage the cohort or it is archived. Read once per page. */
 export const listAtWork = cache(async (actor: Actor, cohortId: string): Promise<AtWork[]> => {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return [];

@@ -1,42 +1,42 @@
-/** What an instructor sees of a cohort at a glance, as plain values that a page can hand to the browser. */
+/** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
 import type { RequirementState } from '../../../content/standing/standing.ts';
 import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
 
-/** A learner against one requirement. */
+/** One learner's progress on one requirement. */
 export interface BoardCell {
   state: RequirementState;
-  /** How much of it is there: `have` of `need` passes, analyses, explanations. */
+  /** The learner has `have` of the `need` passes, analyses or explanations. */
   have: number;
   need: number;
-  /** The fastest that counts, in ms; null where none does, and for what is written at leisure. */
+  /** The fastest time that counts, in ms. Null if none counts, and for work written outside an attempt. */
   bestMs: number | null;
-  /** Submissions that were judged, and texts that were handed in. */
+  /** The number of judged submissions and submitted texts. */
   tries: number;
-  /** The text of the fastest arrived in one paste. */
+  /** Whether the fastest one's text arrived in a single paste. */
   pasted: boolean;
 }
 
 export interface BoardRow {
-  /** Of the account. */
+  /** The account's id. */
   id: string;
   name: string;
-  /** Whether they share their work or not. */
+  /** Whether they have an attempt open. Shown even if they do not share their work. */
   atWork: boolean;
-  /** Null: they joined before work was shared, and have not agreed to it. */
+  /** Null if they joined before work was shared and have not agreed to share it. */
   work: {
     /** One for each requirement of the standard, in order. */
     cells: readonly BoardCell[];
     met: number;
-    /** When anything of theirs last reached the server, in ms since 1970; null before they began. */
+    /** When the server last received anything from them, in ms since 1970. Null until they begin. */
     seenMs: number | null;
-    /** Why they need somebody now, the most urgent first. */
+    /** Why they need help now, most urgent reason first. */
     stuck: readonly StuckWords[];
-    /** Places in `cells` whose kata was due before now, and of which something is still owed. */
+    /** The indexes in `cells` of overdue katas for which they still owe work. */
     late: readonly number[];
   } | null;
 }
 
-/** How long learners took to pass a kata within its time, one figure for each who did. */
+/** How long learners took to pass a kata within its limit, with one time per learner who did. */
 export interface KataTimes {
   kata: string;
   limitMs: number;
@@ -47,16 +47,16 @@ export interface KataTimes {
 
 export interface BrokenRule {
   kata: string;
-  /** Its id. */
+  /** The rule's id. */
   rule: string;
-  /** Learners who broke it ever, and those whose latest judged submission of the kata still does. */
+  /** `learners` counts those who ever broke it, and `still` those whose latest judged submission still does. */
   learners: number;
   still: number;
-  /** Submissions that broke it until one of the same learner did not, the median of those who got there; null where nobody did. */
+  /** The median number of submissions that broke it before the learner fixed it. Null if nobody has fixed it. */
   triesUntilMended: number | null;
 }
 
-/** When the kata of a requirement is due, as the cohort's clock shows it. */
+/** The due date of a requirement's kata, in the cohort's time zone. */
 export interface BoardDue {
   wall: string;
   /** ms since 1970. */
@@ -64,12 +64,12 @@ export interface BoardDue {
 }
 
 export interface Board {
-  /** One for each requirement; null where none is set. */
+  /** One per requirement, or null if it has no due date. */
   dues: readonly (BoardDue | null)[];
-  /** By name. */
+  /** Sorted by name. */
   rows: readonly BoardRow[];
-  /** Of the katas with a clock, in the order of the catalogue. */
+  /** For the timed katas, in catalogue order. */
   times: readonly KataTimes[];
-  /** Those that most learners broke first. */
+  /** Sorted by how many learners broke them, most first. */
   rules: readonly BrokenRule[];
 }

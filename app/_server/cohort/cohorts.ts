@@ -1,4 +1,4 @@
-/** Making cohorts, naming them, their join codes and putting them away. Who is in them: members.ts. */
+/** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
@@ -12,7 +12,7 @@ import { roleIn } from './role-in.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
-/** A cohort of this name, instructed by whoever makes it. */
+/** Creates a cohort, with its creator as instructor. */
 export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> {
   const decision = mayMakeCohort(actor);
   if (decision.kind === 'denied') return refused(decision.message);
@@ -27,7 +27,7 @@ export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): 
 
 type Cohort = Prisma.CohortGetPayload<object>;
 
-/** Does `change` to a cohort that this actor manages, while nobody else changes it. */
+/** Applies `change` to a cohort that the actor manages, while holding a lock on it. */
 async function manage<Value>(
   actor: Actor,
   cohortId: string,
@@ -55,7 +55,7 @@ export const renameCohort = (actor: Actor, cohortId: string, name: string): Prom
     return { kind: 'done' };
   });
 
-/** A new join code. The old one opens nothing from now on; those who joined with it stay. */
+/** Replaces the join code. The old code stops working, but learners who joined with it stay. */
 export const replaceJoinCode = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   manage(actor, cohortId, async (transaction) => {
     await transaction.cohort.update({ where: { id: cohortId }, data: { joinCode: newJoinCode() } });
@@ -63,7 +63,10 @@ export const replaceJoinCode = (actor: Actor, cohortId: string): Promise<CohortD
     return { kind: 'done' };
   });
 
-/** Archives a cohort or restores it: while it is archived its codes let nobody in, and its instructors see no work of its learners. */
+/**
+ * Archives or restores a cohort. While it is archived, its codes admit nobody and its instructors see no learners'
+ * work.
+ */
 export const archiveCohort = (actor: Actor, cohortId: string, archived: boolean): Promise<CohortDone> =>
   manage(actor, cohortId, async (transaction, { archivedAt }) => {
     if ((archivedAt !== null) === archived) return { kind: 'done' };

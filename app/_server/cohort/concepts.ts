@@ -4,7 +4,7 @@ import { missedConcepts, type AlikeAnswers } from '../../../content/spotting/mis
 import { database } from '../database.ts';
 import type { SharingLearner } from './managed.ts';
 
-/** The most missed first. As many rows as there are different answers, however many gave them. */
+/** Most missed first. The query returns one row per distinct answer, regardless of how many learners gave it. */
 export async function listMissedConcepts(learners: readonly SharingLearner[]): Promise<MissedConcept[]> {
   const rows = await database().$queryRaw<AlikeAnswers[]>`
     select vignette, picked, sum(answers)::int as answers, array_agg("accountId"::text) as learners

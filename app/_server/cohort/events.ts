@@ -1,4 +1,7 @@
-/** Tells an open cohort page when to make itself anew: after a verdict, a start, an end, granted minutes, a text handed in or reviewed. */
+/**
+ * Tells an open cohort page to refresh after a verdict, a start, an end, a grant of minutes, or a submitted or reviewed
+ * text.
+ */
 import { z } from 'zod';
 import { currentActor, watchSession } from '../account/session.ts';
 import { eventStream } from '../event-stream/event-stream.ts';
@@ -7,10 +10,13 @@ import { lastEventId, plain } from '../event-stream/stream-request.ts';
 import { signInFirst } from '../refusal.ts';
 import { selectOptionalPulse } from './pulse.ts';
 
-/** A class hands in all at once: news within this time makes one reading. */
+/** A class submits all at once, so all news within this interval triggers one read. */
 const soonMs = 500;
 
-/** Answers GET /api/cohorts/:id/events with the cohort's pulse. 401 signed out; 404 where there is none that the actor manages. */
+/**
+ * Answers GET /api/cohorts/:id/events with the cohort's pulse. 401 if signed out, and 404 unless the actor manages the
+ * cohort.
+ */
 export async function cohortEvents(given: string, request: Request): Promise<Response> {
   const actor = await currentActor();
   if (actor === null) return plain(401, signInFirst);
@@ -19,10 +25,10 @@ export async function cohortEvents(given: string, request: Request): Promise<Res
   if (id === undefined || (await selectOptionalPulse(actor, id)) === null) return plain(404, 'Not found.');
   return eventStream<string>({
     account: actor.id,
-    // Asked anew each time: former instructors and ended sessions hear no more.
+    // Checked on every read, so that former instructors and ended sessions get no more events.
     read: async () => ((await sessionHolds()) ? selectOptionalPulse(actor, id) : null),
     isDone: (pulse) => pulse === 'archived',
-    // Whose news it is takes a query, and the reading is one.
+    // Finding out whose news it is would take a query, and reading the pulse also takes just one.
     concern: (piece) => (piece?.kind === 'run' ? 'no' : 'soon'),
     subscribe: (listener) => siteNews().subscribe(listener),
     signal: request.signal,

@@ -1,5 +1,5 @@
 'use server';
-/** What the page shows before somebody is appointed: whose address it is. */
+/** Shows who owns an email address before they are appointed instructor. */
 import { z } from 'zod';
 import { emailSchema } from '../account/fields.ts';
 import { currentActor, type Actor } from '../account/session.ts';

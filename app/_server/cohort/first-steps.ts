@@ -1,19 +1,21 @@
-/** What a new cohort still needs before its first day, computed from its records: nobody ticks anything. */
+/**
+ * What a new cohort still needs before its first day. It is computed from the records, so nobody ticks anything off.
+ */
 import { database } from '../database.ts';
 import { countInvitations } from '../roster/queries.ts';
 
 export interface FirstSteps {
   timeZone: string;
-  /** Katas with an opening or a due date. */
+  /** How many katas have an opening or a due date. */
   dated: number;
-  /** People with a personal link, and those of them who have joined. */
+  /** How many people have a personal link, and how many of them have joined. */
   invited: number;
   joined: number;
   /** An instructor of this cohort has started a kata as a learner would. */
   tried: boolean;
 }
 
-/** For a cohort whose manager asks. */
+/** The caller must have checked that the actor manages the cohort. */
 export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
   const [{ timeZone, _count }, invitations, attempt] = await Promise.all([
     database().cohort.findUniqueOrThrow({

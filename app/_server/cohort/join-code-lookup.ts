@@ -1,4 +1,7 @@
-/** What a join code opens, told before anybody joins. Looking and joining are tries alike, or codes could be guessed by looking. */
+/**
+ * Shows which cohort a join code opens, before the user joins. A look-up counts as a try, or it could be used to guess
+ * codes.
+ */
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readJoinCode } from '../../../records/cohort/join-code.ts';
@@ -8,11 +11,11 @@ import { mayJoin } from './policy.ts';
 
 export type Joinable =
   | { kind: 'open'; code: string; name: string; instructors: string[] }
-  /** The actor is in that cohort already. */
+  /** The actor is already in that cohort. */
   | { kind: 'member'; name: string; message: string }
   | Refused;
 
-/** The cohort that a code would open to this actor. Counts as a try. */
+/** Returns the cohort that this code would let the actor join. Counts as a try. */
 export async function lookUpJoinCode(actor: Actor, typed: string): Promise<Joinable> {
   const refusal = await overLimit('joining', actor.id);
   if (refusal !== null) return refusal;

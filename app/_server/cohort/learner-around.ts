@@ -1,9 +1,12 @@
-/** What stands around a learner’s attempts: who gave them time, which hints they opened, when they last saved, and what their code broke. */
+/**
+ * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
+ * rules they broke.
+ */
 import { database } from '../database.ts';
 
 export interface Granted {
   minutes: number;
-  /** A name. */
+  /** The name of the person who granted it. */
   by: string;
   at: Date;
 }
@@ -11,11 +14,11 @@ export interface Granted {
 export interface Around {
   granted: readonly Granted[];
   hints: readonly { hint: number; at: Date }[];
-  /** When its draft was last saved; null before that, and once it has ended. */
+  /** When its draft was last saved. Null before the first save and after the attempt has ended. */
   savedAt: Date | null;
 }
 
-/** By the id of an attempt; each list oldest first. */
+/** By attempt id. Each list is oldest first. */
 export async function readAround(accountId: string): Promise<(attempt: string) => Around> {
   const ofAttempts = { attempt: { accountId } };
   const [grants, hints, drafts] = await Promise.all([
@@ -40,7 +43,7 @@ export async function readAround(accountId: string): Promise<(attempt: string) =
   });
 }
 
-/** Ids of the rules that each submission broke, worst first, by its id. Reads no verdict. */
+/** The ids of the rules that each submission broke, worst first, by submission id. Reads no verdicts. */
 export async function readBroken(accountId: string): Promise<Map<string, readonly string[]>> {
   const rows = await database().submission.findMany({
     where: { accountId, brokenRules: { not: '' } },

@@ -1,4 +1,4 @@
-/** Where each of many learners stands and what they are at, computed from their rows alone. */
+/** Computes the standing and current activity of many learners from their rows alone. */
 import { requirementsOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { RequirementStanding } from '../../../content/standing/standing.ts';
@@ -9,13 +9,13 @@ import { readAnswered, readNewest, readPasses, readTries, readWritings, triesOf 
 import type { NewestRow, PassRow, TriesRow, WritingRow } from './learner-rows.ts';
 
 export interface LearnerFacts extends LearnerWork {
-  /** Against the standard, in order. Its evidence leaves out what does not count. */
+  /** The standard's requirements, in order. Their evidence omits work that does not count. */
   requirements: readonly RequirementStanding[];
-  /** How many texts they handed in, by kind. */
+  /** How many texts they submitted, by kind. */
   texts: Readonly<Record<WritingRow['kind'], number>>;
 }
 
-/** By account id, an entry for each of `ids`. The caller has asked the policy. */
+/** Returns one entry per account id in `ids`. The caller must have checked the policy. */
 export async function listLearnerFacts(ids: readonly string[]): Promise<Map<string, LearnerFacts>> {
   const [tries, passes, writings, newest, answered] = await Promise.all([
     readTries(ids).then(byAccount),
@@ -66,7 +66,7 @@ function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date
   };
 }
 
-/** Whether the learner has something to do for it, and does not just wait for a reader. */
+/** Whether the learner still has work to do for it, rather than just waiting for a review. */
 const isLeft = ({ state, have, need, evidence }: RequirementStanding): boolean =>
   state !== 'met' && have + evidence.filter(({ counting }) => counting.kind === 'waits').length < need;
 
@@ -88,7 +88,7 @@ type AttemptColumns = Omit<AttemptRecord, 'id' | 'kata'> & { attemptId: string; 
 
 const attemptRecord = ({ attemptId: id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end }: AttemptColumns): AttemptRecord => ({ id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end }); // prettier-ignore
 
-/** What a requirement asks of a pass; what a verdict says besides is not read, and stays empty. */
+/** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
 function passRecord(row: PassRow): StandingRecord {
   const { id, kata, at, language, pastedPercent } = row;
   const unread = { headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] };
@@ -102,7 +102,7 @@ function writingRecord(row: WritingRow): StandingRecord {
   return { kind, id, kata, incident, at, words, attempt, usedMs: attempt && usedMs(attempt, at), sentence: null, review: reviewOf(row) }; // prettier-ignore
 }
 
-/** Who reviewed plays no part in what counts. */
+/** The reviewer's identity does not affect what counts. */
 function reviewOf({ complete, outcome, reviewedAt }: WritingRow): ReviewState {
   if (!complete) return { kind: 'incomplete' };
   if (outcome === null || reviewedAt === null) return { kind: 'waiting', for: 'instructor' };

@@ -1,9 +1,9 @@
-/** The learners of a cohort, where a page needs no more of them than their names. */
+/** Lists a cohort's learners for pages that need only their names. */
 import { database } from '../database.ts';
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
-/** By name, as on the cohort's board. The caller has asked the policy. */
+/** Sorted by name, as on the cohort's board. The caller must have checked the policy. */
 export async function listLearnerNames(cohortId: string): Promise<{ id: string; name: string }[]> {
   const rows = await database().membership.findMany({
     where: { cohortId, role: 'learner', leftAt: null },

@@ -1,22 +1,22 @@
 /**
- * What the database says about many learners at once: five queries whatever their number, no source, no trace, and of thousands of
- * submissions only what a cohort's page needs. Every query takes the ids of accounts, and asks no policy.
+ * Reads many learners at once, in five queries regardless of their number. It reads no sources or traces, and only the
+ * columns that a cohort's page needs. Every query takes account ids and checks no policy.
  */
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { Try } from '../../../content/trouble/stuck.ts';
 import { database } from '../database.ts';
 
-/** Every judged submission of a learner at a kata, in one row. */
+/** All of one learner's judged submissions for a kata, in one row. */
 export interface TriesRow {
   accountId: string;
   kata: string;
   triedAt: Date;
   passedAt: Date | null;
-  /** For each, oldest first, the rules that it broke with commas between, or `!` and how it ended. */
+  /** One entry per submission, oldest first: its broken rules separated by commas, or `!` followed by its outcome. */
   tries: string;
 }
 
-/** Of one kata where it is named. Our own failures are none of the learner's. */
+/** Reads only one kata if one is named. Omits internal errors, which are not the learner's failures. */
 export const readTries = (ids: readonly string[], kata: string | null = null): Promise<TriesRow[]> =>
   database().$queryRaw`
     select "accountId", kata, max("createdAt") as "triedAt",
@@ -27,10 +27,10 @@ export const readTries = (ids: readonly string[], kata: string | null = null): P
       and (${kata}::text is null or kata = ${kata}::text)
     group by "accountId", kata`;
 
-/** The tries of a row, oldest first. */
+/** Parses a row's tries, oldest first. */
 export const triesOf = ({ tries }: Pick<TriesRow, 'tries'>): Try[] => tries.split(';').map(readTry);
 
-/** Thousands of submissions end in a few hundred ways: each is read once, and shared. */
+/** Thousands of submissions have only a few hundred distinct results, so each is parsed once and shared. */
 const triesRead = new Map<string, Try>();
 const triesReadMax = 10_000;
 
@@ -53,7 +53,7 @@ export type PassRow = OfAttempt &
     attemptId: string;
   };
 
-/** The first pass of each attempt against the clock. */
+/** Reads the first pass of each attempt that has a clock. */
 export const readPasses = (ids: readonly string[]): Promise<PassRow[]> =>
   database().$queryRaw`
     select distinct on (s."attemptId") s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
@@ -65,7 +65,7 @@ export const readPasses = (ids: readonly string[]): Promise<PassRow[]> =>
 export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident' | 'at' | 'words'> & {
   accountId: string;
   complete: boolean;
-  /** Of the latest review; null where it waits for one. */
+  /** The latest review's outcome, or null if the text awaits review. */
   outcome: 'accepted' | 'returned' | null;
   reviewedAt: Date | null;
 } & ({ attemptId: null } | ({ attemptId: string } & Omit<OfAttempt, 'incident'>));
@@ -82,7 +82,7 @@ export const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
     ) r on true
     where w."accountId" = any(${[...ids]}::uuid[])`;
 
-/** A learner's newest attempt of a kata, which is the open one where one is open. */
+/** A learner's newest attempt at a kata. An open attempt is always the newest. */
 export interface NewestRow {
   accountId: string;
   kata: string;
@@ -90,7 +90,7 @@ export interface NewestRow {
   deadlineAt: Date | null;
   endedAt: Date | null;
   end: AttemptRecord['end'];
-  /** Of its draft; null before the first keystroke. */
+  /** When its draft was saved. Null before the first keystroke. */
   savedAt: Date | null;
 }
 

@@ -1,4 +1,4 @@
-/** What a learner did, as their instructors see it: a fixed number of queries, and one trace at most. */
+/** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../content/standing/standing.ts';
@@ -22,7 +22,7 @@ export interface SheetSubmission extends SubmissionRecord {
   rules: readonly string[];
 }
 
-/** An attempt with all that belongs to it, each list oldest first. */
+/** An attempt with everything that belongs to it. Each list is oldest first. */
 export interface SheetAttempt extends AttemptRecord, Around {
   submissions: readonly SheetSubmission[];
   writings: readonly WritingRecord[];
@@ -36,17 +36,17 @@ interface Work {
 }
 
 export interface LearnerSheet {
-  /** Newest first; without work that is shared only those that are open. */
+  /** Newest first. If the learner does not share their work, only open attempts are listed. */
   attempts: readonly SheetAttempt[];
   /** Newest first. */
   writings: readonly WritingRecord[];
-  /** Null where the learner does not share it. */
+  /** Null if the learner does not share their work. */
   work: Work | null;
-  /** Slugs of katas that the one who looks has open from memory: nothing of them is here. */
+  /** The slugs of katas for which the viewer has a from-memory attempt open. The sheet omits those katas. */
   hidden: readonly string[];
 }
 
-/** `place`: of selectOptionalPlace, which has asked the policy. */
+/** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
@@ -73,7 +73,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     : { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
 }
 
-/** What everybody in a cohort shares of an attempt: that it is open, and until when. */
+/** Reduces an attempt to what every learner shares: that it is open, and until when. */
 const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
   ...attempt,
   submissions: [],

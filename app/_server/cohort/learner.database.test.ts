@@ -1,4 +1,4 @@
-/** The page about one learner: who may open it, and that its figures are those of the records. */
+/** The page for one learner: who may open it, and whether its figures match the records. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { internalErrorVerdict } from '../../../contract/internal-error.ts';

@@ -1,4 +1,4 @@
-/** A learner’s place in a cohort, for those who manage it, and for the learner, who sees what they see. */
+/** A learner's membership of a cohort. Its managers can see it, and the learner sees the same view. */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -12,15 +12,15 @@ export interface LearnerPlace {
   joinedAt: Date;
   /** What their timed attempts get beyond the limit. */
   extra: ExtraTime;
-  /** Whether they share their work there (sharing.ts). */
+  /** Whether they share their work in this cohort (sharing.ts). */
   shares: boolean;
-  /** The one who asks is the learner. */
+  /** Whether the actor is this learner. */
   own: boolean;
-  /** The one who asks may read what they write, whether they share more or not. */
+  /** Whether the actor may read the learner's prose, even if the learner shares nothing more. */
   reads: boolean;
 }
 
-/** Null for everybody else, and where the cohort is archived or the learner has left it. */
+/** Returns null for anyone else, and if the cohort is archived or the learner has left. */
 export async function selectOptionalPlace(
   actor: Actor,
   cohortId: string,

@@ -1,4 +1,4 @@
-/** A cohort's name, for those who manage it: what a page about a part of it needs. */
+/** The little that a cohort's subpages need to know about it, for its managers. */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -16,7 +16,7 @@ export interface SharingLearner {
   name: string;
 }
 
-/** Null where there is none of this id that the actor manages. */
+/** Returns null unless the cohort exists and the actor manages it. */
 export async function selectManagedCohort(actor: Actor, id: string): Promise<ManagedCohort | null> {
   if (!z.uuid().safeParse(id).success) return null;
   const cohort = await database().cohort.findUnique({
@@ -31,7 +31,7 @@ export async function selectManagedCohort(actor: Actor, id: string): Promise<Man
   return { id, name: cohort.name, archived: cohort.archivedAt !== null };
 }
 
-/** Those who share their work in this cohort, by name; nobody while it is archived. */
+/** Lists the learners who share their work in this cohort, by name. Empty while the cohort is archived. */
 export async function listSharing({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> {
   const rows = await database().membership.findMany({
     where: { ...sharing, cohortId },

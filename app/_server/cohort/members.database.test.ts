@@ -21,7 +21,7 @@ interface Class {
 
 const joinCodeOf = async (id: string) => (await database().cohort.findUniqueOrThrow({ where: { id } })).joinCode;
 
-/** A cohort with an instructor who is no operator, the operator who made it, and a learner. */
+/** A cohort with an instructor who is not an operator, the operator who created it, and a learner. */
 async function someClass(): Promise<Class> {
   const [operator, instructor, learner] = [await someActor(true), await someActor(), await someActor()];
   const made = await makeCohort(operator, 'Autumn', 'Europe/Amsterdam');

@@ -1,4 +1,4 @@
-/** Who comes into a cohort and who goes. A membership is never deleted: what somebody did while they were in it stays reviewed. */
+/** Adds and removes a cohort's members. A membership is never deleted, so work done during it stays reviewed. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
@@ -11,7 +11,7 @@ import { readJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './role-in.ts';
 
-/** The cohort that a code opens to this actor. Archived ones and wrong codes are told apart by nobody. */
+/** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
   const code = readJoinCode(typed);
   const cohort = code === null ? null : await database().cohort.findUnique({ where: { joinCode: code } });
@@ -24,8 +24,8 @@ export async function joinCohort(actor: Actor, typed: string): Promise<CohortDon
 }
 
 /**
- * Makes somebody a learner of a cohort who has read what is shared: the pages that ask them to join list it.
- * True if its roster had their address, so that they are no longer awaited.
+ * Adds a learner who shares their work: every page that offers to join lists what is shared. Returns true if the roster
+ * had their email, in which case they are no longer awaited.
  */
 export async function addLearner(
   transaction: Prisma.TransactionClient,
@@ -36,7 +36,7 @@ export async function addLearner(
   await transaction.membership.upsert({
     where: { cohortId_accountId: { cohortId, accountId } },
     create: { cohortId, accountId, role: 'learner', joinedAt: sharesSince, sharesSince },
-    // Since when stays as it was: what was handed in in between counts as handed in here, and its key stays shut.
+    // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
     update: { role: 'learner', leftAt: null, sharesSince, declinedAt: null },
   });
   const { count } = await transaction.invitation.updateMany({
@@ -47,13 +47,13 @@ export async function addLearner(
   return count > 0;
 }
 
-/** Whom an address belongs to, as an instructor must see before they appoint them. */
+/** The owner of an email address, whom an instructor must see before appointing them. */
 export interface Appointee {
   name: string;
   email: string;
-  /** When the account was made. */
+  /** When the account was created. */
   since: Date;
-  /** They learn in this cohort, and would no longer. */
+  /** Whether they are a learner in this cohort, which the appointment would end. */
   learnsHere: boolean;
 }
 
@@ -72,7 +72,7 @@ export async function findAppointee(
   return { kind: 'done', appointee: { name, email, since, learnsHere: role === 'learner' } };
 }
 
-/** Makes the owner of this address an instructor of the cohort. */
+/** Makes the owner of this email an instructor of the cohort. */
 export async function appointInstructor(actor: Actor, cohortId: string, email: string): Promise<CohortDone> {
   const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
   if (decision.kind === 'denied') return refused(decision.message);
@@ -91,7 +91,7 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
   return { kind: 'done' };
 }
 
-/** Leaves a cohort as its learner; reviews of what was handed in while in it stay. */
+/** Removes the actor as a learner. Reviews of the work they submitted in the cohort are kept. */
 export async function leaveCohort(actor: Actor, cohortId: string): Promise<CohortDone> {
   const { count } = await database().membership.updateMany({
     where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
@@ -113,7 +113,7 @@ export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
     return { kind: 'done' };
   });
 
-/** Dismisses a learner or another instructor. What a learner handed in until then stays with the cohort, as if they had left. */
+/** Dismisses a learner or another instructor. A learner's submitted work stays with the cohort, as if they had left. */
 export const dismissMember = (actor: Actor, cohortId: string, accountId: string): Promise<CohortDone> =>
   database().$transaction(async (transaction) => {
     const instructors = await lockInstructors(transaction, cohortId);
@@ -126,7 +126,7 @@ export const dismissMember = (actor: Actor, cohortId: string, accountId: string)
     return { kind: 'done' };
   });
 
-/** How many instruct a cohort, while nobody else changes that: two who step down at once must not leave it alone. */
+/** Counts a cohort's instructors under a lock, so that two who step down at once cannot leave it with none. */
 async function lockInstructors(transaction: Prisma.TransactionClient, cohortId: string): Promise<number> {
   await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
   return transaction.membership.count({ where: { cohortId, role: 'instructor', leftAt: null } });

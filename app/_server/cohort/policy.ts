@@ -1,16 +1,16 @@
-/** Who may do what with cohorts. Plain functions of plain values. */
+/** Who may do what with cohorts. Pure functions. */
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
 import { missing } from '../refusal.ts';
 
-/** What somebody is in a cohort; null where they are not in it, or have left. */
+/** A user's role in a cohort. Null if they never joined or have left. */
 export type Role = 'learner' | 'instructor' | null;
 
 export const mayMakeCohort = (actor: Actor): Decision =>
   actor.operator ? allowed : denied('Only an operator can create cohorts.');
 
-/** Its instructors, and the operator, who appoints them. */
+/** A cohort's managers are its instructors and the operator, who appoints them. */
 export const mayManageCohort = (actor: Actor, role: Role): Decision =>
   actor.operator || role === 'instructor' ? allowed : denied(missing.cohort);
 
@@ -20,7 +20,7 @@ export function mayJoin(cohort: { archived: boolean } | null, role: Role): Decis
   return role === 'learner' ? denied('You’re already in this cohort.') : allowed;
 }
 
-/** `instructors`: how many the cohort has. Somebody must be left to review what its learners write. */
+/** `instructors` is how many the cohort has. One must remain to review the learners' prose. */
 export function mayStepDown(role: Role, instructors: number): Decision {
   if (role !== 'instructor') return denied('You aren’t an instructor in this cohort.');
   return instructors > 1
@@ -28,7 +28,7 @@ export function mayStepDown(role: Role, instructors: number): Decision {
     : denied('You’re the only instructor. Appoint another one first, or archive the cohort.');
 }
 
-/** Whoever manages a cohort may dismiss its learners and its other instructors. */
+/** A cohort's managers may dismiss its learners and its other instructors. */
 export function mayDismiss(actor: Actor, own: Role, member: { id: string; role: Role }, instructors: number): Decision {
   const manages = mayManageCohort(actor, own);
   if (manages.kind === 'denied') return manages;
@@ -39,7 +39,9 @@ export function mayDismiss(actor: Actor, own: Role, member: { id: string; role: 
     : denied('They’re the only instructor. Appoint another one first.');
 }
 
-/** Whether a learner may say that they share their work, or not now. `place`: null where they are not in the cohort. */
+/**
+ * Whether a learner may agree to share their work, or decline for now. `place` is null if they are not in the cohort.
+ */
 export function mayAnswerSharing(
   place: { role: 'learner' | 'instructor'; archived: boolean; shares: boolean } | null,
   answer: boolean,

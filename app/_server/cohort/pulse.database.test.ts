@@ -41,7 +41,7 @@ it('changes with everything that a cohort’s page shows, and with nothing else'
   await started(stranger, 'timed');
   expect(await pulse()).toBe(last);
 
-  // Somebody who joined before work was shared: instructors see that they have an attempt open, and no more.
+  // A learner who joined before work was shared. Instructors see only that they have an attempt open.
   const quiet = await someActor();
   await database().membership.create({ data: { cohortId: made.id, accountId: quiet.id, role: 'learner' } });
   await expectNew();
@@ -51,7 +51,7 @@ it('changes with everything that a cohort’s page shows, and with nothing else'
   await database().submission.update({ where: { id: unshared.id }, data: { state: 'done' } });
   expect(await pulse()).toBe(last);
 
-  // Silence is a reason for being stuck.
+  // Inactivity is one way of being stuck.
   expect(await pulse(operator, after(startedAt, 60_000))).not.toBe(last);
   for (const actor of [learner, stranger]) expect(await pulse(actor)).toBeNull();
   expect(await selectOptionalPulse(operator, randomUUID())).toBeNull();

@@ -1,28 +1,28 @@
-/** One short text for all that a cohort's page shows: as long as it stays the same, so does the page. */
+/** A short fingerprint of everything that a cohort's page shows. The page changes only if the fingerprint does. */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { mayManageCohort } from './policy.ts';
 
-/** Some reasons for being stuck are silences, of which nothing tells: the page looks for them as often as this. */
+/** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
 const silenceMs = 60_000;
 
 interface Counts {
-  /** Who is in it, and who instructs. */
+  /** The cohort's members and their roles. */
   members: string;
-  /** Of those who share their work: of the others not even a count may tell that they submit. */
+  /** Covers only learners who share their work. For the others, even a count would reveal that they are submitting. */
   judged: number;
   attempts: number;
-  /** Attempts that are open, with their deadlines. */
+  /** The open attempts, with their deadlines. */
   open: string;
   writings: number;
   reviews: number;
 }
 
 /**
- * The pulse of a cohort that this actor manages; null where there is none. Asked for every second while a class works, so it only counts
- * what indexes hold: records are only ever added to.
+ * Returns the cohort's pulse, or null unless the actor manages it. This runs every second while a class works, so it
+ * only counts index entries. That is enough because records are only ever added.
  */
 export async function selectOptionalPulse(actor: Actor, cohortId: string): Promise<string | null> {
   if (!z.uuid().safeParse(cohortId).success) return null;

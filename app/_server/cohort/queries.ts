@@ -1,4 +1,4 @@
-/** What pages ask about cohorts. */
+/** Cohort queries for pages. */
 import { cache } from 'react';
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
@@ -12,7 +12,7 @@ export type CohortRow = {
   role: Role;
   learners: number;
   archived: boolean;
-  /** IANA's name. */
+  /** The zone's IANA name. */
   timeZone: string;
   /** Null for a learner. */
   joinCode: string | null;
@@ -23,7 +23,7 @@ export type CohortDetail = CohortRow & {
 };
 
 export type Member = {
-  /** Of the account. */
+  /** The account's id. */
   id: string;
   name: string;
   email: string;
@@ -31,13 +31,16 @@ export type Member = {
   joinedAt: Date;
   /** Their account was removed: they cannot sign in until an operator restores it. */
   removed: boolean;
-  /** A learner who agreed that those who manage the cohort see their work. */
+  /** Whether this learner has agreed to let the cohort's managers see their work. */
   shares: boolean;
 };
 
 const present = { leftAt: null };
 
-/** The cohorts this actor is in; for an operator every one. Open ones first, then by name. `id`: that one alone. */
+/**
+ * Lists the actor's cohorts, or all cohorts for an operator: open ones first, then by name. `id` restricts the list to
+ * one.
+ */
 export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[]> {
   const cohorts = await database().cohort.findMany({
     where: { id, ...(actor.operator ? {} : { memberships: { some: { ...present, accountId: actor.id } } }) },
@@ -62,7 +65,7 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
   });
 }
 
-/** A cohort with everybody in it, for those who manage it; null for anybody else. Read once per page. */
+/** Returns a cohort with all its members, or null unless the actor manages it. Read once per page. */
 export const selectOptionalCohort = cache(async (actor: Actor, id: string): Promise<CohortDetail | null> => {
   if (!z.uuid().safeParse(id).success) return null;
   const [cohort] = await listCohorts(actor, id);

@@ -2,7 +2,7 @@ import type { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Role } from './policy.ts';
 
-/** What somebody is in a cohort now. `from`: a transaction, where one is under way. */
+/** A user's current role in a cohort. Pass `from` to read inside a transaction. */
 export const roleIn = async (
   cohortId: string,
   accountId: string,

@@ -1,4 +1,4 @@
-/** A rule's page counts what learners share, and its figures are those of their submissions. */
+/** A rule's page counts only shared work, and its figures match the submissions. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
 import { medianOf } from '../../../content/trouble/broken-rules.ts';

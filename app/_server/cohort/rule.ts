@@ -1,4 +1,7 @@
-/** How a cohort fares with one rule, for those who manage it: who broke it and how often, and the shortest execution that breaks it. */
+/**
+ * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the shortest execution that breaks
+ * it.
+ */
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
@@ -15,7 +18,7 @@ export interface CohortRule {
   rule: RuleWords;
 }
 
-/** Null where the actor manages no such cohort, and where the kata has no such rule. */
+/** Returns null if the actor does not manage the cohort or the kata has no such rule. */
 export async function selectOptionalRule(
   actor: Actor,
   asked: { id: string; kata: string; rule: string },
@@ -30,7 +33,7 @@ export async function selectOptionalRule(
 /** A learner who broke the rule. */
 export interface Breaker {
   learner: SharingLearner;
-  /** Submissions that broke it, of so many that were judged. */
+  /** `tries` of their `judged` submissions broke it. */
   tries: number;
   judged: number;
   mended: boolean;
@@ -39,14 +42,14 @@ export interface Breaker {
 }
 
 export interface RuleBoard {
-  /** In the order of their names. */
+  /** Sorted by name. */
   breakers: readonly Breaker[];
-  /** Submissions of the kata that were judged, and learners who have any. */
+  /** How many submissions for the kata were judged, and how many learners made them. */
   judged: number;
   learners: number;
 }
 
-/** One row for each learner, whatever they submitted, and no verdict unpacked. */
+/** Reads one row per learner, however much they submitted, and unpacks no verdicts. */
 export async function selectRuleBoard(
   { kata, rule }: CohortRule,
   learners: readonly SharingLearner[],
@@ -66,8 +69,9 @@ export async function selectRuleBoard(
 }
 
 /**
- * Of all executions in which these learners broke the rule the one with the fewest events, the oldest of equals; null where there is none.
- * A rule about the code itself is broken without one: what its verdict shows is somebody's code, and is not for a class.
+ * The shortest execution in which one of these learners broke the rule, or null if there is none. Ties go to the
+ * oldest. A rule about the source itself has no execution: its verdict shows a learner's code, which a class should not
+ * see.
  */
 export async function selectOptionalShortest(
   { kata, rule }: CohortRule,

@@ -1,4 +1,4 @@
-/** Every figure of the dashboard against a count made another way: the learner's own records, or the plain rows. */
+/** Checks every dashboard figure against an independent count, from the learner's own records or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { standingOf } from '../../../content/standing/standard.ts';
 import { randomOf } from '../../../grader/sim/random.ts';
@@ -21,7 +21,10 @@ const incidents = ['github-2018-10-21', 'roblox-2021-10-28'];
 const bytes = (text: object) => new TextEncoder().encode(JSON.stringify(text));
 
 const violation = (invariant: string, bonus = false) => ({ invariant, bonus, message: '', counterexample: { trace: { events: [{}] } } }); // prettier-ignore
-/** As far as a dashboard looks: a pass, a few broken rules, a crash, our own fault, or nothing yet. */
+/**
+ * A verdict with only the fields that the dashboard reads: a pass, some broken rules, a crash, an internal error, or
+ * none yet.
+ */
 function someVerdict(): object | null {
   if (random.chance(0.3)) return { kind: 'passed', violations: null };
   if (random.chance(0.1)) return { kind: 'crashed', error: 'x is not a function' };
@@ -74,7 +77,7 @@ let instructor: Actor;
 let cohortId: string;
 let board: Board;
 const learners: Actor[] = [];
-/** In the cohort once, or without having agreed to share: none of their work may show in any figure. */
+/** One has left the cohort and the other has not agreed to share. No figure may include their work. */
 let former: Actor, reserved: Actor;
 
 const joined = (of: Actor, more: object = {}) => ({ accountId: of.id, role: 'learner' as const, sharesSince: now, ...more }); // prettier-ignore
@@ -145,7 +148,7 @@ describe('a cohort’s dashboard', () => {
     }
   });
 
-  /** Of code, the fastest pass in time, argued for or not; of an analysis, what the matrix says. */
+  /** For code, the fastest pass in time, with or without an argument. For an analysis, the matrix's value. */
   async function fastestMs(learner: Actor, kata: string): Promise<number[]> {
     if (kata === 'outage-postmortem') return [workOf(learner).cells[3]!.bestMs].filter((ms) => ms !== null);
     const { records } = (await listRecords([learner.id])).get(learner.id)!;
@@ -220,7 +223,7 @@ describe('a cohort’s dashboard', () => {
     await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'America/New_York' } });
     const owing = learners.filter((learner) => workOf(learner).cells[1]!.state !== 'met').map(({ id }) => id);
     expect(owing.length).toBeGreaterThan(0);
-    // Noon in Greenwich is eight in the morning there.
+    // Noon UTC is 08:00 there.
     expect(await lateOf('2026-03-10T08:01')).toEqual([]);
     expect(await lateOf('2026-03-10T08:00')).toEqual(owing.toSorted());
   });

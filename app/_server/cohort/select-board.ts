@@ -1,4 +1,4 @@
-/** The dashboard of a cohort: a fixed number of queries, then plain functions. */
+/** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
 import { isPasted } from '../../../content/attempt/arrival.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
@@ -17,7 +17,10 @@ import type { LearnerFacts } from './learner-facts.ts';
 import { selectOptionalCohort } from './queries.ts';
 import type { Member } from './queries.ts';
 
-/** Null unless the actor manages the cohort. Null while it is archived, too: then nobody sees its learners' work. */
+/**
+ * Returns null unless the actor manages the cohort. Also null while it is archived, when nobody sees its learners'
+ * work.
+ */
 export async function selectOptionalBoard(actor: Actor, cohortId: string): Promise<Board | null> {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
@@ -34,9 +37,9 @@ const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true }
 
 interface BoardSources {
   learners: readonly Member[];
-  /** Of those who share their work, and of nobody else. */
+  /** Only for learners who share their work. */
   facts: ReadonlyMap<string, LearnerFacts>;
-  /** Ids of accounts. */
+  /** Account ids. */
   atWork: ReadonlySet<string>;
   /** By kata. */
   dues: ReadonlyMap<string, BoardDue>;
@@ -82,7 +85,7 @@ function triesOf({ number, katas }: RequirementStanding['requirement'], { katas:
   return works.find(({ kata }) => kata === katas[0])?.tries.length ?? 0;
 }
 
-/** Of each kata that has a requirement of its own. */
+/** Returns the times for each kata that has its own requirement. */
 const timesOf = (learners: readonly LearnerFacts[]): KataTimes[] =>
   standard.flatMap(({ katas }, index) => {
     const kata = katas.length === 1 ? findKata(katas[0]!) : undefined;
@@ -93,7 +96,7 @@ const timesOf = (learners: readonly LearnerFacts[]): KataTimes[] =>
     return [{ kata: kata.slug, limitMs: kata.limitMinutes * 60_000, timesMs, medianMs: medianOf(timesMs) }];
   });
 
-/** What a pass in time may lack and be one all the same: the requirement asks for an argument, too. */
+/** A pass in time still sets a time if it only lacks the argument that the requirement also asks for. */
 const lacksArgument: readonly WhyNot[] = ['no-argument', 'argument-in-overtime', 'argument-too-short'];
 
 function fastestMs({ evidence }: RequirementStanding): number | null {

@@ -1,4 +1,4 @@
-/** What a learner’s instructors see of their work, and that nobody else does. */
+/** What instructors see of a learner's work, and that nobody else sees it. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
@@ -44,7 +44,7 @@ beforeAll(async () => {
   writing = (await database().writing.create({ data: { ...about, accountId, text } })).id;
 });
 
-/** An instructor of a cohort in which `learner` is, or was, as `over` says. */
+/** Creates an instructor for a cohort that `learner` is or was in, as `over` specifies. */
 async function instructorOf(over: { archivedAt?: Date; leftAt?: Date; sharesSince?: null }): Promise<Actor> {
   const instructor = await someActor();
   const { archivedAt, ...place } = over;
@@ -60,7 +60,7 @@ async function instructorOf(over: { archivedAt?: Date; leftAt?: Date; sharesSinc
   return instructor;
 }
 
-/** How many of the ways to the learner’s code show it. */
+/** Counts how many of the routes to the learner's code show it to this actor. */
 async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
   const answers = [
     (await sightOfAttempt(actor, attempt)).kind === 'shown',

@@ -1,8 +1,11 @@
-/** Whose work somebody sees because they teach them: what learners agreed to, and no more. */
+/** Decides whose work an instructor sees: only what the learners agreed to share. */
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 
-/** A learner's place in a cohort that shows their work to those who manage it: it is open, they are in it, and they have agreed. */
+/**
+ * Matches memberships whose work the cohort's managers see: the cohort is open, and the learner is still in it and has
+ * agreed.
+ */
 export const sharing = {
   role: 'learner',
   leftAt: null,
@@ -17,7 +20,10 @@ export interface WorkOwner {
   cohort: { id: string; name: string };
 }
 
-/** Null where the actor does not see this learner's work, or it is their own. Of several cohorts the one that was joined last. */
+/**
+ * Returns null if the actor cannot see this learner's work, or is that learner. Of several cohorts, picks the one
+ * joined last.
+ */
 export async function selectWorkOwner(actor: Actor, accountId: string): Promise<WorkOwner | null> {
   if (actor.id === accountId) return null;
   const instructs = { memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } } as const;
@@ -29,6 +35,9 @@ export async function selectWorkOwner(actor: Actor, accountId: string): Promise<
   return found && { id: accountId, name: found.account.name, cohort: found.cohort };
 }
 
-/** Whether this actor sees the attempts, submissions and standing of a learner: as an instructor of theirs, or as the operator of a cohort of theirs. */
+/**
+ * Whether the actor sees a learner's attempts, submissions and standing, as an instructor of their cohort or as an
+ * operator.
+ */
 export const seesWorkOf = async (actor: Actor, accountId: string): Promise<boolean> =>
   (await selectWorkOwner(actor, accountId)) !== null;

@@ -1,8 +1,8 @@
-/** The zone of a cohort's dates, by its name in the IANA database. */
+/** Validates a cohort's time zone, given by its IANA name. */
 import { z } from 'zod';
 
 function isTimeZone(name: string): boolean {
-  // Intl takes offsets, too, such as +05:30, which know nothing of summer time.
+  // Intl also accepts offsets such as +05:30, which ignore summer time.
   if (!/^[A-Z]/i.test(name)) return false;
   try {
     new Intl.DateTimeFormat('en-GB', { timeZone: name });

@@ -1,4 +1,4 @@
-/** What a learner is stuck on, shown by one submission: the rule, the execution that breaks it, and the code that did. */
+/** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
 import type { Stuck } from '../../../content/trouble/stuck.ts';
 import type { SubmissionRecord } from '../../../content/standing/standing-record.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
@@ -8,19 +8,19 @@ import { database } from '../database.ts';
 
 export interface FailedTry {
   kata: string;
-  /** Of the submission. */
+  /** The submission's id. */
   submission: string;
-  /** Null where it ended without breaking one. */
+  /** Null if it ended without breaking a rule. */
   rule: string | null;
   outcome: Verdict['kind'];
-  /** Submissions of the kata that broke the rule, or that ended in the same way, of all that were judged. */
+  /** `alike` of the kata's `judged` submissions broke this rule or ended the same way. */
   alike: number;
   judged: number;
 }
 
 export interface Trouble extends FailedTry {
   source: string;
-  /** Of the source, from 1; null where the judge knows none. */
+  /** The source line, from 1. Null if the judge reported none. */
   line: number | null;
   shown:
     | { kind: 'violation'; violation: Violation }
@@ -32,7 +32,10 @@ type Try = Pick<SubmissionRecord, 'id' | 'kata' | 'outcome'> & { rules: readonly
 const isVerdict = (outcome: Try['outcome']): outcome is Verdict['kind'] =>
   outcome !== 'queued' && outcome !== 'running' && outcome !== 'internal-error';
 
-/** The newest try at what `stuck` names first; null where nothing that they tried is unsolved. `tries`: oldest first. */
+/**
+ * The newest try at the first problem in `stuck`, or null if the learner has solved everything they tried. `tries` is
+ * oldest first.
+ */
 export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): FailedTry | null {
   for (const reason of stuck) {
     const judged = tries.filter(({ kata, outcome }) => kata === reason.kata && isVerdict(outcome));
@@ -46,7 +49,7 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
   return null;
 }
 
-/** With its source and trace; null where its verdict cannot be read any more. */
+/** Adds the try's source and trace. Returns null if its verdict can no longer be parsed. */
 export async function selectTrouble(failed: FailedTry): Promise<Trouble | null> {
   const row = await database().submission.findUniqueOrThrow({
     where: { id: failed.submission },

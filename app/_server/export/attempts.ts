@@ -1,4 +1,4 @@
-/** Every attempt, with what came of it. */
+/** The export of attempts and their results. */
 import type { AttemptRecord } from '../../../content/standing/standing-record.ts';
 import { inTime, usedMs } from '../../../records/attempt/state.ts';
 import { database } from '../database.ts';
@@ -12,7 +12,7 @@ type Row = AttemptRecord & {
   submissions: number;
   passedAt: Date | null;
   pastedPercent: number | null;
-  /** Of what was written in it; null where nothing was handed in. */
+  /** The word count of its text, or null if none was submitted. */
   words: number | null;
   review: 'accepted' | 'returned' | null;
   reviewer: string | null;
@@ -22,16 +22,16 @@ type Row = AttemptRecord & {
 export const attempts: Table<Row> = {
   columns: {
     attempt_id: ({ id }) => id,
-    /** Its name in addresses: `raft-election`. */
+    /** The kata's slug: `raft-election`. */
     kata: ({ kata }) => kata,
-    /** What `outage-postmortem` was about; empty for the other katas. */
+    /** The incident analysed in `outage-postmortem`. Empty for other katas. */
     incident: ({ incident }) => incident,
     /** `practice`, `timed` or `from-memory`. */
     mode: ({ mode }) => mode,
-    /** 1, 2, 3… among the learner's attempts of the kata. */
+    /** 1, 2, 3… among the learner's attempts at the kata. */
     number: ({ number }) => number,
     started_at: ({ startedAt }) => startedAt,
-    /** With the minutes that were granted; empty in practice. */
+    /** Includes granted minutes. Empty for practice. */
     deadline_at: ({ deadlineAt }) => deadlineAt,
     granted_seconds: ({ grantedMinutes }) => grantedMinutes * 60,
     /** Empty while it is open. */
@@ -40,18 +40,21 @@ export const attempts: Table<Row> = {
     end: ({ end }) => end ?? 'open',
     hints_opened: ({ hints }) => hints,
     submissions: ({ submissions }) => submissions,
-    /** When the first submission that passed was handed in; this column and the next three are empty where none did. */
+    /** When the first passing submission was made. This column and the next three are empty if none passed. */
     passed_at: ({ passedAt }) => passedAt,
-    /** From the start to that submission, as the clock showed it. */
+    /** The time on the attempt's clock at that submission. */
     passed_after_seconds: (row) => row.passedAt && secondsOf(usedMs(row, row.passedAt)),
     passed_in_time: (row) => row.passedAt && inTime(row, row.passedAt),
-    /** How much of that submission's text arrived at once; empty where that was not kept, too. */
+    /** How much of that submission's text arrived at once. Also empty if that was not recorded. */
     passed_pasted_percent: ({ pastedPercent }) => pastedPercent,
-    /** Of the analysis or the argument that was handed in last; this column and the next three are empty where none was. */
+    /**
+     * The word count of the latest analysis or argument. This column and the next three are empty if none was
+     * submitted.
+     */
     text_words: ({ words }) => words,
-    /** `accepted` or `returned`, by its latest review; empty while it waits for one. */
+    /** The latest review's outcome, `accepted` or `returned`. Empty while the text awaits review. */
     text_review: ({ review }) => review,
-    /** The name of who reviewed it, which may be the learner's own. */
+    /** The reviewer's name, which may be the learner's own. */
     text_reviewed_by: ({ reviewer }) => reviewer,
     text_reviewed_at: ({ reviewedAt }) => reviewedAt,
   },

@@ -22,7 +22,7 @@ let cohort: string;
 let learners: Actor[];
 let silent: Actor;
 
-/** A timed sitting with a failure, and a pass after `passedAfter` seconds that arrived at once. */
+/** A timed attempt with one failure, then a pasted pass after `passedAfter` seconds. */
 async function sit(accountId: string, passedAfter: number): Promise<void> {
   const clock = { startedAt, limitSeconds: 1200, deadlineAt: later(1200), endedAt: later(1200) };
   const { id: attemptId } = await someAttempt(database(), accountId, { ...clock, mode: 'timed', end: 'handed_in' });

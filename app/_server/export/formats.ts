@@ -1,14 +1,14 @@
-/** How tables are written: as CSV for spreadsheets, as JSON for programs. Both in pieces, so that no file is ever whole in memory. */
+/** Writes tables as CSV for spreadsheets or as JSON for programs. Both stream, so a whole file is never in memory. */
 import Papa from 'papaparse';
 import type { Cell } from './table.ts';
 
 export interface Format {
   type: string;
-  /** The text of a file, piece by piece. */
+  /** Yields the file's text in pieces. */
   write(names: readonly string[], batches: AsyncIterable<readonly Cell[][]>): AsyncGenerator<string>;
 }
 
-/** Spreadsheets compute what begins like this, whoever wrote it: an apostrophe before it makes it text. */
+/** Spreadsheets evaluate a cell that starts like this as a formula. A leading apostrophe makes it text. */
 const beginsFormula = /^[=+\-@\t\r\n]/;
 
 const csvLines = (rows: readonly (readonly Cell[])[]): string =>
@@ -23,12 +23,12 @@ export const formats = {
   csv: {
     type: 'text/csv; charset=utf-8',
     async *write(names, batches) {
-      // The mark tells spreadsheets that this is UTF-8.
+      // The byte-order mark tells spreadsheets that this is UTF-8.
       yield `\uFEFF${csvLines([names])}`;
       for await (const rows of batches) if (rows.length > 0) yield csvLines(rows);
     },
   },
-  /** An array of objects with the names of the columns. */
+  /** An array of objects, keyed by column name. */
   json: {
     type: 'application/json; charset=utf-8',
     async *write(names, batches) {

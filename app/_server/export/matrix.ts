@@ -1,4 +1,4 @@
-/** The cohort's matrix: one row for each learner, with five columns for each requirement of the standard. */
+/** The cohort's matrix: one row per learner, with five columns per requirement of the standard. */
 import { standard } from '../../../content/standing/standard.ts';
 import { now } from '../../../records/clock.ts';
 import type { BoardCell, BoardRow } from '../cohort/board.ts';
@@ -9,17 +9,17 @@ import type { Cell, Table } from './table.ts';
 
 type Work = NonNullable<BoardRow['work']>;
 
-/** Of requirement 2 they are `requirement_2_state` and so on. */
+/** For requirement 2, these are named `requirement_2_state` and so on. */
 const requirementColumns = {
-  /** `met`, `in-review`, `partly`, or `open` where nothing counts yet. */
+  /** `met`, `in-review`, `partly`, or `open` if nothing counts yet. */
   state: ({ state }) => state,
   /** How many passes, analyses or explanations count towards it. */
   counted: ({ have }) => have,
-  /** The fastest that counts; empty where none does, and for explanations. */
+  /** The fastest time that counts. Empty if none counts, and for explanations. */
   best_seconds: ({ bestMs }) => secondsOf(bestMs),
-  /** Judged submissions, or texts that were handed in. */
+  /** The number of judged submissions or submitted texts. */
   tries: ({ tries }) => tries,
-  /** The code of the fastest was pasted. */
+  /** Whether the fastest one's code was pasted. */
   pasted: ({ pasted }) => pasted,
 } satisfies Record<string, (cell: BoardCell) => Cell>;
 
@@ -34,9 +34,9 @@ export const matrix: Table<Work> = {
         ]),
       ),
     ),
-    /** When anything of theirs last reached the server; empty before they began. */
+    /** When the server last received anything from them. Empty until they begin. */
     last_seen_at: ({ seenMs }) => seenMs && new Date(seenMs),
-    /** Why they need somebody now, the most urgent first, with semicolons between; empty for somebody who gets on. */
+    /** Why they need help now, most urgent reason first, separated by semicolons. Empty if they are making progress. */
     stuck: ({ stuck }) => stuck.map(({ why }) => why).join('; '),
   },
   async read(learners) {

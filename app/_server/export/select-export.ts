@@ -1,4 +1,4 @@
-/** A cohort's records as a file, for those who manage it. */
+/** Exports a cohort's records as a file, for its managers. */
 import { encodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
@@ -20,24 +20,27 @@ export interface ExportedFile {
 const fileName = /^(matrix|attempts|submissions)[.](csv|json)$/;
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
-/** `file`: `matrix.csv`, `submissions.json`. Null where there is no such file, or the actor does not manage the cohort. */
+/**
+ * `file` is a name such as `matrix.csv` or `submissions.json`. Returns null if there is no such file or the actor does
+ * not manage the cohort.
+ */
 export async function selectOptionalExport(actor: Actor, cohortId: string, file: string): Promise<ExportedFile | null> {
   const [, what, form] = fileName.exec(file) ?? [];
   const cohort = what === undefined ? null : await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return null;
   const learners = cohort.members
     .filter(({ role }) => role === 'learner')
-    // Nobody sees the work of a cohort that is archived.
+    // Nobody sees the work of an archived cohort.
     .map((learner) => ({ ...learner, shares: learner.shares && !cohort.archived }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
-  // Each table knows its own rows: nothing here looks into them.
+  // Each table knows its own row type, and nothing here inspects the rows.
   const table = tables[what as keyof typeof tables] as Table<unknown>;
   const { type, write } = formats[form as keyof typeof formats];
   const text = write(columnNames(table), rowsOf(table, learners));
   return { name: `${slugOf(cohort.name)}-${file}`, type, body: streamOf(text) };
 }
 
-/** Asks for the next piece once there is room for it, and stops when the reader has gone. */
+/** Pulls the next piece when the stream has room, and stops when the reader disconnects. */
 function streamOf(text: AsyncGenerator<string>): ExportedFile['body'] {
   return new ReadableStream({
     async pull(controller) {
@@ -51,7 +54,7 @@ function streamOf(text: AsyncGenerator<string>): ExportedFile['body'] {
   });
 }
 
-/** "Distributed systems, autumn" is `distributed-systems-autumn`. */
+/** Turns "Distributed systems, autumn" into `distributed-systems-autumn`. */
 const slugOf = (name: string): string =>
   name
     .normalize('NFKD')

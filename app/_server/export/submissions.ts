@@ -1,4 +1,4 @@
-/** Every submission, without its source. */
+/** The export of submissions, without their sources. */
 import type { AttemptRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
 import { inTime, usedMs } from '../../../records/attempt/state.ts';
 import { database } from '../database.ts';
@@ -18,26 +18,28 @@ export const submissions: Table<Row> = {
   columns: {
     submission_id: ({ id }) => id,
     attempt_id: ({ attemptId }) => attemptId,
-    /** Its name in addresses: `raft-election`. */
+    /** The kata's slug: `raft-election`. */
     kata: ({ kata }) => kata,
     /** `practice`, `timed` or `from-memory`. */
     attempt_mode: ({ mode }) => mode,
-    /** 1, 2, 3… among the learner's attempts of the kata. */
+    /** 1, 2, 3… among the learner's attempts at the kata. */
     attempt_number: ({ number }) => number,
     /** `typescript` or `javascript`. */
     language: ({ language }) => language,
     submitted_at: ({ at }) => at,
-    /** From the start of the attempt, as its clock showed it. */
+    /** The time on the attempt's clock. */
     used_seconds: (row) => secondsOf(usedMs(row, row.at)),
-    /** Within the attempt's time; always in practice. */
+    /** Whether it arrived within the attempt's limit. Always true for practice. */
     in_time: (row) => inTime(row, row.at),
-    /** `learner`, or `deadline` where the clock took the last draft. */
+    /** `learner`, or `deadline` if the last draft was submitted when time ran out. */
     submitted_by: ({ by }) => by,
-    /** `passed`, `failed`, `crashed`, `exhausted`, `rejected`, `internal-error`; before that `queued` or `running`. */
+    /**
+     * `passed`, `failed`, `crashed`, `exhausted`, `rejected` or `internal-error`. Until then, `queued` or `running`.
+     */
     outcome: ({ outcome }) => outcome,
-    /** Ids of the rules that it broke, worst first, with commas between. */
+    /** The ids of the rules it broke, worst first, separated by commas. */
     broken_rules: ({ brokenRules }) => brokenRules,
-    /** How much of its text arrived at once; empty where that was not kept. */
+    /** How much of its text arrived at once. Empty if that was not recorded. */
     pasted_percent: ({ pastedPercent }) => pastedPercent,
     judged_at: ({ judgedAt }) => judgedAt,
   },

@@ -1,29 +1,30 @@
 /**
- * What an export is made of. A table has one row for each piece of work; a learner who does not share theirs has one row that says so.
- * Columns keep their names and their meaning: spreadsheets and scripts of instructors build on them. What changes its meaning gets a new name.
+ * The structure of an export. A table has one row per piece of work, and a learner who does not share theirs gets one
+ * row that says so. Columns keep their names and meanings, because instructors' spreadsheets and scripts depend on
+ * them. If a meaning changes, give the column a new name.
  */
 import type { Member } from '../cohort/queries.ts';
 
-/** Moments are written as ISO 8601 in UTC; null is an empty cell. Columns that end in `_seconds` are durations. */
+/** Dates are written as ISO 8601 in UTC, and null as an empty cell. Columns that end in `_seconds` are durations. */
 export type Cell = string | number | boolean | Date | null;
 
 export interface Table<Work> {
   columns: Readonly<Record<string, (work: Work) => Cell>>;
-  /** What these learners did, by account id, in the order of the rows. */
+  /** Reads these learners' work by account id, in row order. */
   read(learners: readonly Member[]): Promise<ReadonlyMap<string, readonly Work[]>>;
 }
 
 /** The first columns of every table. */
 const learnerColumns = {
-  /** Stays when name and e-mail change. */
+  /** Stays the same when the name or email changes. */
   account_id: ({ id }) => id,
   name: ({ name }) => name,
   email: ({ email }) => email,
-  /** `shared`, or `not shared`: then every column after this one is empty. */
+  /** `shared` or `not shared`. In the second case, all later columns are empty. */
   work: ({ shares }) => (shares ? 'shared' : 'not shared'),
 } satisfies Record<string, (learner: Member) => Cell>;
 
-/** So many learners' work is in memory at a time: enough for most cohorts to take one round of queries. */
+/** How many learners' work is in memory at a time. Most cohorts fit into one round of queries. */
 const batchLearners = 200;
 
 export const columnNames = ({ columns }: Pick<Table<never>, 'columns'>): string[] => [
@@ -31,7 +32,7 @@ export const columnNames = ({ columns }: Pick<Table<never>, 'columns'>): string[
   ...Object.keys(columns),
 ];
 
-/** The rows, some at a time. `learners`: only the work of those who share it is read. */
+/** Yields the rows in batches. Reads work only for those `learners` who share it. */
 export async function* rowsOf<Work>(table: Table<Work>, learners: readonly Member[]): AsyncGenerator<Cell[][]> {
   const columns = Object.values(table.columns);
   const empty = columns.map(() => null);

@@ -1,11 +1,11 @@
 'use server';
-/** The form of a learner's extra time. */
+/** The form that sets a learner's extra time. */
 import type { FormState } from '../../../contract/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import { answerForm } from '../form-action.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 
-/** Fields `cohort`, `account`, `percent` and `minutes`. Whether the actor manages the cohort is asked by `setExtraTime`. */
+/** Fields `cohort`, `account`, `percent` and `minutes`. `setExtraTime` checks that the actor manages the cohort. */
 export async function setExtraTimeByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm({ schema: extraTimeSchema, who: requireActor, act: setExtraTime }, data);
 }

@@ -13,7 +13,7 @@ withServerDatabase();
 
 const minuteMs = 60_000;
 
-/** A cohort of this learner, and a way to set their extra time in it. */
+/** Creates a cohort with this learner, and a function that sets their extra time in it. */
 async function someCohort(learner: Actor) {
   const instructor = await someActor();
   const memberships = {

@@ -1,9 +1,9 @@
-/** How much longer than its limit a learner's next attempt at a kata is. */
+/** Finds the extra time for a learner's next attempt at a kata. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { extraMinutesOf } from './extra-time.ts';
 import type { ExtraTime } from './extra-time.ts';
 
-/** What each open cohort gives a learner, where that is anything. `by`: the account of who set it. */
+/** Lists the extra time from each open cohort that gives the learner any. `by` is the account that set it. */
 export async function listExtraTimes(
   reading: Pick<Prisma.TransactionClient, 'membership'>,
   accountId: string,
@@ -18,7 +18,10 @@ export async function listExtraTimes(
   return places.map(({ extraPercent: percent, extraMinutes: minutes, extraById: by }) => ({ percent, minutes, by }));
 }
 
-/** Of several cohorts the one that gives most, never their sum; null where none gives any. `by`: the account of who gives them. */
+/**
+ * Returns the largest extra time among the learner's cohorts, never their sum, or null if none gives any. `by` is the
+ * account that set it.
+ */
 export async function findExtraMinutes(
   reading: Pick<Prisma.TransactionClient, 'membership' | 'account'>,
   accountId: string,
@@ -28,7 +31,7 @@ export async function findExtraMinutes(
     .map((extra) => ({ minutes: extraMinutesOf(extra, limitMinutes), by: extra.by }))
     .toSorted((one, other) => other.minutes - one.minutes);
   if (most === undefined) return null;
-  // Demo accounts go without a trace, and an attempt must start all the same.
+  // Demo accounts are deleted outright, and the attempt must still start.
   const giver = most.by && (await reading.account.findUnique({ where: { id: most.by }, select: { id: true } }));
   return { minutes: most.minutes, by: giver ? giver.id : accountId };
 }

@@ -1,17 +1,17 @@
-/** What pages tell a learner of their own extra time. */
+/** Queries for the pages that show learners their own extra time. */
 import { catalogue } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
 import { database } from '../database.ts';
 import { extraMinutesOf } from './extra-time.ts';
 import { listExtraTimes } from './find-extra-minutes.ts';
 
-/** By how much the clock of their next attempt at a kata of this limit is longer. */
+/** The extra minutes for the learner's next attempt at a kata with this limit. */
 export async function selectExtraMinutes({ id }: { id: string }, { limitMinutes }: Kata): Promise<number> {
   const extras = await listExtraTimes(database(), id);
   return Math.max(0, ...extras.map((extra) => extraMinutesOf(extra, limitMinutes)));
 }
 
-/** The catalogue, with their extra time in its limits. */
+/** The catalogue, with the learner's extra time added to its limits. */
 export async function selectOwnKatas({ id }: { id: string }): Promise<readonly Kata[]> {
   const extras = await listExtraTimes(database(), id);
   return catalogue.map((kata) => {

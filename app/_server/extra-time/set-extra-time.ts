@@ -1,4 +1,7 @@
-/** Extra time in advance. What it comes to is granted to each attempt as it starts (attempt/open.ts), beside the minutes that are granted live. */
+/**
+ * Sets extra time in advance. Each attempt receives it at its start (attempt/open.ts), in addition to any minutes
+ * granted live.
+ */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';

@@ -1,4 +1,4 @@
-/** What the daily backups of this machine last reported. */
+/** Reads the status that this machine's daily backup last reported. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
@@ -12,11 +12,14 @@ import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.t
 
 export interface Backup extends BackupStatus {
   daily: boolean;
-  /** The status file is there, but is damaged or out of reach. */
+  /** The status file exists, but is damaged or unreachable. */
   unreadable: boolean;
 }
 
-/** BACKUP_DIR is often a network share. If it hangs, further reads would each take one of Node's four file threads for good. */
+/**
+ * BACKUP_DIR is often a network share. If it hangs, further reads would each take one of Node's four file threads for
+ * good.
+ */
 let reading: Promise<string> | null = null;
 
 export async function readBackup(): Promise<Backup> {

@@ -1,4 +1,4 @@
-/** How much room there is for what people write. */
+/** Measures the disk space left for users' work. */
 import { statfs } from 'node:fs/promises';
 import { database } from '../database.ts';
 import { dataDirectory, isDatabaseBuiltIn } from '../settings.ts';
@@ -6,11 +6,11 @@ import { dataDirectory, isDatabaseBuiltIn } from '../settings.ts';
 export interface Disk {
   freeBytes: number;
   totalBytes: number;
-  /** There is little room left, and time to do something about it. */
+  /** Space is low, but there is still time to act. */
   filling: boolean;
 }
 
-/** Of the built-in database; null where the database is on a server of the operator's, whose disk nobody sees from here. */
+/** Measures the built-in database's disk. Returns null for an external database, whose disk we cannot see. */
 export async function readDisk(): Promise<Disk | null> {
   if (!isDatabaseBuiltIn()) return null;
   const { bavail, blocks, bsize } = await statfs(dataDirectory());
@@ -18,7 +18,7 @@ export async function readDisk(): Promise<Disk | null> {
   return { freeBytes, totalBytes, filling: isFilling(freeBytes, totalBytes) };
 }
 
-/** On disk, indexes included. */
+/** The database's size on disk, including indexes. */
 export async function databaseBytes(): Promise<number> {
   const [row] = await database().$queryRaw<{ bytes: number }[]>`
     select pg_database_size(current_database())::float8 as bytes`;
@@ -27,6 +27,6 @@ export async function databaseBytes(): Promise<number> {
 
 const gigabyte = 1e9;
 
-/** With 5 GB left, as many as eighteen accounts that use up their daily quota (attempt/quota.ts) leave an operator a day. */
+/** 5 GB gives an operator a day to act, even if eighteen accounts use up their daily quota (attempt/quota.ts). */
 export const isFilling = (freeBytes: number, totalBytes: number): boolean =>
   freeBytes < Math.min(5 * gigabyte, totalBytes / 10);

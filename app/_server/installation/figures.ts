@@ -1,4 +1,7 @@
-/** One reading of how the installation is doing. The operator's page, /api/ready and /metrics all show this one, so they cannot disagree. */
+/**
+ * One snapshot of the installation's health. The operator's page, /api/ready and /metrics all show it, so they cannot
+ * disagree.
+ */
 import { readFile } from 'node:fs/promises';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
@@ -16,24 +19,27 @@ import { readVerdicts, type Verdicts } from './verdict-figures.ts';
 
 export interface Figures {
   atMs: number;
-  /** Of the process that answers, and of its machine. `load`: processes that wanted a core, averaged over a minute. */
+  /** Describes the responding process and its machine. `load` is the one-minute load average. */
   site: { version: string; upSeconds: number; cores: number; load: number };
   database: { version: string; builtIn: boolean; bytes: number; writable: boolean };
   migrations: MigrationGap & { applied: number };
-  /** The living ones, longest running first. */
+  /** The live workers, longest running first. */
   workers: { id: string; warm: boolean; walls: Wall[] }[];
-  /** Workers that fell silent within the last hour without saying goodbye. */
+  /** How many workers went silent in the last hour without shutting down cleanly. */
   lostWorkers: number;
   queue: Queue;
   recent: RecentJobs;
   verdicts: Verdicts;
   disk: Disk | null;
   backup: Backup;
-  /** `lockedOut`: people who asked for a new password and have no link yet. `firstAtMs`: since when there is something to lose. */
+  /**
+   * `lockedOut` counts people who asked for a new password and have no link yet. `firstAtMs` is when there was first
+   * data to lose.
+   */
   accounts: { lockedOut: number; firstAtMs: number | null };
 }
 
-/** Null if the database does not answer within 3 s; the log says why. */
+/** Returns null, and logs why, if the database does not answer within 3 s. */
 export async function readFigures(): Promise<Figures | null> {
   try {
     return await withPatience(gather(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);
@@ -47,7 +53,7 @@ async function gather(): Promise<Figures | null> {
   const health = await selectHealth();
   if (health === 'unavailable') return null;
   const status = await installationStatus();
-  // In threes, to leave most of the pool's ten connections to learners.
+  // Three queries at a time, to leave most of the pool's ten connections to learners.
   const [queue, recent, verdicts] = await Promise.all([readQueue(), readRecentJobs(), readVerdicts()]);
   const [bytes, gap, counts] = await Promise.all([databaseBytes(), readMigrationGap(), readCounts()]);
   const [disk, backup, version] = await Promise.all([readDisk(), readBackup(), readVersion()]);

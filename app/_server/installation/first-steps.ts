@@ -1,12 +1,12 @@
-/** What the operator of a new installation does first, computed from its records and settings. */
+/** The first steps for a new installation's operator, computed from its records and settings. */
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { isOpenToNetwork, publicUrl } from '../settings.ts';
 
 export interface InstallationSteps {
-  /** The cohort that was made first; null where there is none. */
+  /** The oldest cohort, or null if there is none. */
   cohort: string | null;
-  /** Somebody besides the operator who asks instructs one. */
+  /** Whether anyone other than this operator instructs a cohort. */
   hasInstructors: boolean;
   /** How many publishers' reports are stored. */
   reports: number;
@@ -14,7 +14,7 @@ export interface InstallationSteps {
   url: string;
 }
 
-/** Null for everybody but an operator, and once people learn here. */
+/** Returns null unless the actor is an operator, and once the installation has learners. */
 export async function selectInstallationSteps(actor: Actor): Promise<InstallationSteps | null> {
   if (!actor.operator) return null;
   const real = { cohort: { demo: false }, leftAt: null };

@@ -4,12 +4,12 @@ import { database } from '../database.ts';
 
 export type Health =
   | 'ok'
-  /** Pages can be read, but nothing can be saved or handed in: the disk is full, say. */
+  /** Pages can be read, but nothing can be saved or submitted, for example because the disk is full. */
   | 'read-only'
   /** The database does not answer. */
   | 'unavailable';
 
-/** Anybody may ask as often as they like; whether the database can write is tried once in so long. */
+/** Anyone may poll the health check, so it tests writing at most once per this interval. */
 const probeMs = 10_000;
 let probed: { at: number; writable: Promise<boolean> } | null = null;
 
@@ -33,12 +33,12 @@ async function askDatabase(): Promise<Health> {
   return (await probed.writable) ? 'ok' : 'read-only';
 }
 
-/** disk_full, io_error, read_only_sql_transaction: PostgreSQL's codes for a database that answers and cannot write. */
+/** PostgreSQL's codes for a database that answers but cannot write: disk_full, io_error, read_only_sql_transaction. */
 const unwritable = ['53100', '58030', '25006'];
 
 /**
- * Writes a few hundred kilobytes and drops them. A table of its own has to grow, while a row in an old one may still find room on a full disk.
- * Throws only where the database cannot be reached.
+ * Writes a few hundred kilobytes and drops them. It uses a new table, which must grow: a row in an existing table may
+ * still fit on a full disk. Throws only if the database is unreachable.
  */
 export async function canWrite(): Promise<boolean> {
   try {
@@ -54,7 +54,7 @@ export async function canWrite(): Promise<boolean> {
   }
 }
 
-/** PostgreSQL's own, as Prisma passes it on; null for an error that is not PostgreSQL's. */
+/** PostgreSQL's error code as Prisma passes it on, or null for any other error. */
 function codeOf(error: unknown): string | null {
   const { meta } = error as { meta?: { driverAdapterError?: { cause?: { originalCode?: unknown } } } };
   const code = meta?.driverAdapterError?.cause?.originalCode;

@@ -1,4 +1,4 @@
-/** Who may read /metrics: whoever has the token if one is set, and otherwise this machine. */
+/** Decides who may read /metrics: anyone with the token if one is set, and otherwise only this machine. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { fromThisMachineHeader } from '../../../contract/site-process.ts';
 

@@ -6,7 +6,7 @@ import { backupAgeSeconds, warningsOf, worstFirst } from './warnings.ts';
 
 export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
 
-/** What is not known is left out, and never given as 0. Without figures that is nearly everything. */
+/** Omits unknown values rather than reporting 0. If `figures` is null, that is nearly all of them. */
 export function metricsOf(figures: Figures | null): Promise<string> {
   const registry = new Registry();
   const registers = [registry];

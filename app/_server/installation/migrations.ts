@@ -1,12 +1,12 @@
-/** Whether this site and its database are of the same version. */
+/** Checks whether this site and its database have the same version. */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { database } from '../database.ts';
 
 export interface MigrationGap {
-  /** This site has them and the database does not: an older database was put in its place, say. */
+  /** Migrations that this site has and the database lacks, for example after an older database was swapped in. */
   missing: number;
-  /** The database has them and this site does not: another machine was upgraded. */
+  /** Migrations that the database has and this site lacks, because another machine was upgraded. */
   unknown: number;
 }
 

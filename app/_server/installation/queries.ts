@@ -1,4 +1,4 @@
-/** How the installation is doing, for its operator. */
+/** The installation's status, for its operator. */
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { isDatabaseBuiltIn } from '../settings.ts';
@@ -7,9 +7,9 @@ const wallSchema = z.object({ name: z.string(), holds: z.boolean(), note: z.stri
 export type Wall = z.infer<typeof wallSchema>;
 
 export type InstallationStatus = {
-  /** `migrations`: how many are applied. */
+  /** `migrations` is the number applied. */
   database: { version: string; builtIn: boolean; migrations: number };
-  /** Those heard from within the last 15 seconds, of which a living one is heard every three; longest running first. */
+  /** The workers seen in the last 15 seconds, longest running first. A live worker reports every 3 seconds. */
   workers: { id: string; seenAt: Date; warm: boolean; walls: Wall[] }[];
 };
 

@@ -1,4 +1,4 @@
-/** What waits for the judge, and what it has spent its time on. Ages are by the database's clock, the same for all machines. */
+/** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
 import { judgingQueue } from '../../../contract/queue.ts';
 import { budgetMs } from '../../../contract/turns.ts';
 import { database } from '../database.ts';
@@ -8,15 +8,15 @@ export interface Queue {
   /** How many people the waiting jobs belong to. */
   people: number;
   oldestWaitSeconds: number;
-  /** The longest that somebody has gone unserved. Leaves out waits by design: behind one's own jobs, or over budget. */
+  /** The longest that anyone has gone unserved. Excludes intended waits: behind their own jobs, or over budget. */
   oldestTurnSeconds: number;
-  /** How many jobs each worker is judging, by its id. */
+  /** How many jobs each worker is judging, by worker id. */
   inHand: Record<string, number>;
 }
 
 type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
 
-/** From the records and not from pg-boss: a submission whose job was lost waits all the same. */
+/** Reads our own tables rather than pg-boss's, because a submission whose job was lost is still waiting. */
 export async function readQueue(): Promise<Queue> {
   const [row] = await database().$queryRaw<QueueRow[]>`
     with unfinished as (
@@ -48,20 +48,20 @@ export interface KataWork {
   kata: string;
   jobs: number;
   seconds: number;
-  /** Jobs that ran until a limit stopped them, as endless loops do, and the time that they took. */
+  /** How many jobs ran until a limit stopped them, as endless loops do, and how long they took. */
   overLimit: number;
   overLimitSeconds: number;
-  /** Jobs that had to be tried again, because the judge failed or a worker died. */
+  /** How many jobs were retried because the judge failed or a worker died. */
   retried: number;
 }
 
-/** Submissions and runs that were finished in the last `recentMinutes`. */
+/** The jobs that finished in the last `recentMinutes`. */
 export interface RecentJobs {
-  /** The kata that took the most time first. */
+  /** Sorted by time taken, most first. */
   katas: KataWork[];
-  /** From sending to the start of judging; null without jobs. */
+  /** The time from sending a job to the start of judging. Null if there were no jobs. */
   waitSeconds: { median: number; p95: number } | null;
-  /** Since the last one was finished. */
+  /** The time since the last job finished. */
   lastDoneSeconds: number | null;
 }
 
@@ -90,7 +90,7 @@ export async function readRecentJobs(): Promise<RecentJobs> {
       count(*) filter (where retried)::int as retried, min(ago) as "lastDone",
       percentile_cont(array[0.5, 0.95]) within group (order by waited) as waits
     from recent group by rollup (kata) order by seconds desc, kata`;
-  // The rollup's own row is there even without jobs.
+  // The rollup's total row exists even without jobs.
   const { waits, lastDone } = rows.find(({ kata }) => kata === null)!;
   return {
     katas: rows.flatMap(({ kata, jobs, seconds, overLimit, overLimitSeconds, retried }) =>

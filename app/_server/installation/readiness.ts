@@ -1,4 +1,7 @@
-/** Whether a learner who came now could work and be judged. Anybody may ask, so the answer names the checks and gives no figures. */
+/**
+ * Whether a learner who arrived now could work and be judged. The endpoint is public, so it names the checks but gives
+ * no figures.
+ */
 import { readFigures, type Figures } from './figures.ts';
 import { warningsOf, type Warning } from './warnings.ts';
 
@@ -17,13 +20,13 @@ export interface Readiness {
   checks: Record<Check, 'ok' | 'failing' | 'unknown'>;
 }
 
-/** `figures` null: the database did not answer. */
+/** `figures` is null if the database did not answer. */
 export function readinessOf(figures: Figures | null): Readiness {
   const kinds = figures && warningsOf(figures).map(({ kind }) => kind);
   const resultOf = (check: Check): Readiness['checks'][Check] => {
     if (kinds === null) return check === 'database' ? 'failing' : 'unknown';
     if (kinds.includes(failsOn[check])) return 'failing';
-    // Nobody sees the disk of another server from here, and without a worker the queue's speed means nothing.
+    // We cannot see another server's disk, and the queue's speed means nothing without a worker.
     const isUnknown = check === 'disk' ? figures?.disk === null : check === 'queue' && kinds.includes('no-worker');
     return isUnknown ? 'unknown' : 'ok';
   };
@@ -37,7 +40,7 @@ export function readinessOf(figures: Figures | null): Readiness {
 const keptMs = 2000;
 let kept: { until: number; answer: Promise<Readiness> } | null = null;
 
-/** However many ask, one reading is under way at most, and its result serves for two seconds. */
+/** Concurrent callers share one reading, and its result is cached for two seconds. */
 export function selectReadiness(): Promise<Readiness> {
   if (kept !== null && performance.now() < kept.until) return kept.answer;
   const reading = { until: Infinity, answer: readFigures().then(readinessOf) };

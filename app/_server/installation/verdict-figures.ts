@@ -3,11 +3,11 @@ import type { Verdict } from '../../../contract/verdict.ts';
 import { database } from '../database.ts';
 
 export interface Verdicts {
-  /** Of all submissions ever. */
+  /** Counts all submissions ever made. */
   byKind: Record<Verdict['kind'], number>;
-  /** For each of the last sixty minutes, the oldest first. */
+  /** One count for each of the last sixty minutes, oldest first. */
   perMinute: number[];
-  /** Submissions and runs of the last hour that the judge gave up on. */
+  /** How many jobs the judge gave up on in the last hour. */
   internalErrors: number;
 }
 

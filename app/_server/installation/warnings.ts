@@ -1,4 +1,4 @@
-/** What needs the operator, given the figures. Pure; the words are the page's. */
+/** Derives the operator's warnings from the figures. Pure. The page supplies the wording. */
 import type { Disk } from './disk.ts';
 import type { Figures } from './figures.ts';
 import type { Wall } from './queries.ts';
@@ -13,7 +13,7 @@ export type Warning =
   | { kind: 'backup-failed'; message: string; ageSeconds: number | null }
   | { kind: 'backup-unreadable' }
   | { kind: 'backup-old'; ageSeconds: number | null }
-  /** `workers`: their numbers, from 1, in the order of the figures. */
+  /** `workers` holds their positions in the figures, from 1. */
   | { kind: 'walls-missing'; walls: Wall[]; workers: number[] }
   | { kind: 'internal-errors'; count: number }
   | { kind: 'queue-slow'; seconds: number; cause: SlowCause }
@@ -21,7 +21,10 @@ export type Warning =
   | { kind: 'site-outdated' }
   | { kind: 'disk-filling'; disk: Disk };
 
-/** By what is at stake: nobody can work; work could be lost; a wall is open; somebody is held up; something runs out. */
+/**
+ * Ordered by what is at stake: nobody can work, work could be lost, a sandbox wall is down, someone is held up,
+ * something is running out.
+ */
 export const worstFirst = [
   'cannot-write',
   'disk-full',
@@ -68,19 +71,19 @@ function ofJudging(figures: Figures): Warning | null {
   const { workers, queue } = figures;
   const waiting = queue.waiting.submissions + queue.waiting.runs;
   if (!workers.some(({ warm }) => warm)) return { kind: 'no-worker', starting: workers.length > 0, waiting };
-  // Somebody who floods the queue waits long by design, and must not be able to raise an alarm.
+  // A user who floods the queue waits long by design, and must not be able to raise an alarm.
   const seconds = queue.oldestTurnSeconds;
   if (seconds < slowSeconds) return null;
   return { kind: seconds < stuckSeconds ? 'queue-slow' : 'queue-stuck', seconds, cause: whySlow(figures) };
 }
 
-/** Null if there is no backup. */
+/** The last backup's age, or null if there is no backup. */
 export const backupAgeSeconds = ({ backup, atMs }: Figures): number | null =>
   backup.last && Math.max(0, (atMs - Date.parse(backup.last.at)) / 1000);
 
 function ofBackup(figures: Figures): Warning | null {
   const { backup, accounts, atMs } = figures;
-  // Whoever turns them off makes backups in another way.
+  // An operator who turns daily backups off makes them some other way.
   if (!backup.daily) return null;
   if (backup.unreadable) return { kind: 'backup-unreadable' };
   const ageSeconds = backupAgeSeconds(figures);

@@ -3,21 +3,21 @@ import type { Figures } from './figures.ts';
 import type { KataWork } from './queue-figures.ts';
 
 export type SlowCause =
-  /** Workers live and judge nothing. */
+  /** Workers are alive but judging nothing. */
   | { kind: 'idle' }
   | { kind: 'retries'; retried: number; jobs: number }
   | { kind: 'worker-lost'; lost: number }
-  /** `share` of the judge's time, from 0 to 1; `kata` has most of it. */
+  /** `share` is the fraction of the judge's time, from 0 to 1. `kata` accounts for most of it. */
   | { kind: 'over-limit'; share: number; kata: string }
   | { kind: 'machine-busy'; load: number; cores: number }
   | { kind: 'too-few-slots'; people: number; inHand: number };
 
-/** Faults come before a lack of capacity: more slots would not cure them. */
+/** Reports faults before a lack of capacity, because more slots would not cure them. */
 export function whySlow({ queue, workers, lostWorkers, recent, site }: Figures): SlowCause {
   const sum = (of: Exclude<keyof KataWork, 'kata'>): number =>
     recent.katas.reduce((total, kata) => total + kata[of], 0);
   const inHand = workers.reduce((total, { id }) => total + (queue.inHand[id] ?? 0), 0);
-  // A busy worker has nothing in hand for an instant between two jobs.
+  // A busy worker is idle for an instant between two jobs.
   if (inHand === 0 && (recent.lastDoneSeconds ?? Infinity) > 5) return { kind: 'idle' };
   if (sum('retried') > sum('jobs') / 5) return { kind: 'retries', retried: sum('retried'), jobs: sum('jobs') };
   if (sum('overLimitSeconds') > sum('seconds') / 2) {
@@ -25,7 +25,7 @@ export function whySlow({ queue, workers, lostWorkers, recent, site }: Figures):
     return { kind: 'over-limit', share: sum('overLimitSeconds') / sum('seconds'), kata };
   }
   if (lostWorkers > 0) return { kind: 'worker-lost', lost: lostWorkers };
-  // Each job in hand accounts for one of the load.
+  // Each running job adds one to the load.
   if (site.load > site.cores + inHand) return { kind: 'machine-busy', load: site.load, cores: site.cores };
   return { kind: 'too-few-slots', people: queue.people, inHand: Math.max(inHand, 1) };
 }

@@ -1,9 +1,9 @@
-/** Who is counted together when tries are counted by network address. */
+/** Decides which clients share a count when tries are limited by network address. */
 import { isIPv6 } from 'node:net';
 
 /**
- * The client's address from X-Forwarded-For, whose last entry is the one that our own server or the trusted proxy wrote;
- * the others are whatever the client says. An IPv6 address counts as its /64, of which one household has a whole one.
+ * Reads the client's address from the last entry of X-Forwarded-For, which our own server or the trusted proxy wrote.
+ * The client controls the other entries. An IPv6 address counts as its /64, because a household gets a whole one.
  */
 export function addressOf(forwardedFor: string | null | undefined): string {
   const last = forwardedFor?.split(',').at(-1)?.trim() ?? '';

@@ -1,4 +1,4 @@
-/** A waiting time as a person says it, rounded up so that whoever waits as long has waited long enough. */
+/** Words a waiting time. It rounds up, so a user who waits that long has waited long enough. */
 export function inWords(ms: number): string {
   const seconds = Math.max(1, Math.ceil(ms / 1000));
   if (seconds < 60) return seconds === 1 ? '1 second' : `${seconds} seconds`;

@@ -1,22 +1,22 @@
-/** Counting tries in PostgreSQL, so that all site processes count together and a restart forgets nothing. */
+/** Counts tries in PostgreSQL, so that all site processes share the counts and a restart keeps them. */
 import { RateLimiterMemory, RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible';
 import type { RateLimiterAbstract } from 'rate-limiter-flexible';
 import { database } from '../database.ts';
 
 export type Taken =
-  /** `left`: tries that remain until `resetsInMs` from now. */
+  /** `left` is how many tries remain until the count resets, `resetsInMs` from now. */
   { kind: 'taken'; left: number; resetsInMs: number } | { kind: 'exceeded'; retryInMs: number };
 
 export interface Limiter {
-  /** Counts one try; atomic, however many are made at once. */
+  /** Counts one try, atomically. */
   take(key: string): Promise<Taken>;
-  /** Takes one try back that turned out not to count. */
+  /** Refunds a try that turned out not to count. */
   giveBack(key: string): Promise<void>;
-  /** Starts the key's count anew. */
+  /** Resets the key's count. */
   forget(key: string): Promise<void>;
 }
 
-/** The one method of node-postgres that RateLimiterPostgres calls, on the site's own pool. */
+/** Implements the one node-postgres method that RateLimiterPostgres calls, on the site's own pool. */
 const prismaAsPool = {
   async query({ text, values = [] }: { text: string; values?: unknown[] }) {
     const rows = await database().$queryRawUnsafe<Record<string, unknown>[]>(text, ...values);
@@ -24,13 +24,15 @@ const prismaAsPool = {
   },
 };
 
-/** The library computes with `expire`, which Prisma reads as a bigint. */
+/** The library does arithmetic on `expire`, which Prisma returns as a bigint. */
 const withNumbers = (row: Record<string, unknown>): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => [name, typeof value === 'bigint' ? Number(value) : value]),
   );
 
-/** At most `tries` in any window of `seconds` that begins with a first try. Nothing is read or written until the first one. */
+/**
+ * Allows `tries` per window of `seconds`, which starts at the first try. It does not touch the database before then.
+ */
 export const createLimiter = (name: string, tries: number, seconds: number): Limiter =>
   limiterOf(
     () =>
@@ -45,7 +47,10 @@ export const createLimiter = (name: string, tries: number, seconds: number): Lim
       }),
   );
 
-/** The same, counted by each site process for itself and forgotten by a restart: for what is so frequent that counting would cost as much as doing it. */
+/**
+ * Like `createLimiter`, but each site process counts in memory and a restart resets it. Use it for requests so frequent
+ * that counting in the database would cost as much as serving them.
+ */
 export const createLocalLimiter = (name: string, tries: number, seconds: number): Limiter =>
   limiterOf(() => new RateLimiterMemory({ keyPrefix: name, points: tries, duration: seconds }));
 

@@ -1,4 +1,4 @@
-/** Every rate limit of the site. A class of two hundred behind one address must not notice the ones by address. */
+/** All of the site's rate limits. A class of two hundred behind one address must never hit the per-address limits. */
 import { createHash } from 'node:crypto';
 import { createLimiter, createLocalLimiter } from './limiter.ts';
 import { countedTries } from './slow-down.ts';
@@ -7,50 +7,53 @@ const minute = 60;
 const hour = 60 * minute;
 
 export const limits = {
-  /** Failed tries for an e-mail from one address; a right password starts anew. */
+  /** Failed tries for an email from one address. The right password resets the count. */
   signInByEmailAndAddress: createLimiter('sign-in', 5, 10 * minute),
-  /** Failed tries for an account from a browser with which it has signed in before. */
+  /** Failed tries for an account from a browser that has signed in to it before. */
   signInByBrowser: createLimiter('sign-in-browser', 10, 10 * minute),
-  /** These two only slow down (slow-down.ts). Failed tries for an e-mail, wherever they came from. */
+  /** Failed tries for an email, from any address. This limit and the next only slow tries down (slow-down.ts). */
   signInsOfAccount: createLimiter('sign-in-email', countedTries, 10 * minute),
-  /** Failed tries from an address, whoever they were for. */
+  /** Failed tries from an address, for any account. */
   signInsOfAddress: createLimiter('sign-in-address', countedTries, 10 * minute),
-  /** Wrong current passwords of somebody who is signed in. */
+  /** Wrong current passwords from a signed-in user. */
   ownPassword: createLimiter('own-password', 10, 10 * minute),
   signUpByAddress: createLimiter('sign-up-address', 300, hour),
   /** Tries with a wrong set-up token. */
   setUpByAddress: createLimiter('set-up-address', 20, 10 * minute),
-  /** Tries with a link for a new password that sets none. */
+  /** Tries with a password link that does not work. */
   passwordLinksByAddress: createLimiter('password-link-address', 20, 10 * minute),
   /** Requests for a new password. */
   passwordRequestsByAddress: createLimiter('password-request-address', 300, hour),
-  /** Addresses that somebody who is signed in tries to take for themself: each answer tells whether another account has it. */
+  /** Emails that a signed-in user tries to switch to. Each answer reveals whether another account has that email. */
   ownEmail: createLimiter('own-email', 10, hour),
-  /** Downloads of all one's data, each of which reads every draft and verdict. */
+  /** Downloads of a user's own data, each of which reads every draft and verdict. */
   ownData: createLimiter('own-data', 10, hour),
   submissions: createLimiter('submission', 30, minute),
   runs: createLimiter('run', 60, minute),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
-  /** Twenty tabs of one learner that all type without a pause. */
+  /** Enough for one learner typing non-stop in twenty tabs. */
   drafts: createLocalLimiter('draft', 600, minute),
-  /** Drafts of somebody who has used up their daily quota. */
+  /** Drafts from a learner who has used up their daily quota. */
   draftsOverQuota: createLocalLimiter('draft-over-quota', 1, minute),
-  /** Prose handed in outside a sitting. */
+  /** Prose submitted outside an attempt. */
   writings: createLimiter('writing', 20, minute),
   /** Quotations compared with a publisher's text, after each pause in typing. */
   quotations: createLocalLimiter('quotation', 60, minute),
   /** Answers in the spotting drill. */
   spottings: createLimiter('spotting', 30, minute),
-  /** Records of completion made. */
+  /** Requests to create a completion record. */
   records: createLimiter('record', 10, hour),
-  /** Links to records that lead nowhere. Of their tokens there are 2¹²⁸: this spares the database, and guards no secret. */
+  /**
+   * Invalid links to completion records. There are 2¹²⁸ tokens, so this spares the database rather than guarding a
+   * secret.
+   */
   recordsByAddress: createLocalLimiter('record-address', 300, 10 * minute),
   /** Tries at join codes, of which there are 2⁴⁰. */
   joining: createLimiter('joining', 10, minute),
-  /** Links of invitations that lead nowhere. Of their codes there are 2⁶⁰, and who tries them has no account. */
+  /** Invalid invitation links. There are 2⁶⁰ codes, and a guesser needs no account. */
   invitationsByAddress: createLimiter('invitation-address', 300, 10 * minute),
 };
 
-/** An e-mail as a counter's key: of fixed length, and nobody's address in a table of counters. */
+/** Hashes an email into a counter's key, so that keys have a fixed length and the table holds no addresses. */
 export const emailKey = (email: string): string => createHash('sha256').update(email).digest('base64url');

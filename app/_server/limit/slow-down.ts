@@ -1,10 +1,10 @@
-/** How long a try to sign in waits, by how many failed before it. */
+/** How long a sign-in waits, given the number of earlier failures. */
 import type { Taken } from './limiter.ts';
 
-/** What the limiters of signing in count to: far more than anybody waits for. */
+/** The sign-in counters' ceiling, far beyond the point where the delay stops growing. */
 export const countedTries = 2000;
 
-/** How many tries wait for nothing. Of an address as many as when a large class signs in at once and mistypes. */
+/** How many tries have no delay. An address gets enough for a large class that signs in at once and mistypes. */
 export const freeTries = { account: 10, address: 300 } as const;
 
 const stepMs = 100;

@@ -1,5 +1,5 @@
 'use server';
-/** What the pages of incidents and of publishers' texts ask for. */
+/** The server actions for the pages of incidents and publishers' texts. */
 import { z } from 'zod';
 import type { Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 import { fieldLimits } from '../../../content/katas/outage-postmortem/structure.ts';
@@ -16,10 +16,10 @@ const quotationSchema = z.object({
   quotation: z.string().max(fieldLimits.quotation),
 });
 
-/** `later`: not now, and the same is asked again when the analysis is handed in. */
+/** `later` means that the check did not run. It runs again when the analysis is submitted. */
 export type QuotationChecked = { kind: 'checked'; state: Verbatim } | { kind: 'later' };
 
-/** Compares a quotation with the publisher's text, which stays where it is. */
+/** Compares a quotation with the publisher's text, which never leaves the server. */
 export async function checkQuotation(given: unknown): Promise<QuotationChecked> {
   const answer = await answerJson(
     {

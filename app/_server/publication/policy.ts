@@ -1,4 +1,4 @@
-/** Who may keep publishers' texts. */
+/** Who may manage publishers' texts. */
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';

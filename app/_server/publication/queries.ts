@@ -1,4 +1,4 @@
-/** What pages ask about publishers' texts. Only operators may read the texts themselves. */
+/** Queries about publishers' texts. Only operators may read the texts themselves. */
 import { compareQuotation, type Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 import { findIncident, incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
@@ -10,10 +10,10 @@ import { selectOptionalText, type StoredText } from '../../../records/publicatio
 
 export type PublicationRow = {
   incident: string;
-  /** Null where nothing is stored of it. */
+  /** Null if the incident has no stored text. */
   stored: {
     at: Date;
-    /** Null: by the command. */ by: string | null;
+    /** Null if the terminal command imported it. */ by: string | null;
     title: string | null;
     words: number | null;
   } | null;
@@ -21,7 +21,7 @@ export type PublicationRow = {
   undoStep: number | null;
 };
 
-/** Pages never ask on behalf of anyone else, so a refusal is a bug. */
+/** Pages call these queries only for operators, so a refusal is a bug. */
 function assertOperator(actor: Actor): void {
   const decision = mayManagePublications(actor);
   if (decision.kind === 'denied') throw new Error(decision.message);
@@ -62,15 +62,15 @@ export async function selectReportLengths(): Promise<Map<string, number | null>>
   return new Map(rows.map(({ incident, words }) => [incident, words]));
 }
 
-/** Whether a line stands in the publisher's text as it is stored now. */
+/** Whether a quotation appears in the publisher's text as currently stored. */
 export async function verbatimOf(incident: string, quotation: string): Promise<Verbatim> {
   const row = await database().publisherText.findUnique({ where: { incident }, select: { text: true } });
   return compareQuotation(quotation, row === null ? undefined : decodeText(row.text));
 }
 
 /**
- * How the quotation in what was handed in stands to the report as it is stored now; undefined where nothing is quoted.
- * `report`: where it was published; null for an incident that the catalogue does not have any more.
+ * Compares the quotation in a submitted text with the report as currently stored. Returns undefined if the text quotes
+ * nothing. `report` says where it was published, and is null if the incident has left the catalogue.
  */
 export async function quotedIn({
   text,

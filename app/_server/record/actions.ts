@@ -1,14 +1,14 @@
 'use server';
-/** What the standing asks for when it comes to records of completion. */
+/** The server actions for completion records on the standing page. */
 import { currentActor } from '../account/session.ts';
 import { makeRecord, withdrawRecord, type RecordMade, type RecordWithdrawn } from './make-record.ts';
 
-/** Makes the record of whoever asks, where there is none that is valid. */
+/** Creates the actor's record, unless they already have a valid one. */
 export async function makeOwnRecord(): Promise<RecordMade> {
   return makeRecord(await currentActor());
 }
 
-/** Withdraws the record with this token, if it is theirs. */
+/** Withdraws the record with this token, if it is the actor's. */
 export async function withdrawOwnRecord(token: unknown): Promise<RecordWithdrawn> {
   return withdrawRecord(await currentActor(), token);
 }

@@ -1,16 +1,16 @@
-/** Whether what a record of completion says is in the records still. Pure. */
+/** Checks whether the stored work still supports an entry of a completion record. Pure. */
 import { isGivenUp } from '../../../content/standing/evidence.ts';
 import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
 export type EntryCheck =
-  /** It is there as it was, and counts as it did. */
+  /** The work is unchanged and still counts. */
   | 'holds'
-  /** It is there, and something about it is not as it was: judged anew, given up, or no longer accepted. */
+  /** The work exists but has changed: it was regraded, given up, or is no longer accepted. */
   | 'differs'
   | 'not-found';
 
-/** `records` are all of the learner's; `hashes` those of the texts as they are now. */
+/** `records` are all of the learner's records, and `hashes` are their texts' current hashes. */
 export function checkEntry(entry: RecordEntry, records: readonly StandingRecord[], hashes: TextHashes): EntryCheck {
   switch (entry.kind) {
     case 'attempt': {

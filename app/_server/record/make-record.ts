@@ -1,4 +1,4 @@
-/** Makes a learner's record of completion, and withdraws it. */
+/** Creates and withdraws a learner's completion record. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
@@ -12,11 +12,13 @@ import { selectTextHashes } from './text-hashes.ts';
 
 export type RecordMade =
   | { kind: 'made'; token: string }
-  /** There is a valid one, and at a time there is one. */
+  /** A valid record exists, and a learner can have only one at a time. */
   | { kind: 'already-made'; token: string }
   | Refused;
 
-/** Of the standing as it is now: refused unless all five requirements are met. Asked twice at once, it makes one. */
+/**
+ * Snapshots the current standing. Refuses unless all five requirements are met. Two concurrent calls create one record.
+ */
 export const makeRecord = (learner: Actor | null): Promise<RecordMade> =>
   answerJson({ schema: z.undefined(), limit: 'records', act: issue }, learner, undefined);
 
@@ -46,7 +48,7 @@ async function issue(learner: Actor): Promise<RecordMade> {
 
 export type RecordWithdrawn = { kind: 'withdrawn' } | Refused;
 
-/** For good: its link says from now on that it was withdrawn. Withdrawing it twice is withdrawing it once. */
+/** Withdraws a record permanently, and its link then says so. Withdrawing it again succeeds and changes nothing. */
 export const withdrawRecord = (learner: Actor | null, token: unknown): Promise<RecordWithdrawn> =>
   answerJson({ schema: z.string().max(100), invalid: missing.record, act: withdraw }, learner, token);
 

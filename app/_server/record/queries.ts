@@ -1,4 +1,4 @@
-/** Records of completion, for their owners and for whoever has the link. */
+/** Completion record queries, for their owners and for anyone with the link. */
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
@@ -13,9 +13,9 @@ export type { RecordEntry, RecordWriting } from './snapshot.ts';
 export interface CheckedRecord {
   name: string;
   issuedAt: Date;
-  /** When it was compared with the records. */
+  /** When it was checked against the stored work. */
   checkedAt: Date;
-  /** Every entry holds. */
+  /** Whether every entry holds. */
   holds: boolean;
   requirements: { number: number; sentence: string; entries: { entry: RecordEntry; check: EntryCheck }[] }[];
 }
@@ -23,14 +23,17 @@ export interface CheckedRecord {
 export type SharedRecord =
   | { kind: 'valid'; record: CheckedRecord }
   | { kind: 'withdrawn' }
-  /** No such token, whatever may be wrong with it. */
+  /** The token is malformed or does not exist. */
   | { kind: 'unknown' }
   | { kind: 'too-many'; retryInMs: number };
 
 /** 128 bits in base64url. */
 const tokenForm = /^[\w-]{22}$/;
 
-/** Whoever has the token may read it. Each opening compares it with the records anew. `address` counts tries that lead nowhere. */
+/**
+ * Anyone with the token may read the record. Each read checks it against the stored work again. Invalid tokens count
+ * against the rate limit for `address`.
+ */
 export async function selectSharedRecord(token: string, address: string): Promise<SharedRecord> {
   const taken = await limits.recordsByAddress.take(address);
   if (taken.kind === 'exceeded') return { kind: 'too-many', retryInMs: taken.retryInMs };
@@ -41,7 +44,7 @@ export async function selectSharedRecord(token: string, address: string): Promis
   });
   if (row === null) return { kind: 'unknown' };
   await limits.recordsByAddress.giveBack(address);
-  // Also one that was made at the moment its owner was removed, or before removing withdrew it.
+  // Checking the owner also covers a record created just as they were removed, or from before removal withdrew records.
   if (row.withdrawnAt !== null || row.account.removedAt !== null) return { kind: 'withdrawn' };
   const { requirements } = snapshotSchema.parse(row.evidence);
   const writings = requirements.flatMap(({ entries }) => entries.flatMap((entry) => writingOf(entry)?.id ?? []));
@@ -61,7 +64,7 @@ export async function selectSharedRecord(token: string, address: string): Promis
 
 const writingOf = (entry: RecordEntry) => (entry.kind === 'attempt' ? entry.argument : entry.writing);
 
-/** One's own record that is valid; null where there is none. */
+/** The learner's own valid record, or null. */
 export const selectOwnRecord = ({ id }: { id: string }): Promise<{ token: string; issuedAt: Date } | null> =>
   database().completionRecord.findFirst({
     where: { accountId: id, withdrawnAt: null },

@@ -17,7 +17,7 @@ const start = new Date('2026-11-23T09:00:00Z');
 const later = (minutes: number) => new Date(start.getTime() + minutes * 60_000);
 const answers = Array<string>(6).fill('An answer.') as [string, string, string, string, string, string];
 
-/** All five requirements met, as they stand in the records. */
+/** Stores enough work to meet all five requirements. */
 async function complete(actor: Actor) {
   const write = async (data: Omit<Prisma.WritingUncheckedCreateInput, 'accountId' | 'complete' | 'createdAt'>) => {
     const about = { accountId: actor.id, complete: true, createdAt: later(15) };

@@ -1,4 +1,4 @@
-/** What a record of completion says of the day on which it was made: the requirements with just enough of what met them. */
+/** What a completion record states as of its creation: the requirements, each with just enough evidence to meet it. */
 import { z } from 'zod';
 import type {
   AnalysisEvidence,
@@ -17,7 +17,7 @@ const writing = z.object({
   words: z.int(),
   /** SHA-256 of the text, as hex. */
   hash: z.string(),
-  /** Null where none was asked for. `by`: the instructor's name, or null where the writer assessed it. */
+  /** Null if no review was required. `by` is the instructor's name, or null for a self-assessment. */
   accepted: z.object({ at: z.iso.datetime(), by: z.string().nullable() }).nullable(),
 });
 
@@ -34,7 +34,7 @@ const entry = z.discriminatedUnion('kind', [
     language: z.string(),
     suite: z.string(),
     traceHash: z.string(),
-    /** How much of the code arrived at once; null in records from before this was kept. */
+    /** How much of the code arrived at once. Null in records that predate this field. */
     pastedPercent: z.int().nullable().default(null),
     argument: writing.nullable(),
   }),
@@ -57,10 +57,10 @@ export type Snapshot = z.infer<typeof snapshotSchema>;
 export type RecordEntry = z.infer<typeof entry>;
 export type RecordWriting = z.infer<typeof writing>;
 
-/** Of every writing that counts, by id, the hash of its text. */
+/** The text hash of every writing that counts, by id. */
 export type TextHashes = ReadonlyMap<string, string>;
 
-/** Null while a requirement is not met. Throws where a writing has no hash. */
+/** Returns null unless every requirement is met. Throws if a writing has no hash. */
 export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | null {
   if (standing.requirements.some(({ state }) => state !== 'met')) return null;
   return {
@@ -72,13 +72,16 @@ export function snapshotOf(standing: Standing, hashes: TextHashes): Snapshot | n
   };
 }
 
-/** The ids of the writings whose hashes `snapshotOf` asks for. */
+/** The ids of the writings whose hashes `snapshotOf` needs. */
 export const writingsIn = (standing: Standing): string[] =>
   standing.requirements.flatMap((one) =>
     enough(one).flatMap((evidence) => (evidence.kind === 'attempt' ? evidence.argument : evidence.writing)?.id ?? []),
   );
 
-/** As many as it takes, the best of them: evidence comes best first. Of logical clocks, one from memory is among them. */
+/**
+ * Takes only as much evidence as the requirement needs, best first. For logical clocks, that includes one pass from
+ * memory.
+ */
 function enough({ requirement, evidence }: RequirementStanding): Evidence[] {
   const counted = evidence.filter(({ counting }) => counting.kind === 'counts');
   switch (requirement.number) {

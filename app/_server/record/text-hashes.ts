@@ -1,9 +1,9 @@
-/** Hashes of what was written: they prove a text without showing it. */
+/** Hashes of learners' prose, which prove a text without revealing it. */
 import { createHash } from 'node:crypto';
 import { database } from '../database.ts';
 import type { TextHashes } from './snapshot.ts';
 
-/** SHA-256 as hex, by the writing's id; nothing for an id that is none of this account's. */
+/** Returns hex SHA-256 hashes by writing id. Omits ids that do not belong to this account. */
 export async function selectTextHashes(accountId: string, writings: readonly string[]): Promise<TextHashes> {
   const rows = await database().writing.findMany({
     where: { accountId, id: { in: [...writings] } },

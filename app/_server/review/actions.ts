@@ -1,27 +1,27 @@
 'use server';
-/** What the pages of prose ask for. Refusals are values, so that nothing somebody wrote is lost to a redirect. */
+/** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
 import { currentActor } from '../account/session.ts';
 import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import type { Reviewed } from './record-review.ts';
 
-/** Hands in one sentence about a kata. */
+/** Submits a one-sentence explanation of a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingHandedIn> {
   return handInExplanation(await currentActor(), given);
 }
 
-/** Hands in a new version of what was returned. */
+/** Submits a new version of returned work. */
 export async function submitRevision(given: unknown): Promise<WritingHandedIn> {
   return handInRevision(await currentActor(), given);
 }
 
-/** Accepts or returns somebody's prose. */
+/** Accepts or returns a learner's prose. */
 export async function submitReview(given: unknown): Promise<Reviewed> {
   return recordReview(await currentActor(), given);
 }
 
-/** The writer's own marks, where no instructor reviews. */
+/** Records the writer's own marks, if no instructor reviews their work. */
 export async function submitSelfAssessment(given: unknown): Promise<Reviewed> {
   return recordSelfAssessment(await currentActor(), given);
 }

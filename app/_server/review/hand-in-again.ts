@@ -1,4 +1,4 @@
-/** What is handed in outside a sitting: an explanation, which is written at leisure, and the answer to a return. */
+/** Submits prose outside an attempt: an explanation, or a revision of returned work. */
 import { z } from 'zod';
 import { findExplanationTask } from '../../../content/prose/explanations.ts';
 import { tell } from '../../../records/queue.ts';
@@ -17,7 +17,7 @@ import { mayHandInAgain } from './policy.ts';
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
-/** `given`, which may be anything, as this actor's explanation of a kata: the first one, or a new one after a return. */
+/** Submits the actor's explanation of a kata, either the first or a new one after a return. `given` may be anything. */
 export const handInExplanation = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
   answerJson(
     {
@@ -34,7 +34,7 @@ export const handInExplanation = (actor: Actor | null, given: unknown): Promise<
 
 const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
 
-/** A new version of what was returned, of the same kind about the same thing, in the same sitting's name. */
+/** Submits a new version of returned work. It keeps the original's kind, subject and attempt. */
 export const handInRevision = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
   answerJson(
     {
@@ -65,7 +65,7 @@ async function handInLater(
   const refusal = await handInRefusal(database(), actor.id, now());
   if (refusal !== null) return refused(refusal);
   return database().$transaction(async (transaction) => {
-    // Two tabs that hand in at once take turns, and the second finds the first one's waiting.
+    // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
     await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for update`;
     const latest = await selectLatest(transaction, about);
     if (

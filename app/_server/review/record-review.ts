@@ -23,7 +23,7 @@ export const reviewSchema = z.object({
   marks: marksSchema,
   remarks: remarksSchema,
   reasons: z.string().max(5000, 'Reasons must be 5,000 characters or fewer.'),
-  /** The latest review that the page showed; null where there was none. */
+  /** The latest review that the page showed, or null if there was none. */
   seen: z.uuid().nullable(),
   revision: revisionField,
 });
@@ -81,7 +81,9 @@ export const selfAssessmentSchema = z.object({
 });
 export type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 
-/** Records the marks of a writer who has no instructor. The marks determine the outcome: the writer cannot choose it. */
+/**
+ * Records the marks of a writer who has no instructor. The marks determine the outcome: the writer cannot choose it.
+ */
 export const recordSelfAssessment = (actor: Actor | null, given: unknown): Promise<Reviewed> =>
   answerJson({ schema: selfAssessmentSchema, act: selfAssess }, actor, given);
 

@@ -1,4 +1,4 @@
-/** Joining a cohort by a link of one's own, with an account or without one. A link makes one learner. */
+/** Joins a cohort through a personal link, with or without an account. Each link admits one learner. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { hashAccount, insertAccount } from '../account/create-account.ts';
 import type { NewAccount } from '../account/create-account.ts';
@@ -14,7 +14,7 @@ import { mayAccept } from './policy.ts';
 type Person = { id: string; email: string };
 export type Accepted = { kind: 'done' } | { kind: 'email-taken' } | Refused;
 
-/** Whoever is signed in joins. */
+/** Adds the signed-in user to the link's cohort. */
 export const joinInvited = (typed: string, person: Person): Promise<Accepted> =>
   database().$transaction(async (transaction) => {
     const membership = await transaction.membership.findFirst({
@@ -23,9 +23,12 @@ export const joinInvited = (typed: string, person: Person): Promise<Accepted> =>
     return accept(transaction, typed, membership?.role ?? null, async () => person);
   });
 
-/** Makes an account, which is in the cohort from the start; open where sign-up is closed, as an instructor has invited them. */
+/**
+ * Creates an account and adds it to the cohort. This works even if sign-up is closed, because an instructor invited
+ * them.
+ */
 export async function signUpInvited(typed: string, account: NewAccount): Promise<Accepted> {
-  // Hashed first: a transaction should not wait for the processor.
+  // Hash first, so that the transaction does not wait for the CPU.
   const row = await hashAccount(account);
   return database().$transaction((transaction) =>
     accept(transaction, typed, null, async () => {
@@ -37,7 +40,7 @@ export async function signUpInvited(typed: string, account: NewAccount): Promise
 
 const codeOf = (typed: string): string => readJoinCode(typed, personalLength) ?? '';
 
-/** Holds the invitation until all is done, so that of two who use it at the same moment one joins. */
+/** Locks the invitation throughout, so that only one of two concurrent users joins. */
 async function accept(
   transaction: Prisma.TransactionClient,
   typed: string,
@@ -53,7 +56,7 @@ async function accept(
     return { kind: 'refused', message: decision.kind === 'denied' ? decision.message : '' };
   const person = await who();
   if (person === null) return { kind: 'email-taken' };
-  // Somebody with an invitation of their own takes that one, and leaves this one to whom it was made for.
+  // A user who has their own invitation uses that one, which leaves this one for its intended recipient.
   if (!(await addLearner(transaction, found.cohortId, person)))
     await transaction.invitation.update({ where: { id: found.id }, data: { accountId: person.id, joinedAt: now() } });
   return { kind: 'done' };

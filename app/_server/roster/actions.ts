@@ -1,5 +1,5 @@
 'use server';
-/** What the page of a cohort's people asks for. */
+/** The server actions for a cohort's People page. */
 import { z } from 'zod';
 import type { FormState } from '../../../contract/form-state.ts';
 import { currentActor, requireActor } from '../account/session.ts';
@@ -32,7 +32,7 @@ const readingSchema = z.object({
   encoding: z.enum(Object.keys(legacyEncodings) as [keyof typeof legacyEncodings]).optional(),
 });
 
-/** Fields `cohort`, `what` (a file, or text that was pasted) and, for a file that is not Unicode, `encoding`. Nothing is kept. */
+/** Fields `cohort`, `what` (a file or pasted text) and, for a file that is not Unicode, `encoding`. Stores nothing. */
 export async function readRoster(data: FormData): Promise<Read> {
   return answerJson(
     {
@@ -57,7 +57,7 @@ const rosterSchema = z.object({
   gone: z.array(z.uuid()),
 });
 
-/** Invites everybody on a roster, or, where a single row is not in order, nobody. */
+/** Invites everyone on a roster, or nobody if any row has a problem. */
 export async function inviteRoster(given: unknown): Promise<Imported> {
   return answerJson(
     {
@@ -78,7 +78,7 @@ async function selectManagedInvitation(actor: Actor, input: { invitation: string
   return invitation && (await selectManagedCohort(actor, invitation.cohortId)) && invitation;
 }
 
-/** Changes one invitation for somebody who manages its cohort. */
+/** Changes one invitation, if the actor manages its cohort. */
 const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
   schema: z.ZodType<Input>,
   data: FormData,
@@ -96,7 +96,7 @@ const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
 
 const joined = (name: string) => refused(`${name} has already joined.`);
 
-/** Field `invitation`. */
+/** Field `invitation`. The old link stops working. */
 export async function replaceLinkByForm(_state: FormState, data: FormData): Promise<FormState> {
   return changeInvitation(invitationSchema, data, async (by, invitation) =>
     (await replaceLink(by, invitation))
@@ -105,7 +105,7 @@ export async function replaceLinkByForm(_state: FormState, data: FormData): Prom
   );
 }
 
-/** Field `invitation`. */
+/** Field `invitation`. Refuses if the person has already joined. */
 export async function removeInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
   return changeInvitation(invitationSchema, data, async (by, invitation) =>
     (await removeInvitation(by, invitation))

@@ -1,16 +1,19 @@
-/** Who of a roster a cohort knows already: for the preview, and for the import itself. */
+/** Matches a roster against the people that a cohort already knows, for both the preview and the import. */
 import { plainEmail } from '../../../records/account/email-address.ts';
 import type { Person } from './person.ts';
 import type { RosterRow } from './row.ts';
 
 export interface Comparison {
-  /** The person of each row; null for somebody new. */
+  /** The known person for each row, or null for a new one. */
   known: (Person | null)[];
-  /** On the roster before, and not on this one. */
+  /** People who were on the previous roster but are not on this one. */
   missing: Person[];
 }
 
-/** By the address of the roster before, or that of somebody's account, or else by name: an address that was mistyped comes again corrected. */
+/**
+ * Matches by the email on the previous roster, then by the account's email, then by name. The name catches a mistyped
+ * email that the new roster corrects.
+ */
 export function compareRoster(rows: readonly RosterRow[], people: readonly Person[]): Comparison {
   const byAccount = new Map(people.flatMap((person) => (person.account ? [[person.account.email, person]] : [])));
   const byRoster = new Map(people.map((person) => [person.email, person]));
@@ -29,11 +32,11 @@ export function compareRoster(rows: readonly RosterRow[], people: readonly Perso
   return { known, missing };
 }
 
-/** Whoever joined with the very address of the roster has no other one. */
+/** Someone who joined with the roster's exact email cannot have had it mistyped. */
 const mayHaveMoved = ({ place, invitation, email, account, listed }: Person): boolean =>
   listed && (place === 'invited' || (place === 'learner' && (invitation === null || account?.email !== email)));
 
-/** Letters and digits alone, as they are compared. */
+/** Reduces a name to letters and digits, for comparison. */
 export const plainName = (name: string): string =>
   name
     .normalize('NFKD')
@@ -41,7 +44,7 @@ export const plainName = (name: string): string =>
     .trim()
     .toLowerCase();
 
-/** Without names that two of them share. */
+/** Omits any name that two people share. */
 function byOwnName<One extends { name: string }>(all: readonly One[]): ReadonlyMap<string, One> {
   const found = Map.groupBy(all, ({ name }) => plainName(name));
   return new Map(
@@ -51,7 +54,7 @@ function byOwnName<One extends { name: string }>(all: readonly One[]): ReadonlyM
 
 export type RowState = 'new' | 'moved' | 'renamed' | 'invited' | 'here' | 'left';
 
-/** What the import does about a row. */
+/** What the import will do with a row. */
 export function stateOf({ name, email }: RosterRow, person: Person | null): RowState {
   if (person === null) return 'new';
   if (![person.email, person.account?.email].includes(plainEmail(email))) return 'moved';

@@ -1,4 +1,4 @@
-/** Mends a name or an address that was mistyped, for one person. Their link stays as it is. */
+/** Corrects one person's mistyped name or email. Their link stays the same. */
 import { plainEmail } from '../../../records/account/email-address.ts';
 import { nameSchema } from '../account/fields.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
@@ -9,7 +9,7 @@ import type { Invitation } from './invitation.ts';
 import { findProblems } from './problems.ts';
 import { listPeople } from './queries.ts';
 
-/** `by`: the account that corrects it, which may do so. */
+/** `by` is the correcting account. The caller must have checked the policy. */
 export const correctInvitation = (
   by: string,
   invitation: Invitation,
@@ -17,14 +17,14 @@ export const correctInvitation = (
 ): Promise<Outcome> =>
   database().$transaction(async (transaction) => {
     const { id, cohortId } = invitation;
-    // As an import does, so that neither gives an address away twice.
+    // Takes the same lock as an import, so that the two cannot assign one email twice.
     await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for no key update`;
     const others = (await listPeople(cohortId, transaction)).filter((person) => person.invitation !== id);
     const [problem] = findProblems([{ row: 1, ...typed }], new Set());
     if (problem) return { kind: 'refused', ...problem };
     const email = plainEmail(typed.email);
     const owner = others.find((person) => person.email === email || person.account?.email === email);
-    // Whoever joined with the join code and another address than they were invited by is one person from now on.
+    // Someone who joined by the join code, under a different email from their invitation's, now becomes one person.
     const isSame = owner !== undefined && owner.place === 'learner' && owner.invitation === null;
     if (owner && !isSame) return { kind: 'refused', field: 'email', message: `${owner.name} already uses this email.` };
     const name = typed.name.trim() === '' ? invitation.name : nameSchema.parse(typed.name);

@@ -1,4 +1,4 @@
-/** A roster becomes invitations, all of them or none. */
+/** Turns a roster into invitations, either all of them or none. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { plainEmail } from '../../../records/account/email-address.ts';
 import { tell } from '../../../records/queue.ts';
@@ -19,13 +19,18 @@ import type { RosterRow } from './row.ts';
 export interface Roster {
   cohortId: string;
   rows: readonly RosterRow[];
-  /** Invitations of people whom it lacks and who were shown as gone from the list. Whoever another instructor has invited since stays on it. */
+  /**
+   * The invitations that the preview showed as missing from the list. People whom another instructor has invited since
+   * stay listed.
+   */
   gone: readonly string[];
 }
 
 export type Imported = { kind: 'done'; added: number; updated: number; unlisted: number } | Refused;
 
-/** `by`: the account that imports it, which may do so. Two rosters imported at the same moment come one after the other. */
+/**
+ * `by` is the importing account. The caller must have checked the policy. Concurrent imports run one after the other.
+ */
 export const importRoster = (by: string, { cohortId, rows, gone }: Roster): Promise<Imported> =>
   database().$transaction(
     async (transaction) => {
@@ -64,7 +69,7 @@ function firstProblem(rows: readonly RosterRow[], people: readonly Person[]): st
   return at === -1 ? null : `No one was invited. Row ${rows[at]!.row}: ${problems[at]!.message}`;
 }
 
-/** All at once: a statement for each of hundreds would be felt. */
+/** One statement for all rows, because hundreds of statements would be noticeably slow. */
 async function update(transaction: Prisma.TransactionClient, changes: readonly Extract<Change, { kind: 'update' }>[]) {
   const [ids, names, emails] = [changes.map(({ id }) => id), changes.map(({ data }) => data.name), changes.map(({ data }) => data.email)]; // prettier-ignore
   await transaction.$executeRaw`
@@ -78,10 +83,10 @@ type Change =
   | { kind: 'make'; data: Kept & { code: string; invitedAt: Date; accountId?: string; joinedAt?: Date } }
   | { kind: 'update'; id: string; data: Kept };
 
-/** What a row changes, if anything. Somebody who is in the cohort already gets an invitation that is done with. */
+/** The change that a row causes, if any. Someone who is already in the cohort gets an invitation marked as used. */
 function changeOf(row: RosterRow, person: Person | null, rows: readonly RosterRow[]): [] | Change {
   const email = plainEmail(row.email);
-  // On the roster twice, by the address that it had before and by that of their account: the former counts.
+  // The roster lists them twice, under their earlier roster email and their account's. The former wins.
   if (person !== null && person.email !== email && rows.some((other) => plainEmail(other.email) === person.email))
     return [];
   const name = row.name.trim() === '' ? (person?.name ?? madeName(email)) : nameSchema.parse(row.name);

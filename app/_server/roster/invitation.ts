@@ -1,4 +1,4 @@
-/** Single invitations, as their cohort's instructors change them. */
+/** Instructors' changes to single invitations. */
 import { keepChange } from '../../../records/change/keep-change.ts';
 import { newJoinCode } from '../../../records/cohort/join-code.ts';
 import { personalLength } from '../../../records/cohort/typed-code.ts';
@@ -11,11 +11,14 @@ export interface Invitation {
   name: string;
 }
 
-/** The one of this id, so that a policy can be asked about its cohort. */
+/** Reads an invitation by id, so that the caller can check the policy for its cohort. */
 export const selectOptionalInvitation = (id: string): Promise<Invitation | null> =>
   database().invitation.findUnique({ where: { id }, select: { id: true, cohortId: true, email: true, name: true } });
 
-/** Those who may still join by it, those who joined and left, and those with whose link an account of another address joined: it may be somebody else's. */
+/**
+ * Matches an invitation that is unused, whose user has left, or that an account with a different email used, since that
+ * may have been someone else.
+ */
 export const isOpen = ({ id, cohortId, email }: Invitation) => ({
   id,
   OR: [
@@ -25,7 +28,7 @@ export const isOpen = ({ id, cohortId, email }: Invitation) => ({
   ],
 });
 
-/** Gives somebody a new link; the one before opens nothing from now on. False where they have joined. */
+/** Replaces a person's link, and the old one stops working. Returns false if they have already joined. */
 export const replaceLink = (by: string, invitation: Invitation): Promise<boolean> =>
   database().$transaction(async (transaction) => {
     const data = { code: newJoinCode(personalLength), accountId: null, joinedAt: null };
@@ -35,7 +38,7 @@ export const replaceLink = (by: string, invitation: Invitation): Promise<boolean
     return count > 0;
   });
 
-/** Takes somebody off the roster, and their link with them. False where they have joined. */
+/** Removes a person and their link from the roster. Returns false if they have already joined. */
 export const removeInvitation = (by: string, invitation: Invitation): Promise<boolean> =>
   database().$transaction(async (transaction) => {
     const { count } = await transaction.invitation.deleteMany({ where: isOpen(invitation) });

@@ -1,5 +1,5 @@
 'use server';
-/** The two forms of the page that an invitation's link opens. */
+/** The two forms on the page that an invitation link opens. */
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema, newPasswordSchema } from '../account/fields.ts';
@@ -11,7 +11,10 @@ import type { Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';
 import { joinInvited, signUpInvited } from './accept.ts';
 
-/** Fields `token` (the link's code), `name`, `email` and `password`. After `done` the form signs in with what was typed. */
+/**
+ * Fields `token` (the link's code), `name`, `email` and `password`. After `done`, the form signs in with the same
+ * credentials.
+ */
 export async function signUpByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
@@ -30,7 +33,7 @@ export async function signUpByLink(_state: FormState, data: FormData): Promise<F
   );
 }
 
-/** Field `token` (the link's code). Goes home once they have joined. */
+/** Field `token` (the link's code). Redirects to the home page once they have joined. */
 export async function joinByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {

@@ -1,11 +1,14 @@
-/** A cohort's open links as a file. */
+/** Exports a cohort's unused invitation links as a file. */
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { formats } from '../export/formats.ts';
 import { awaited } from './person.ts';
 import { listPeople } from './queries.ts';
 
-/** As CSV; null where there is no such cohort, or the actor does not manage it. `headers`: of the request, whose host the links name. */
+/**
+ * Returns CSV, or null unless the cohort exists and the actor manages it. The links use the host from the request's
+ * `headers`.
+ */
 export async function selectOptionalLinks(actor: Actor, cohortId: string, headers: Headers): Promise<string | null> {
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return null;
@@ -21,7 +24,10 @@ async function* inOnePiece<Row>(rows: Row[]) {
   yield rows;
 }
 
-/** The address by which the browser reached this site, as the links that it copies have it. The operator's own knows of https in front. */
+/**
+ * The origin by which the browser reached this site, to match the links that it copies. The operator's configured URL
+ * knows about an https proxy in front.
+ */
 function siteOf(headers: Headers): string {
   const published = process.env['NEXTAUTH_URL'] ?? '';
   const host = headers.get('x-forwarded-host') ?? headers.get('host');

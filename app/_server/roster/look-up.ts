@@ -1,4 +1,4 @@
-/** What the link of an invitation opens, told before anybody joins. */
+/** Shows what an invitation link opens, before the user joins. */
 import type { Actor } from '../account/actor.ts';
 import { readJoinCode } from '../../../records/cohort/join-code.ts';
 import { personalLength } from '../../../records/cohort/typed-code.ts';
@@ -10,7 +10,7 @@ import { mayAccept } from './policy.ts';
 
 export type OpenedLink = { kind: 'open'; cohort: string; instructors: string[]; name: string; email: string } | Refused;
 
-/** `address`: of the network, for which links that lead nowhere are counted. */
+/** Invalid links count against the rate limit for the network `address`. */
 export async function lookUpInvitation(typed: string, actor: Actor | null, address: string): Promise<OpenedLink> {
   const tooMany = await overLimit('invitationsByAddress', address);
   if (tooMany !== null) return tooMany;

@@ -1,4 +1,7 @@
-/** A name where a roster has none: `ada.lovelace2@example.test` is Ada Lovelace. Who joins can change it. */
+/**
+ * Derives a name if the roster has none: `ada.lovelace2@example.test` becomes Ada Lovelace. The person can change it
+ * when they join.
+ */
 export function nameFromAddress(email: string): string {
   const [local = ''] = email.split(/[@+]/);
   const words = local.split(/[._-]+/).map((word) => word.replaceAll(/^\d+|\d+$/g, ''));

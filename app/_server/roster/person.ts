@@ -1,22 +1,25 @@
-/** Shared with the browser: nothing of the server may be imported here. */
+/** Shared with the browser, so it must not import server code. */
 
-/** Somebody whom a cohort knows, from a roster or because they are in it. */
+/** Someone known to a cohort, either from a roster or as a member. */
 export interface Person {
-  /** Of the invitation; null for who joined with the join code and has been on no roster. */
+  /** The invitation's id. Null for someone who joined by the join code and was never on a roster. */
   invitation: string | null;
-  /** As the roster has them; without one as their account does. */
+  /** The name and email from the roster, or else from their account. */
   name: string;
   email: string;
-  /** Who they are here, once they have joined. */
+  /** Their account, once they have joined. */
   account: { id: string; email: string } | null;
   place: 'invited' | 'learner' | 'instructor' | 'left';
-  /** On the latest roster, or on none at all. */
+  /** Whether they are on the latest roster, or were never on one. */
   listed: boolean;
-  /** Of the link, in groups; null where it opens nothing any more. */
+  /** The link's code, in groups. Null if the link no longer works. */
   code: string | null;
   /** When they were invited, or joined. */
   sinceMs: number;
 }
 
-/** Who should get their link now. Whoever has left the list keeps theirs, and is not sent it again with the others. */
+/**
+ * Whether this person should be sent their link now. Someone dropped from the list keeps their link, but is not sent it
+ * again.
+ */
 export const awaited = ({ place, listed }: Person): boolean => place === 'invited' && listed;

@@ -1,9 +1,9 @@
-/** Whom a link of an invitation lets in. */
+/** Decides whom an invitation link admits. */
 import type { Role } from '../cohort/policy.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
 
-/** `invitation`: null where the link has no such code. `role`: of who is signed in, in its cohort. */
+/** `invitation` is null if no invitation has the link's code. `role` is the signed-in user's role in its cohort. */
 export function mayAccept(invitation: { used: boolean; archived: boolean } | null, role: Role): Decision {
   if (invitation === null)
     return denied('This link was replaced, removed or mistyped. Ask your instructor for a new one.');

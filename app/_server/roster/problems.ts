@@ -1,4 +1,4 @@
-/** What keeps a row from being imported: shown by the browser while it is mended, and asked again by the server. */
+/** Finds what stops a row from being imported. The browser shows it during editing, and the server checks again. */
 import { plainEmail } from '../../../records/account/email-address.ts';
 import { emailSchema, nameSchema } from '../account/fields.ts';
 import type { RosterRow } from './row.ts';
@@ -8,7 +8,10 @@ export interface Problem {
   message: string;
 }
 
-/** One for each row, null where it is in order. Of two rows with one address the later one is at fault. `instructors`: their addresses. */
+/**
+ * Returns one entry per row, null if the row is fine. If two rows share an email, the later one is at fault.
+ * `instructors` holds the instructors' emails.
+ */
 export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySet<string>): (Problem | null)[] {
   const rowOf = new Map<string, number>();
   const typos = new Set(rows.flatMap(({ email }) => dotlessTypos(plainEmail(email).split('@')[1] ?? '')));
@@ -22,7 +25,7 @@ export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySe
   });
 }
 
-/** `ada@campus` is an address, but beside `grace@campus.edu` it is a slip, and so is `ada@campusedu`. */
+/** `ada@campus` is a valid address, but next to `grace@campus.edu` it is a typo, and so is `ada@campusedu`. */
 const dotlessTypos = (domain: string): string[] =>
   domain.includes('.') ? [domain.split('.')[0]!, domain.replaceAll('.', '')] : [];
 
@@ -46,7 +49,7 @@ function takenProblem(row: number | undefined, instructs: boolean): string | nul
   return instructs ? 'They’re an instructor in this cohort.' : null;
 }
 
-/** A missing name is none: it is made from the address. */
+/** A missing name is not a problem, because one is derived from the email. */
 function nameProblem(name: string): string | null {
   if (name.includes('\ufffd')) return 'The name has an unreadable character.';
   return name.trim() === '' ? null : (nameSchema.safeParse(name).error?.issues[0]?.message ?? null);

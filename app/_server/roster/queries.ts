@@ -1,4 +1,4 @@
-/** What pages ask about rosters. */
+/** Roster queries for pages. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { showJoinCode } from '../../../records/cohort/join-code.ts';
 import { database } from '../database.ts';
@@ -15,7 +15,7 @@ export async function countInvitations(cohortId: string): Promise<{ invited: num
 
 type Reader = Pick<Prisma.TransactionClient, 'invitation' | 'membership'>;
 
-/** Everybody whom a cohort knows, by name. Whoever left it without having been on a roster is not among them. */
+/** Lists everyone known to a cohort, by name. Omits people who left and were never on a roster. */
 export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
   const [invitations, memberships] = [
     await from.invitation.findMany({ where: { cohortId } }),

@@ -14,7 +14,7 @@ import type { RosterRow } from './row.ts';
 
 withServerDatabase();
 
-/** "Ada Lovelace <ada@example.test>", row by row. */
+/** Builds one row from each "Ada Lovelace <ada@example.test>". */
 const rowsOf = (...people: string[]): RosterRow[] =>
   people.map((person, index) => {
     const [, name = '', email = ''] = /^(.*?) ?<(.*)>$/.exec(person)!;
@@ -28,7 +28,7 @@ async function someCohort() {
   const made = await makeCohort(operator, 'Distributed systems');
   const cohortId = made.kind === 'done' ? made.id : '';
   const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: cohortId } });
-  /** `whole`: as somebody imports it who sees everybody that is there now. */
+  /** `whole` imports the roster as an instructor would who sees everyone currently on it. */
   const invite = async (rows: RosterRow[], whole = true) => {
     const seen = whole ? await listPeople(cohortId) : [];
     return importRoster(operator.id, { cohortId, rows, gone: seen.flatMap(({ invitation }) => invitation ?? []) });
@@ -158,7 +158,7 @@ it('knows people who are in the cohort already, and gives them no new link', asy
   await joinCohort(early, joinCode);
   await invite(rowsOf(`Early <${early.email}>`, `Late <${late.email}>`, edsger));
   expect(await people()).toMatchObject([{ name: 'Early', place: 'learner', code: null }, { name: 'Edsger' }, { name: 'Late', place: 'invited' }]); // prettier-ignore
-  // Late has a link of their own, and takes somebody else's: that one stays for whom it was made.
+  // Late has their own link but uses someone else's, which stays valid for its recipient.
   await joinInvited(await linkOf('Edsger'), late);
   expect(await people()).toMatchObject([{ name: 'Early' }, { name: 'Edsger', place: 'invited' }, { name: 'Late', place: 'learner' }]); // prettier-ignore
   expect(await countInvitations(cohortId)).toEqual({ invited: 3, joined: 2 });

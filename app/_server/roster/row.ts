@@ -1,29 +1,29 @@
-/** Shared with the browser: nothing of the server may be imported here. */
+/** Shared with the browser, so it must not import server code. */
 
-/** Somebody on a roster that is being imported, as the file has them or as they were mended. */
+/** A person on a roster that is being imported, as read from the file or as corrected. */
 export interface RosterRow {
-  /** Their row in the file, as a spreadsheet numbers it; in pasted lines their place. */
+  /** The row number as a spreadsheet shows it, or the position among pasted lines. */
   row: number;
   name: string;
   email: string;
-  /** Somebody said that this is not the one of the same name whom the cohort knows by another address. */
+  /** The instructor confirmed that this is not the person of the same name whom the cohort knows by another email. */
   namesake?: boolean;
 }
 
-/** A roster that the site could read, whatever may be wrong with single rows of it. */
+/** A roster that the site could read, although single rows may still have problems. */
 export interface Reading {
   rows: RosterRow[];
   /** How it was read: "24 rows, separated by semicolons." */
   how: string;
-  /** Set where the file does not tell its encoding, so that somebody may have to choose another one. */
+  /** Set if the file does not reveal its encoding, so the user may need to choose another. */
   guessed: LegacyEncoding | null;
 }
 
-/** More is no cohort but the wrong file. */
+/** A longer list is the wrong file, not a cohort. */
 export const rowsMax = 2000;
 export const fileBytesMax = 1_000_000;
 
-/** What a file may be in that is not Unicode, as spreadsheets of the world save "CSV". By iconv-lite's names. */
+/** The non-Unicode encodings in which spreadsheets around the world save "CSV", by their iconv-lite names. */
 export const legacyEncodings = {
   'windows-1252': 'Western European',
   'windows-1250': 'Central European',

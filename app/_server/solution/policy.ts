@@ -3,12 +3,13 @@ import { isGivenUp } from '../../../content/standing/evidence.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
 
 export type SolutionAccess =
-  /** `pass`: the latest one. */
+  /** `pass` is the latest one. */
   { kind: 'shown'; pass: SubmissionRecord } | { kind: 'attempt-open'; attempt: AttemptRecord } | { kind: 'not-passed' };
 
 /**
- * Any pass opens them, in practice and overtime too, unless its attempt was given up. A timed or from-memory attempt closes them until
- * its row says that it has ended, so that time granted at the last moment finds nothing revealed. `records` are oldest first.
+ * Any pass unlocks the solutions, even in practice or overtime, unless its attempt was given up. A timed or from-memory
+ * attempt hides them until its row says that it has ended, so a last-moment grant of time finds nothing revealed.
+ * `records` are oldest first.
  */
 export function accessToSolutions(
   kata: string,

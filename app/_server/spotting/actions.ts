@@ -1,9 +1,9 @@
 'use server';
-/** What the drill's page asks for. */
+/** The server action for the spotting drill. */
 import { currentActor } from '../account/session.ts';
 import { answerVignette, type Answered } from './answer.ts';
 
-/** Records an answer and tells what became of it. */
+/** Records an answer and returns its result. */
 export async function submitSpotting(given: unknown): Promise<Answered> {
   return answerVignette(await currentActor(), given);
 }

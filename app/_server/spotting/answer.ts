@@ -1,4 +1,4 @@
-/** Takes an answer to a vignette, records it once, and only then tells what the vignette shows. */
+/** Records an answer to a vignette once, and only then reveals what the vignette shows. */
 import { z } from 'zod';
 import { conceptId, type ConceptId } from '../../../content/concepts/concept-ids.ts';
 import { judgeSpotting } from '../../../content/spotting/judge-spotting.ts';
@@ -15,19 +15,19 @@ import { listAnswers } from './queries.ts';
 
 export interface SpottingResult {
   kind: 'answered';
-  /** The answer that counts is an earlier one: the same question was sent twice, or from two tabs. */
+  /** Whether an earlier answer counts instead, because the question was answered twice or from two tabs. */
   earlier: boolean;
   right: boolean;
   picked: ConceptId[];
-  /** What the vignette shows. */
+  /** The concepts that the vignette shows. */
   shown: ConceptId[];
-  /** Why these. */
+  /** Why it shows them. */
   why: string;
-  /** Of what was picked and is not shown, why it is not. */
+  /** Why each wrongly picked concept does not apply. */
   wrong: { id: ConceptId; why: string }[];
-  /** Other answers that suggest themselves, and what each gets wrong. */
+  /** Other tempting answers, and what each gets wrong. */
   tempting: { id: ConceptId; why: string }[];
-  /** When it is asked again, ms since 1970. */
+  /** When it will be asked again, in ms since 1970. */
   againAt: number | null;
 }
 
@@ -41,7 +41,7 @@ const answerSchema = z.object({
     .transform((ids) => [...new Set(ids)]),
 });
 
-/** `given` may be anything. One answer for each time that a question is to be asked: a repeat gets the result of the first. */
+/** Takes one answer each time a question is due. A repeat gets the first answer's result. `given` may be anything. */
 export const answerVignette = (learner: Actor | null, given: unknown): Promise<Answered> =>
   answerJson(
     {
@@ -64,7 +64,7 @@ function mayPick({ concepts }: Vignette, picked: readonly ConceptId[]): Decision
 
 function recordAnswer(learner: Actor, vignette: Vignette, picked: ConceptId[]): Promise<Answered> {
   return database().$transaction(async (transaction) => {
-    // Two tabs that answer at once take turns, and the second finds the first one's answer.
+    // The lock serialises two tabs that answer at once, so the second finds the first one's answer.
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;
     const answers = await listAnswers(learner, transaction);
     const at = now();

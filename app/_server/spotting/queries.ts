@@ -1,4 +1,4 @@
-/** The spotting drill as its learner meets it: what is asked next, and how well each concept was spotted so far. */
+/** Queries for the spotting drill: the learner's next question, and their accuracy per concept. */
 import type { ConceptAccuracy } from '../../../content/concepts/accuracy.ts';
 import { accuracyByConcept } from '../../../content/spotting/accuracy.ts';
 import {
@@ -15,11 +15,13 @@ import { database } from '../database.ts';
 export type { VignetteQuestion } from '../../../content/spotting/vignettes.ts';
 
 export type SpottingNow =
-  /** Without its answer. `due` were answered before and are to be asked again, `unmet` are asked for the first time; both with this one. */
+  /**
+   * The question, without its answer. `due` counts repeats and `unmet` counts new questions, both including this one.
+   */
   | { kind: 'question'; question: VignetteQuestion; again: boolean; due: number; unmet: number; answered: number }
   /**
-   * `returnAt`: when the next one is due; null where there are no vignettes at all. `held`: stories that were never asked and wait because
-   * enough were met today; null where there are none.
+   * `returnAt` is when the next question is due, or null if there are no vignettes. `held` describes the new stories
+   * that wait because today's allowance is used up, or is null if there are none.
    */
   | {
       kind: 'done';
@@ -28,7 +30,7 @@ export type SpottingNow =
       answered: number;
     };
 
-/** `beyond`: go on with new stories although the day's number is used up. */
+/** Picks the learner's next question. `beyond` continues with new stories past the daily allowance. */
 export async function selectSpotting(
   learner: { id: string },
   { beyond = false }: { beyond?: boolean } = {},
@@ -57,11 +59,11 @@ export async function selectSpotting(
   return { kind: 'question', question: vignetteFor(first.id), again, due, unmet: left.length - due, answered };
 }
 
-/** All fifteen, in the glossary's order, also those never asked. */
+/** Returns all fifteen concepts in glossary order, including those never asked. */
 export const selectAccuracy = async (learner: { id: string }): Promise<ConceptAccuracy[]> =>
   accuracyByConcept(await listAnswers(learner));
 
-/** Of a learner, oldest first. Ids are in the order of their making, and tell apart what was answered in one millisecond. */
+/** Lists a learner's answers, oldest first. Ids are in creation order, which breaks ties within a millisecond. */
 export async function listAnswers(
   { id: accountId }: { id: string },
   from: Pick<ReturnType<typeof database>, 'spotting'> = database(),

@@ -14,7 +14,7 @@ withServerDatabase();
 const monday = new Date('2026-11-23T09:00:00Z');
 const later = (minutes: number) => new Date(monday.getTime() + minutes * 60_000);
 
-/** The first question of somebody new, with its answer and one that is wrong. */
+/** A new learner's first question, with its right answer and a wrong one. */
 async function firstQuestion(actor: { id: string }) {
   const spotting = await withClock(monday, () => selectSpotting(actor));
   if (spotting.kind !== 'question') throw new Error('Somebody new has nothing to do.');

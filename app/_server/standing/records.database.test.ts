@@ -20,7 +20,7 @@ const later = (minutes: number, ms = 0) => new Date(monday.getTime() + minutes *
 
 type Attempt = Prisma.AttemptUncheckedCreateInput;
 
-/** A timed sitting of kata 1, from Monday nine o'clock on, ended by the learner. */
+/** A timed attempt at kata 1 that starts on Monday at 09:00 and that the learner ends. */
 const sit = (actor: Actor, more: Partial<Attempt> = {}) =>
   database().attempt.create({
     data: {

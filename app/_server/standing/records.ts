@@ -1,4 +1,7 @@
-/** Reads what standings, charts and repetition are computed from: a few queries, whatever the number of learners, and never a source or a trace. */
+/**
+ * Reads the records behind standings, charts and repetition. It takes a few queries for any number of learners, and
+ * never reads a source or a trace.
+ */
 import type {
   AttemptRecord,
   StandingRecord,
@@ -14,15 +17,15 @@ import { isOfCohort } from '../review/policy.ts';
 import { writingState } from '../review/state.ts';
 
 export interface LearnerRecords {
-  /** Every sitting, oldest first, those without anything handed in included. */
+  /** Every attempt, oldest first, including those with nothing submitted. */
   attempts: readonly AttemptRecord[];
-  /** What was handed in, oldest first. */
+  /** The submitted work, oldest first. */
   records: readonly StandingRecord[];
 }
 
 /**
- * By account id, an entry for each of `ids`. Asks no policy: whoever calls it has. `hidings`: of the one who looks, where that is not the
- * learner; what is hidden has neither its broken rule nor its sentence.
+ * Returns one entry per account id in `ids`. The caller must have checked the policy. `hidings` are the viewer's, if
+ * the viewer is not the learner. Hidden work comes without its broken rule and its sentence.
  */
 export async function listRecords(
   ids: readonly string[],
@@ -56,7 +59,7 @@ export async function listRecords(
   );
 }
 
-/** Attempts from memory that are open, by kata: meanwhile what broke in any other attempt of the kata stays with us. */
+/** The open from-memory attempts, by kata. While one is open, we withhold what broke in the kata's other attempts. */
 const openFromMemory = (attempts: readonly AttemptRecord[]): ReadonlyMap<string, string> =>
   new Map(attempts.filter(({ mode, end }) => mode === 'from-memory' && end === null).map(({ kata, id }) => [kata, id]));
 
@@ -83,7 +86,7 @@ async function readAttempts(ids: readonly string[]): Promise<{ accountId: string
 
 type SubmissionRow = Omit<SubmissionRecord, 'kind' | 'attempt' | 'usedMs'> & { accountId: string; attemptId: string };
 
-/** Each verdict is unpacked once, for the few fields that are asked of it. */
+/** Unpacks each verdict once, for the few fields that we need. */
 const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
     select s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
@@ -135,7 +138,7 @@ const writingFields = {
   },
 } as const;
 
-/** Of what was written only the explanations are read, which are a sentence each. */
+/** Reads the text of explanations only, which are one sentence each. */
 async function readWritings(ids: readonly string[]) {
   const where = { accountId: { in: [...ids] } };
   const [rows, explanations] = await Promise.all([
@@ -183,7 +186,10 @@ function reviewOf({ complete, reviews }: WritingRow, inCohort: boolean): Writing
   }
 }
 
-/** Of learners in cohorts that are open, also of those who have left: what they handed in there is its instructor's to read. */
+/**
+ * Reads learners' memberships of open cohorts. It includes those who have left, because the instructor may still read
+ * what they submitted there.
+ */
 const readMemberships = (ids: readonly string[]) =>
   database().membership.findMany({
     where: { accountId: { in: [...ids] }, role: 'learner', cohort: { archivedAt: null } },

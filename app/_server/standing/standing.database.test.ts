@@ -1,4 +1,7 @@
-/** From nothing to the first requirement by the roads that learners take: start, hand in, be judged, end. Only the judge's answer and the clock are ours. */
+/**
+ * Reaches the first requirement the way a learner does: start, submit, get a verdict, end. Only the verdict and the
+ * clock are faked.
+ */
 import { expect, it } from 'vitest';
 import { graceMs } from '../../../contract/attempt.ts';
 import { internalErrorVerdict } from '../../../contract/internal-error.ts';
@@ -25,7 +28,9 @@ const passed = {
   sample: { nodes: 1, events: [] },
 } as Verdict;
 
-/** An attempt that starts at `from` and in which a pass is handed in `afterMs` later; then the learner ends it, if time has not. */
+/**
+ * Starts an attempt at `from` and submits a pass `afterMs` later. The learner then ends it, unless time has run out.
+ */
 async function passIn(actor: Actor, mode: 'practice' | 'timed' | 'from-memory', from: number, afterMs: number) {
   const started = await withClock(new Date(from), () => start(actor, { kata, mode }));
   if (started.kind === 'refused') throw new Error(started.message);

@@ -1,4 +1,7 @@
-/** How a submission or a run begins: its row and its job are written in one transaction, so that there is never one without the other. */
+/**
+ * Creates a job for a submission or a run. One transaction writes both the row and the queue entry, so neither exists
+ * without the other.
+ */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
@@ -24,17 +27,20 @@ export const handInSchema = z.object({
   kata: z.string().max(100),
   language: languageSchema,
   source: z.string(),
-  /** The attempt that the page believes in. Where it has ended and practice is open, the work goes into that. */
+  /**
+   * The attempt that the page thinks is open. If it has ended and practice is open, the work goes into the practice
+   * attempt.
+   */
   attempt: z.uuid().optional(),
   unsavedMs: unsavedMsSchema,
 });
 export type HandIn = z.input<typeof handInSchema>;
 type Solution = z.output<typeof handInSchema>;
 
-/** `attempt`: the one it went into. */
+/** `attempt` is the attempt that received the work. */
 export type HandedIn = { kind: 'accepted'; id: string; attempt: string } | Refused;
 
-/** Hands `given`, which may be anything, in as a submission or as a run of this actor. */
+/** Queues `given`, which may be anything, as the actor's submission or run. */
 export function handIn(kind: JudgingJob['kind'], actor: Actor | null, given: unknown): Promise<HandedIn> {
   // Read before the first await: the deadline applies to the moment the request arrived.
   const createdAt = now();
@@ -56,7 +62,7 @@ function mayHandInSource(kata: Kata, { language, source }: Solution): Decision {
   const decision = mayHandIn(kata, language);
   if (decision.kind === 'denied') return decision;
   if (encodeText(source).byteLength <= sourceLimitBytes) return allowed;
-  // The judge would only reject it, and the record would keep it for good.
+  // The judge would only reject it, and we would store it for ever.
   return denied(
     `Your code is over the ${sourceLimitBytes / 1024} KiB limit and wasn’t submitted. It’s still in the editor.`,
   );
@@ -73,7 +79,7 @@ async function createJob(
   const data = { accountId: actor.id, kata: kata.slug, language, source: encodeText(source), createdAt };
   const write = async (transaction: Prisma.TransactionClient): Promise<HandedIn> => {
     const attempt = await attemptForWork(transaction, actor.id, kata, createdAt);
-    // A page that has not heard of the clock does not get its work credited to it, least of all from memory.
+    // Work from a page that does not know about the timed attempt must not count for it, least of all from memory.
     if (believed !== undefined && believed !== attempt.id && attempt.deadlineAt !== null)
       return refused(
         'A new timed attempt was started elsewhere, so nothing was submitted. Your code is still in the editor.',

@@ -1,4 +1,4 @@
-/** A learner's sitting at kata 1 with a clock: begun, saved and handed in at moments that a test names. */
+/** Test steps for a learner's attempt at kata 1: start, save and submit at times that the test chooses. */
 import { randomUUID } from 'node:crypto';
 import type { Actor } from '../account/actor.ts';
 import type { AttemptDetail } from '../attempt/detail.ts';
@@ -14,14 +14,14 @@ export const startedAt = new Date('2026-03-01T10:00:00Z');
 export const deadlineAt = new Date(startedAt.getTime() + limitMs);
 export const after = (date: Date, ms: number): Date => new Date(date.getTime() + ms);
 
-/** An attempt that `actor` has just begun. Throws where it is refused. */
+/** Starts an attempt for `actor`. Throws if that is refused. */
 export async function started(actor: Actor, mode: string, at = startedAt, over: object = {}): Promise<AttemptDetail> {
   const outcome = await withClock(at, () => start(actor, { kata, mode, ...over }));
   if (outcome.kind === 'refused') throw new Error(outcome.message);
   return outcome.attempt;
 }
 
-/** What `actor` has just handed in. Throws where it is refused. */
+/** Submits a solution for `actor`. Throws if that is refused. */
 export async function submitted(actor: Actor, at: Date, over: object = {}): Promise<{ id: string; attempt: string }> {
   const solution = { kata, language: 'typescript', source: 'export class Process {}', ...over };
   const outcome = await withClock(at, () => handIn('submission', actor, solution));
@@ -29,7 +29,7 @@ export async function submitted(actor: Actor, at: Date, over: object = {}): Prom
   return outcome;
 }
 
-/** The revision that `actor` has just saved in an attempt. Throws where it is not. */
+/** Saves a draft in an attempt and returns its revision. Throws unless it is saved. */
 export async function saved(actor: Actor, attempt: string, at: Date, over: object = {}): Promise<number> {
   const last = await database().draft.findFirst({ where: { attemptId: attempt }, orderBy: { revision: 'desc' } });
   const draft = { tab: randomUUID(), base: last?.revision ?? 0, language: 'typescript', source: 'a draft', ...over };

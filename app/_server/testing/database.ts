@@ -1,4 +1,4 @@
-/** The server's own database for a test file: everything it does goes there until the file is done. */
+/** Points the server at a temporary database for the duration of a test file. */
 import { randomUUID } from 'node:crypto';
 import { withTestDatabase } from '../../../prisma/testing/database.ts';
 import type { Actor } from '../account/actor.ts';
@@ -18,7 +18,7 @@ export function withServerDatabase(): void {
   });
 }
 
-/** Somebody with an account, and no password that would open it. */
+/** Creates an account that no password can sign in to. */
 export async function someActor(operator = false): Promise<Actor> {
   const id = randomUUID();
   const account = { id, name: 'Somebody', email: `${id}@example.test`, operator };

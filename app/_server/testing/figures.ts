@@ -1,4 +1,4 @@
-/** The figures of an installation with which all is well, for a test to spoil. */
+/** The figures of a healthy installation, for tests to spoil. */
 import type { Figures } from '../installation/figures.ts';
 
 export const atMs = Date.parse('2026-03-01T10:00:00Z');

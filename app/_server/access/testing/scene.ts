@@ -51,7 +51,7 @@ export async function someScene(role: Role): Promise<Scene> {
   const written = { accountId: ids.owner, kind: 'explanation', words: 16, complete: true, createdAt: at } as const;
   const text = new TextEncoder().encode(JSON.stringify({ sentence }));
   const judged = { selfAssessed: false, outcome: 'returned', marks: {}, remarks: [], reasons: 'Say why.' } as const;
-  // One transaction: a scene is made some two hundred times.
+  // One transaction, because the tests create several hundred scenes.
   await database().$transaction([
     database().account.createMany({
       data: accounts.map((account) => ({ ...account, operator: account.name === 'operator' })),

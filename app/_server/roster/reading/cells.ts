@@ -1,7 +1,10 @@
-/** A cell as it was meant. */
+/** Cleans up cells and recognises addresses in them. */
 import { withoutInvisibleMarks } from '../../../../content/prose/invisible-marks.ts';
 
-/** White space as single spaces, and without what keeps a spreadsheet from computing: `="0012"` and an apostrophe in front. */
+/**
+ * Collapses white space, and strips the escapes that stop a spreadsheet from evaluating a cell: `="0012"` and a leading
+ * apostrophe.
+ */
 export const tidy = (cell: string): string =>
   withoutInvisibleMarks(cell)
     .replaceAll(/\s+/g, ' ')
@@ -9,14 +12,17 @@ export const tidy = (cell: string): string =>
     .replace(/^="(.*)"$/, '$1')
     .replace(/^'(?=[=+\-@])/, '');
 
-/** `text` without any of `marks` at its end. Not by an expression: looking for the end of every run of marks takes minutes where somebody pasted a million dots. */
+/**
+ * Strips any of `marks` from the end of `text`. A regular expression would retry at every mark, which takes minutes on
+ * a million pasted dots.
+ */
 export function trimEnd(text: string, marks: string): string {
   let end = text.length;
   while (end > 0 && marks.includes(text[end - 1]!)) end--;
   return text.slice(0, end);
 }
 
-/** An address without what mail programs put around it. Of an address that was mistyped, what there is. */
+/** Strips what mail programs put around an address. For a mistyped address, returns what is there. */
 export const bareAddress = (cell: string): string =>
   trimEnd(
     tidy(cell)
@@ -25,13 +31,13 @@ export const bareAddress = (cell: string): string =>
     '>)]}"\',;.: ',
   );
 
-/** Whether it is one address and nothing else, as far as it takes to tell it from a name. */
+/** Whether the cell is exactly one address. The test is only strict enough to tell an address from a name. */
 export const isAddress = (cell: string): boolean => /^[^\s@:;,|<>()[\]"]+@[^\s@:;,|<>()[\]"]+$/.test(bareAddress(cell));
 
-/** Whether an address is anywhere in it. */
+/** Whether the cell contains an address anywhere. */
 export const holdsAddress = (cell: string): boolean => /[^\s@]@[^\s@]/.test(cell);
 
-/** Whether somebody may have meant a word for an address, and mistyped it: `ada.example.test`, but not "J.R." or "B.Sc.". */
+/** Whether a word could be a mistyped address: `ada.example.test`, but not "J.R." or "B.Sc.". */
 export function maybeAddress(word: string): boolean {
   const address = bareAddress(word);
   return !address.includes(' ') && /@|[a-z\d]{2}\.[a-z\d]{2}/.test(address);

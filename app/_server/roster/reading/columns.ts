@@ -1,24 +1,27 @@
-/** Which columns of a table hold the people: by their headings, and by what is in them where those say nothing. */
+/** Finds the columns that hold people, by their headings or else by their contents. */
 import { bareAddress, holdsAddress, isAddress } from './cells.ts';
 import { headingOf, isAllHeadings, isHeading } from './headings.ts';
 import type { Heading } from './headings.ts';
 
 export interface Columns {
   email: number;
-  /** The cells that make a name, in the order in which it is said. One column, or given name, particle and family name. */
+  /** The columns that form a name, in spoken order: either one column, or given name, particle and family name. */
   name: { whole: number } | { given: number | null; particle: number | null; family: number | null };
-  /** Whether headings say so. */
+  /** Whether the headings identified these columns. */
   headed: boolean;
-  /** Columns whose addresses are somebody else's, such as a tutor's. */
+  /** Columns that hold someone else's address, such as a tutor's. */
   others: ReadonlySet<number>;
-  /** Columns with a heading. Beside a person's address, one that stands in them is a note about that person. */
+  /** Columns with a heading. If a row already has the person's address, an address in one of these is only a note. */
   labelled: ReadonlySet<number>;
 }
 
-/** Further right nobody is looked for. A list of addresses on one line is as wide as it is long. */
+/** Columns beyond this are not searched. A list of addresses on one line has a column per person. */
 const widthMax = 100;
 
-/** `headings`: the row of them, if there is one. Null where neither they nor an address that stands alone tell. */
+/**
+ * `headings` is the heading row, if any. Returns null if neither the headings nor a cell with just an address
+ * identifies the columns.
+ */
 export function findColumns(rows: readonly string[][], headings: readonly string[]): Columns | null {
   const width = rows.reduce((most, row) => Math.min(widthMax, Math.max(most, row.length)), 0);
   const counts = Array.from({ length: width }, (_, column) => distinct(rows, column, isAddress));
@@ -38,10 +41,10 @@ export function findColumns(rows: readonly string[][], headings: readonly string
   return { email, name, headed, others: new Set(others), labelled: new Set(labelled) };
 }
 
-/** The rows that have headings and nobody, those with the most that we know first. */
+/** Finds rows that hold headings and no people. Rows with the most recognised headings come first. */
 export function findHeadings(rows: readonly string[][]): number[] {
   const first = rows.findIndex((row) => row.some(holdsAddress));
-  // "Ann Lee; by e-mail" has the word where no addresses are.
+  // "Ann Lee; by e-mail" has the word in a column without addresses.
   const isAddressed = (column: number) => rows.some((row) => holdsAddress(row[column] ?? ''));
   const isAbove = (row: readonly string[]) =>
     row.some((cell, column) => isHeading(cell) && (headingOf(cell) !== 'email' || isAddressed(column)));
@@ -62,21 +65,24 @@ function nameByHeadings(headings: readonly (Heading | null)[]): Columns['name'] 
   return name === null ? null : { whole: name };
 }
 
-/** Letters without digits, most of them different. A second column of single words beside the first is the other half of the name. */
+/**
+ * A name column has letters, no digits, and mostly distinct values. An adjacent second column of single words is the
+ * other half of the name.
+ */
 function nameByCells(rows: readonly string[][], width: number, email: number): Columns['name'] {
   const isName = (cell: string) => /\p{L}/u.test(cell) && !/[\d@]/.test(cell);
   const counts = Array.from({ length: width }, (_, column) => (column === email ? 0 : distinct(rows, column, isName)));
   const most = Math.max(0, ...counts);
   const enough = (column: number) => (counts[column] ?? 0) > most * 0.6;
   const first = counts.findIndex((_, column) => enough(column));
-  // What most people share is a group's name, and nobody's own.
+  // A value that most rows share names a group, not a person.
   if (most <= rows.filter((row) => isName(row[first] ?? '')).length / 2)
     return { given: null, particle: null, family: null };
   const single = rows.filter((row) => !/[\s,]/.test(row[first] ?? '')).length > rows.length / 2;
   return single && enough(first + 1) ? { given: first, particle: null, family: first + 1 } : { whole: first };
 }
 
-/** One address beside those of several people is their tutor's. */
+/** One address that appears next to several people's is their tutor's. */
 function isShared(people: readonly string[][], column: number): boolean {
   const beside = people.filter((row) => isAddress(row[column] ?? '')).length;
   return beside > 2 && distinct(people, column, isAddress) <= beside / 2;

@@ -1,4 +1,4 @@
-/** Files that people take for a CSV, by what they are, with the way to one. */
+/** Recognises files that people mistake for CSV, and explains how to get a CSV from each. */
 import { type Format, formatOf } from '../../../../records/file/format.ts';
 
 const copyInstead = 'Or copy the columns and paste them here.';
@@ -30,7 +30,7 @@ const byFormat: Partial<Record<Format, string>> = {
   rtf: document,
 };
 
-/** Null where it may be text. */
+/** Returns the advice for this kind of file, or null if it may be text. */
 export function foreignFile(bytes: Uint8Array): string | null {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const format = formatOf(file);
@@ -38,7 +38,7 @@ export function foreignFile(bytes: Uint8Array): string | null {
   return /^\W{0,3}\s*<(!doctype html|html|table|\?xml)/i.test(file.toString('latin1', 0, 200)) ? messages.page : null;
 }
 
-/** What is left in a text that was none. */
+/** Detects a binary file by what is left of it after decoding. */
 export const notText = (text: string): string | null =>
   // eslint-disable-next-line no-control-regex -- these are what is looked for
   /[\u0000-\u0008\u000e-\u001a]/.test(text) ? messages.other : null;

@@ -1,9 +1,9 @@
-/** What a list calls its columns, in the languages that student systems speak. */
+/** Recognises column headings in the languages that student systems use. */
 
-/** `name` is the whole name, or the other half where the list has one half under its own heading: "Name; Vorname". */
+/** `name` is the whole name, or the other half if one half has its own heading, as in "Name; Vorname". */
 export type Heading = 'email' | 'full' | 'name' | 'given' | 'particle' | 'family';
 
-/** Letters alone, small and without accents, so that "E-Mail-Adresse" and "e-mailadresse" are one. */
+/** Keeps only letters, in lower case and without accents, so that "E-Mail-Adresse" equals "e-mailadresse". */
 const plain = (cell: string): string =>
   cell
     .normalize('NFKD')
@@ -39,7 +39,7 @@ const headings = new Map(
   ),
 );
 
-/** "StudentEmail" and "E-Mail (Uni)" in words. */
+/** Splits "StudentEmail" and "E-Mail (Uni)" into words. */
 const phrase = (cell: string): string =>
   cell
     .replaceAll(/(\p{Ll})(?=\p{Lu})/gu, '$1 ')
@@ -47,26 +47,30 @@ const phrase = (cell: string): string =>
     .trim()
     .toLowerCase();
 
-/** Ismail, Maillard and Demailly are people: only as a word of its own is it an address. */
+/** Ismail, Maillard and Demailly are people, so "mail" counts only as a separate word. */
 const mail = /(^| )(e ?mails?|e ?mail ?(id|addr\p{L}*|adres\p{L}*)|mail ?(addr|adres)\p{L}*|adresse mail)( |$)/u;
 
-/** Null for a column of something else. */
+/** Classifies a heading. Returns null for any other kind of column. */
 export function headingOf(cell: string): Heading | null {
   if (cell.length > 60) return null;
   return headings.get(plain(cell)) ?? (mail.test(phrase(cell)) ? 'email' : null);
 }
 
-/** Headings that are in the rows below, too: Ad, Adi and Nev are people, so is Mr Last, and many a column says who is a student. */
+/**
+ * Headings that also occur as values: Ad, Adi, Nev and Mr Last are people, and many columns say "student" in every row.
+ */
 const alsoValues = new Set(
   `ad adi nev ime imie nimi nome first last given family mail student learner participant teilnehmer etudiant participante
   alumno estudiante studente aluno`.split(/\s+/),
 );
 
-/** What may stand beside "e-mail" in a heading. "No e-mail" is what somebody noted about a person. */
+/** Words that may accompany "e-mail" in a heading. "No e-mail" is a note about a person. */
 const besideMail =
   /(^| )(your|the|students?|learner|school|university|uni|college|institution(al)?|official|work|primary|personal|private|contact|required)(?= |$)/g;
 
-/** Whether a cell can be nothing but a heading. Whoever is taken for one is not invited, and nobody is told. */
+/**
+ * Whether a cell can only be a heading. It must be certain: a person mistaken for a heading is silently not invited.
+ */
 export function isHeading(cell: string): boolean {
   const known = headings.has(plain(cell));
   return known ? !alsoValues.has(plain(cell)) : mail.test(phrase(cell)) && isMail(phrase(cell));
@@ -74,11 +78,11 @@ export function isHeading(cell: string): boolean {
 
 const isMail = (words: string): boolean => words.replaceAll(besideMail, '').trim().replace(mail, '') === '';
 
-/** Whether all that a row says is what two or more columns are called: nobody is in it, wherever it stands. */
+/** Whether a row consists only of two or more column headings. Such a row holds no person, at any position. */
 export function isAllHeadings(row: readonly string[]): boolean {
   const cells = row.flatMap((cell) => cell.split(/[;,|]/)).filter((cell) => cell.trim() !== '');
   const kinds = new Set(cells.map(headingOf));
   if (kinds.has(null) || kinds.size < 2) return false;
-  // "First; Last", but not Ad, who is a student.
+  // Matches "First; Last", but not Ad, who is a student.
   return cells.some(isHeading) || (kinds.has('given') && kinds.has('family'));
 }

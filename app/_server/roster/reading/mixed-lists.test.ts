@@ -1,4 +1,4 @@
-/** Lists as people write them: every line in a form of its own, and some lines that lack something. */
+/** Lists as people write them: each line in a different format, and some lines incomplete. */
 import { expect, it } from 'vitest';
 import { readText } from './read-roster.ts';
 
@@ -36,7 +36,7 @@ const addressless: Readonly<Record<string, Line>> = {
 const forms = { ...whole, ...nameless, ...addressless };
 const names = [['Ada', 'Lovelace'], ['Ismail', 'Maillard'], ['Grace', 'Hopper']] as const; // prettier-ignore
 
-/** What is wrong with how a list is read that has a line in each of these forms; null where nothing is. */
+/** Reads a list with one line in each of these formats. Returns what was misread, or null. */
 function misread(list: readonly string[], headings: string): string | null {
   const people = list.map((form, index) => {
     const [given, family] = names[index]!;

@@ -1,12 +1,12 @@
-/** A name on one line and its address on the next, as pages and address books are copied. */
+/** Handles a name on one line and its address on the next, as copied from web pages and address books. */
 import { holdsAddress, isAddress } from './cells.ts';
 import { isAllHeadings, isHeading } from './headings.ts';
 
-/** `text` with one line for each person where all of it is like that, and as it was elsewhere. */
+/** Joins each pair of lines if the whole text has that form. Otherwise returns it unchanged. */
 export function pairLines(text: string): string {
   const all = text.split('\n').filter((line) => line.trim() !== '');
   const lines = all.slice(all.findIndex((line) => !isHeading(line) && !isAllHeadings([line])));
-  // One name and one address may as well be two people, each of whom lacks something.
+  // A single name and a single address could equally be two incomplete people.
   if (lines.length % 2 === 1 || lines.length < 4) return text;
   const pairs = Array.from(
     { length: lines.length / 2 },

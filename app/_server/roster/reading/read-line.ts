@@ -1,4 +1,4 @@
-/** People from a line as it is typed, and from a list of addresses as mail programs copy them. */
+/** Reads people from a typed line, or from a list of addresses copied from a mail program. */
 import type { RosterRow } from '../row.ts';
 import { bareAddress, holdsAddress, maybeAddress, tidy, trimEnd } from './cells.ts';
 import { sayName } from './names.ts';
@@ -6,12 +6,12 @@ import { splitLine } from './separate.ts';
 
 export type Entry = Pick<RosterRow, 'name' | 'email'>;
 
-/** What stands between people, or between the parts of one. */
+/** The characters that separate people, or one person's fields. */
 const marks = ';,|\t，、；';
 
 /**
- * `cells`: the line, split at `separator` as far as it is. A name belongs to the address after it or, in a line that begins with
- * an address and ends with a name, to the one before. A name that is left over is somebody whose address is missing.
+ * `cells` is the line, already split at `separator`. A name belongs to the address after it, or to the one before it if
+ * the line starts with an address and ends with a name. A leftover name is a person whose address is missing.
  */
 export function readLine(cells: readonly string[], separator: string): Entry[] {
   const parts = cells.flatMap((cell) => {
@@ -42,14 +42,17 @@ export function readLine(cells: readonly string[], separator: string): Entry[] {
   return leads ? found.toReversed() : found;
 }
 
-/** The last one, or all of them where they are single words: given and family name, each in a cell. */
+/**
+ * Takes the last name in the list, or all of them if they are single words: a given and a family name in separate
+ * cells.
+ */
 function takeName(names: string[], reversed: boolean): string {
   const single = names.every((name) => !name.includes(' '));
   const taken = names.splice(single ? 0 : -1);
   return (reversed ? taken.toReversed() : taken).join(' ');
 }
 
-/** Most often one. Several addresses with nothing but spaces between them are as many people. */
+/** Usually returns one entry. Addresses separated only by spaces are separate people. */
 function entriesIn(part: string): Entry[] {
   const words = wordsOf(part);
   const at = words.flatMap((word, index) => (/@|^<.+>$/.test(word) ? [index] : []));
@@ -58,7 +61,7 @@ function entriesIn(part: string): Entry[] {
     const name = words.filter((word) => word !== mistyped);
     return [entry(name, mistyped)].filter((found) => found.name !== '' || found.email !== '');
   }
-  // "ada@example.test Ada" or "Ada ada@example.test": what the first one does, the others do.
+  // "ada@example.test Ada" or "Ada ada@example.test": the first entry sets the order for the rest.
   const leads = at[0] === 0 && at.at(-1) !== words.length - 1;
   return at.map((index, which) => {
     const [start, end] = leads ? [index + 1, at[which + 1]] : [which === 0 ? 0 : at[which - 1]! + 1, index];
@@ -67,7 +70,10 @@ function entriesIn(part: string): Entry[] {
   });
 }
 
-/** What is in angle brackets is one. An address that a mail program has for want of a name goes: `ada@example.test <ada@example.test>`. */
+/**
+ * Text in angle brackets is one word. Drops an address that a mail program used in place of a name: `ada@example.test
+ * <ada@example.test>`.
+ */
 function wordsOf(part: string): string[] {
   const spaced = tidy(part)
     .replaceAll(/<?mailto:/gi, (found) => (found.startsWith('<') ? '<' : ''))
@@ -77,7 +83,7 @@ function wordsOf(part: string): string[] {
   return words.filter((word, index) => !(word.includes('@') && address(word) === address(words[index + 1])));
 }
 
-/** Without the bullets, numbers and dashes of lists. */
+/** Drops list bullets, numbers and dashes. */
 function entry(words: readonly string[], address: string): Entry {
   const name = tidy(words.join(' ')).replace(/^[^\p{L}\p{M}\ufffd"'“”„«‘’(]+/u, '');
   return { name: sayName(trimEnd(name, ' :;,/|=–—([{<-')), email: bareAddress(address) };

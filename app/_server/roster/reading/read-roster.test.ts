@@ -142,12 +142,12 @@ it('keeps rows whose address is missing or mistyped, for somebody to mend', () =
 
 it.each([
   ['Ann Lee', 'Ann Lee'],
-  // Each holds a word that a heading may be.
+  // Each contains a word that could be a heading.
   ['Ismail Kaya', 'Ismail Kaya'],
   ['Philippe Demailly', 'Philippe Demailly'],
   ['Adi', 'Adi'],
   ['J.R. Tolkien', 'J.R. Tolkien'],
-  // Unknown words are a row to mend, which somebody can leave out.
+  // Unrecognised words become a row to fix, which the instructor can leave out.
   ['Distributed systems 8', 'Distributed systems 8'],
 ])('takes nobody for a heading who comes first and has no address: %s', (first, name) => {
   for (const [separator, comma] of [',', ';', '\t'].flatMap((mark) => [[mark, mark] as const, [mark, ''] as const])) {

@@ -1,4 +1,4 @@
-/** A roster from a file's bytes or from pasted text. Pure: the same bytes give the same people. */
+/** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes give the same people. */
 import { refused, type Refused } from '../../refusal.ts';
 import { fileBytesMax, legacyEncodings, rowsMax } from '../row.ts';
 import type { LegacyEncoding, Reading } from '../row.ts';
@@ -10,12 +10,12 @@ import type { TableRead } from './read-table.ts';
 
 export type Read = { kind: 'read'; reading: Reading } | Refused;
 
-/** Of a list in a document: a dash, a box to tick, a number. Not a number in a column of its own. */
+/** A list marker from a document: a dash, a checkbox or a number. A number in its own column does not match. */
 const bullet = /^ *(?:[-*•–—☐☑✓]|\[[ x]?\]|\d{1,4}[.)]) +(?=[^ ;,|\t])/gm;
 
 const tooMany = (rows: number) => `This list has ${rows} rows. A roster can have at most ${rowsMax}.`;
 
-/** `encoding`: for a file that is not Unicode, where somebody saw that its letters came out wrong. */
+/** `encoding` is the user's choice for a file that is not Unicode and whose letters came out wrong. */
 export function readFile(bytes: Uint8Array, encoding?: LegacyEncoding): Read {
   if (bytes.length > fileBytesMax)
     return refused('The file is larger than 1 MB. Keep only the name and email columns, then try again.');
@@ -33,7 +33,7 @@ export function readText(given: string, guessed: LegacyEncoding | null = null): 
     .replaceAll(bullet, '');
   const lines = text.match(/^.*\S/gm)?.length ?? 0;
   if (lines === 0) return refused('The list is empty.');
-  // Far more than cells of several lines account for: reading them all would keep everybody else waiting.
+  // Multi-line cells cannot account for this many lines, and parsing them all would block other requests.
   if (lines > 5 * rowsMax) return refused(tooMany(lines));
   const table = readTable(pairLines(text));
   const { rows } = table;

@@ -1,11 +1,14 @@
-/** The people in one row: most often one, by the columns of the table. */
+/** Reads the people in one row, usually one, using the table's columns. */
 import { bareAddress, holdsAddress, isAddress, maybeAddress } from './cells.ts';
 import type { Columns } from './columns.ts';
 import { joinName, sayName } from './names.ts';
 import { readLine } from './read-line.ts';
 import type { Entry } from './read-line.ts';
 
-/** Always somebody. A row unlike the others is read like a line that somebody typed. `columns`: null where the rows share none. */
+/**
+ * Always returns at least one person. A row that does not fit the table is read as a typed line. `columns` is null if
+ * the rows have no common columns.
+ */
 export function readRow(row: readonly string[], columns: Columns | null, separator: string): Entry[] {
   const all = row.filter((cell) => cell !== '').join(' ');
   return (
@@ -17,7 +20,7 @@ export function readRow(row: readonly string[], columns: Columns | null, separat
 const named = (entries: Entry[]): Entry[] | null =>
   entries.some(({ name, email }) => name !== '' || email !== '') ? entries : null;
 
-/** Nobody where the row has other columns than the table. */
+/** Finds nobody if the row's columns differ from the table's. */
 function byColumns(row: readonly string[], columns: Columns, separator: string): Entry[] {
   const { email, headed, others, labelled } = columns;
   const address = row[email] ?? '';
@@ -30,15 +33,15 @@ function byColumns(row: readonly string[], columns: Columns, separator: string):
   return headed ? byCell(row, held, columns, separator) : [];
 }
 
-/** Of a table with headings, a row with "Ada Lovelace <ada@example.test>" in one cell. */
+/** Reads a row that has "Ada Lovelace <ada@example.test>" in one cell, in a table with headings. */
 function byCell(row: readonly string[], held: number, columns: Columns, separator: string): Entry[] {
   const cell = row[held]!;
   const [found, ...more] = readLine([cell], separator);
   const beside = nameIn(row.with(held, ''), columns);
-  // One person with two addresses: somebody has to choose.
+  // One person has two addresses, so the instructor must choose.
   if (more.length > 0 && held === columns.email) return [{ name: beside, email: cell }];
   if (found === undefined || more.length > 0 || (found.name === '' && held !== columns.email)) return [];
-  // "Lovelace, Ada <ada@example.test>" without quotation marks stands in two cells.
+  // Without quotation marks, "Lovelace, Ada <ada@example.test>" spans two cells.
   const halved = separator === ',' && beside !== '' && beside !== found.name && /^[^@]+ \S+@\S+$/.test(cell);
   return [{ name: halved ? sayName(`${beside}, ${found.name}`) : beside || found.name, email: found.email }];
 }

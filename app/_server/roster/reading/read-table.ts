@@ -1,4 +1,7 @@
-/** People from rows, such as a spreadsheet or a student system saves, or as somebody typed them. Nobody vanishes: a row is a person, or it has headings. */
+/**
+ * Reads people from rows that a spreadsheet or a student system saved, or that someone typed. Nobody is dropped: each
+ * row is either a person or headings.
+ */
 import type { RosterRow } from '../row.ts';
 import { holdsAddress, isAddress } from './cells.ts';
 import { findColumns, findHeadings } from './columns.ts';
@@ -9,13 +12,13 @@ import type { Separator } from './separate.ts';
 
 export interface TableRead {
   rows: RosterRow[];
-  /** Null for lines without columns that they share: their people are numbered as they come. */
+  /** Null if the lines have no common columns. Their people are then numbered in order. */
   separator: Separator | null;
-  /** Where the headings are, counted from 1, and whether a title above them was left out too. */
+  /** The heading row, counted from 1, and whether a title above it was also skipped. */
   headings: { row: number; titled: boolean } | null;
 }
 
-/** Empty rows are counted and left out, and so are headings that come again. */
+/** Skips empty rows and repeated headings, but counts them in the row numbers. */
 export function readTable(text: string): TableRead {
   const { rows: cells, separator } = separate(text);
   const headingRows = findHeadings(cells);
@@ -23,7 +26,7 @@ export function readTable(text: string): TableRead {
   const headings = columnsNamed(cells[top] ?? []);
   const rows = closeGaps(cells, headings);
   const columns = findColumns(rows, headings);
-  // Headings further down begin another list, and somebody without an address may stand above them.
+  // Headings further down start another list, and a person without an address may appear above them.
   const titles = Math.max(0, top < rows.findIndex((row) => row.some(holdsAddress)) ? top : 0);
   const people = rows.map((row, index) =>
     index < titles || isEmpty(row) || headingRows.includes(index) ? [] : readRow(row, columns, separator),
@@ -40,14 +43,17 @@ export function readTable(text: string): TableRead {
   };
 }
 
-/** Dashes and dots are a line between rows. */
+/** A row of dashes or dots is a divider. */
 const isEmpty = (row: readonly string[]): boolean => !/[\p{L}\p{N}@\ufffd]/u.test(row.join(''));
 
-/** "Name, E-mail" above lines that are separated in another way names no columns. */
+/** "Name, E-mail" names no columns if the lines below use a different separator. */
 const columnsNamed = (headings: string[]): string[] =>
   headings.filter((cell) => cell !== '').length > 1 ? headings : [];
 
-/** "Lovelace, Ada, ada@example.test" without quotation marks has a cell more than there are headings: the first ones are one. */
+/**
+ * Without quotation marks, "Lovelace, Ada, ada@example.test" has one more cell than there are headings, so merge the
+ * first cells.
+ */
 function closeGaps(rows: string[][], headings: readonly string[]): string[][] {
   const email = headings.findIndex((cell) => headingOf(cell) === 'email');
   return rows.map((row) => {

@@ -1,10 +1,10 @@
-/** Text in rows and cells, whatever stands between the cells. */
+/** Splits text into rows and cells, and detects the separator. */
 import Papa from 'papaparse';
 import { isAddress, tidy } from './cells.ts';
 import { isHeading } from './headings.ts';
 
 export interface Cells {
-  /** As many as the file has, empty ones too: their places are their numbers. */
+  /** Every row of the file, including empty ones, so that an index gives the row number. */
   rows: string[][];
   separator: Separator;
 }
@@ -12,9 +12,9 @@ export interface Cells {
 export type Separator = ';' | ',' | '\t' | '|';
 const separators: readonly Separator[] = ['\t', ';', ',', '|'];
 
-/** `text`: with \n as its only line end. Of all separators the one that leaves the most addresses standing alone. */
+/** `text` must use only LF line endings. Picks the separator that leaves the most addresses in cells of their own. */
 export function separate(text: string): Cells {
-  // Excel's own first line, which it shows to nobody and does not count.
+  // Excel's separator line, which Excel neither shows nor counts.
   const [line, told] = /^sep=(.)\n/i.exec(text) ?? ['', ''];
   const rest = text.slice(line.length);
   const known = separators.filter((separator) => separator === told);
@@ -27,13 +27,17 @@ export function separate(text: string): Cells {
 
 function parse(text: string, delimiter: Separator): string[][] {
   const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
-  // A lone quotation mark would swallow the rows after it, and a mail program's `"Hopper, Grace" <grace@…>` is no CSV.
+  // A lone quotation mark would swallow the following rows, and a mail program's `"Hopper, Grace" <grace@…>` is not
+  // CSV.
   const broken = errors.some(({ type }) => type === 'Quotes');
   const rows = broken ? text.split('\n').map((line) => splitLine(line, delimiter).map(({ cell }) => cell)) : data;
   return rows.map((row) => row.map((cell) => (cell === '' ? '' : tidy(cell))));
 }
 
-/** Splits at any of `marks` outside of quotation marks, and says which one stood before each cell. A lone quotation mark is a character like any other. */
+/**
+ * Splits at any of `marks` outside quotation marks, and reports which mark preceded each cell. A lone quotation mark is
+ * an ordinary character.
+ */
 export function splitLine(line: string, marks: string): { cell: string; mark: string }[] {
   const cells = [{ cell: '', mark: '' }];
   for (const [piece] of line.matchAll(/"[^"]*"|[^]/gu))
@@ -48,7 +52,10 @@ function unquote(cell: string): string {
   return quoted ? inner.replaceAll('\0', '"') : cell;
 }
 
-/** How many rows have an address in a cell of its own; of equals, those with more cells beside it. Without any, headings tell. */
+/**
+ * Scores a split by how many rows have an address in its own cell. Ties go to the split with more cells beside the
+ * address. Without addresses, the headings decide.
+ */
 function standing(rows: string[][]): number {
   const found = rows.filter((row) => row.some(isAddress));
   if (found.length === 0) return rows.some((row) => row.filter(isHeading).length > 1) ? 0.5 : 0;
