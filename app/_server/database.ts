@@ -12,4 +12,5 @@ export function databaseUrl(): string {
   return url;
 }
 
+/** The shared Prisma client. The first call creates it, and throws if DATABASE_URL is not set. */
 export const database = (): PrismaClient => (shared.quorumDojoDatabase ??= createPrisma(databaseUrl(), 'site'));

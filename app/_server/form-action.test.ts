@@ -23,12 +23,12 @@ const form = (fields: [string, string | Blob][]): FormData => {
 it('passes the sender and the parsed fields to the action', async () => {
   const act = vi.fn(steps().act);
   const data = form(Object.entries({ name: 'x', $ACTION_ID: 'y' }));
-  expect(await answerForm(steps({ act }), data)).toEqual({ kind: 'done', message: 'Done.' }); // prettier-ignore
+  expect(await answerForm(steps({ act }), data)).toEqual({ kind: 'done', message: 'Done.' });
   expect(act).toHaveBeenCalledExactlyOnceWith(ada, { name: 'x' }, undefined);
 });
 
 it('names the field that is wrong, gives back what was typed, and never a secret', async () => {
-  const fields = { name: '', email: 'e', password: 'p', current: 'c', token: 't' }; // prettier-ignore
+  const fields = { name: '', email: 'e', password: 'p', current: 'c', token: 't' };
   expect(await answerForm(steps(), form(Object.entries(fields)))).toEqual({
     kind: 'refused',
     message: 'Give a name.',

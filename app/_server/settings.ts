@@ -2,6 +2,7 @@
  * The settings that the site reads at request time. The launcher validates them (ops/settings.ts) and passes them down.
  */
 
+/** Sign-up is open unless SIGN_UP is `closed`. */
 export const signUpSetting = (): 'open' | 'closed' => (process.env['SIGN_UP'] === 'closed' ? 'closed' : 'open');
 
 /** Whether the site uses the database that the launcher starts. */
@@ -10,8 +11,10 @@ export const isDatabaseBuiltIn = (): boolean => process.env['DATABASE_BUILT_IN']
 /** The directory of the built-in database and its secrets. */
 export const dataDirectory = (): string => process.env['DATA_DIR'] ?? '.data';
 
+/** BACKUP_DIR, or else `backups` in the data directory. */
 export const backupDirectory = (): string => process.env['BACKUP_DIR'] || `${dataDirectory()}/backups`;
 
+/** True unless DAILY_BACKUPS is `0`. */
 export const makesDailyBackups = (): boolean => process.env['DAILY_BACKUPS'] !== '0';
 
 /** The token for /metrics. If it is null, only this machine may read them. */

@@ -23,7 +23,7 @@ function addressOf(file: string): string | null {
   return `/${folders.filter((folder) => folder !== '.' && !folder.startsWith('(')).join('/')}`;
 }
 
-it('says of every page and route who gets what', async () => {
+it('lists what each role gets from every page and route', async () => {
   const found: string[] = [];
   for (const file of files) {
     const address = /(^|\/)(page\.tsx|route\.ts)$/.test(file) ? addressOf(file) : null;
@@ -37,7 +37,7 @@ it('says of every page and route who gets what', async () => {
   expect(Object.keys(addresses).toSorted()).toEqual(found.toSorted());
 });
 
-it('says of every server action what becomes of it, by who asks', async () => {
+it('lists what each role gets from every server action', async () => {
   const found: string[] = [];
   for (const file of files.filter((name) => /\.tsx?$/.test(name) && !name.includes('.test.'))) {
     if (!/^\s*'use server';/m.test(readFileSync(join(app, file), 'utf8'))) continue;

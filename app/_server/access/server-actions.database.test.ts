@@ -93,7 +93,7 @@ it.each(acts.filter((name) => !changesNobodyElse.includes(name)))('%s is in the 
   expect(await database().change.count()).toBe(before + 1);
 });
 
-it('lets those who are invited make an account while nobody else may', async () => {
+it('lets invited people create an account while sign-up is closed', async () => {
   vi.stubEnv('SIGN_UP', 'closed');
   const scene = await enterAs('signed out');
   expect(await effectOf(calls['account/signUp'](scene))).toBe('refused');

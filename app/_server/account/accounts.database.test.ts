@@ -76,7 +76,7 @@ describe('an account', () => {
     expect(creations.map(({ kind }) => kind).sort()).toEqual(['created', 'email-taken', 'email-taken']);
   });
 
-  it('is opened by its password, whatever the case of the e-mail, and keeps no readable password', async () => {
+  it('accepts its password regardless of the email’s case, and stores no readable password', async () => {
     const { id, email } = await signedUp();
     expect(await authenticate({ email: email.toUpperCase(), password }, 'a')).toMatchObject({ accountId: id });
     const { passwordHash } = await database().account.findUniqueOrThrow({ where: { id } });
@@ -93,12 +93,14 @@ describe('an account', () => {
     expect(await actorOf(id, 3)).not.toBeNull();
   });
 
-  it('is shut once it is removed: sessions, sign-in and sign-up; its records stay, and what was never handed in goes', async () => {
+  it('loses its sessions, sign-in, sign-up and leisure drafts when removed, but keeps its records', async () => {
     const { id, email } = await signedUp();
     const { id: attemptId } = await someAttempt(database(), id);
-    await database().submission.create({ data: { accountId: id, attemptId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() } }); // prettier-ignore
+    const solution = { kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
+    await database().submission.create({ data: { accountId: id, attemptId, ...solution } });
     const begun = { tab: randomUUID(), base: 0, prose: { sentence: 'A leader' } };
-    const save = () => saveLeisureDraft({ id, name: 'Lin', email, operator: false }, { kind: 'explanation', kata: 'raft-election' }, begun); // prettier-ignore
+    const lin = { id, name: 'Lin', email, operator: false };
+    const save = () => saveLeisureDraft(lin, { kind: 'explanation', kata: 'raft-election' }, begun);
     expect(await save()).toMatchObject({ kind: 'saved' });
     expect(await removeAndEndSessions(database(), id, null)).toBe(true);
     expect(await removeAndEndSessions(database(), id, null)).toBe(false);
@@ -115,7 +117,9 @@ describe('an account', () => {
 
   it('is opened again by its old password once it is restored, and by no session of before', async () => {
     const { id, email } = await signedUp();
-    await database().completionRecord.create({ data: { accountId: id, token: id, name: 'Lin', evidence: {}, issuedAt: new Date() } }); // prettier-ignore
+    await database().completionRecord.create({
+      data: { accountId: id, token: id, name: 'Lin', evidence: {}, issuedAt: new Date() },
+    });
     await removeAndEndSessions(database(), id, null);
     expect(await restoreAccount(database(), id, null)).toBe(true);
     expect(await restoreAccount(database(), id, null)).toBe(false);

@@ -45,7 +45,7 @@ it('says how many tries are left, the same for an e-mail that nobody has', async
   expect(await say(email, password, 'c')).toBe(known[5]);
 });
 
-it('starts the count anew after the right password', async () => {
+it('resets the count after the right password', async () => {
   const { email } = await signedUp();
   await guess(email, 4, 'd');
   expect(await say(email, password, 'd')).toBe('in');

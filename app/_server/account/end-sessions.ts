@@ -20,6 +20,7 @@ export async function endSession(database: PrismaClient, { id, accountId }: Sess
   await database.session.deleteMany({ where: { endedAt: { lt: longAgo } } });
 }
 
+/** Signs the account out everywhere by raising its session version. */
 export async function endSessions(database: PrismaClient, accountId: string): Promise<void> {
   await database.account.update({ where: { id: accountId }, data: raised });
 }

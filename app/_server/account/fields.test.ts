@@ -4,9 +4,12 @@ import { emailSchema, nameSchema, newPasswordSchema } from './fields.ts';
 const problemOf = (result: { error?: { issues: { message: string }[] } }): string | undefined =>
   result.error?.issues[0]?.message;
 
-const invisibles = [0xad, 0x61c, 0x200b, 0x200c, 0x200d, 0x200e, 0x200f, 0x202a, 0x202c, 0x202e, 0x2060, 0x2066, 0x2069, 0x3164, 0xfeff, 0xe0067]; // prettier-ignore
+const invisibles = [
+  0xad, 0x61c, 0x200b, 0x200c, 0x200d, 0x200e, 0x200f, 0x202a, 0x202c, 0x202e, 0x2060, 0x2066, 0x2069, 0x3164, 0xfeff,
+  0xe0067,
+];
 
-it.each(invisibles)('the invisible mark %i goes from a name and an address, wherever it stands', (point) => {
+it.each(invisibles)('strips the invisible mark %i from any position in a name or an address', (point) => {
   const marked = (text: string) => text.replaceAll('|', String.fromCodePoint(point));
   expect(nameSchema.parse(marked('| A|da | Lovelace|'))).toBe('Ada Lovelace');
   expect(nameSchema.parse(marked('|דנה|'))).toBe('דנה');
@@ -54,7 +57,7 @@ describe('a name', () => {
 });
 
 describe('an e-mail address', () => {
-  it('is the same whatever its case and the space around it', () => {
+  it('ignores case and surrounding space', () => {
     expect(emailSchema.parse(' Ada@Example.ORG ')).toBe('ada@example.org');
   });
 

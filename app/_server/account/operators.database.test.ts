@@ -10,7 +10,7 @@ withServerDatabase();
 const operators = async (...ids: string[]): Promise<number> =>
   database().account.count({ where: { id: { in: ids }, operator: true, removedAt: null } });
 
-it('makes a second operator, who may take it back from the first', async () => {
+it('makes a second operator, who may dismiss the first', async () => {
   const [olga, lin] = [await someActor(true), await someActor()];
   expect(await makeOperator(database(), lin.id, olga.id)).toEqual({ kind: 'done' });
   expect(await makeOperator(database(), lin.id, olga.id)).toMatchObject({ kind: 'refused' });

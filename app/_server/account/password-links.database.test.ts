@@ -26,7 +26,7 @@ async function linkFor(accountId: string, by: string | null = null): Promise<str
 const use = (token: string, to = password) => usePasswordLink(database(), token, to);
 const stateOf = async (token: string) => (await selectPasswordLink(database(), token)).kind;
 
-it('sets the password once, ends every session of before, and says whose it is', async () => {
+it('sets the password once, ends all earlier sessions, and names the account', async () => {
   const lin = await someActor();
   const session = { id: randomUUID(), accountId: lin.id, version: 1, endsAt: hoursLater(1) };
   expect(await actorOfSession(database(), session)).not.toBeNull();
@@ -49,7 +49,7 @@ it('sets one password, however many use the link at the same moment', async () =
   expect((await database().account.findUniqueOrThrow({ where: { id } })).sessionVersion).toBe(2);
 });
 
-it('signs in at once somebody who has used up their tries with the old password', async () => {
+it('allows an immediate sign-in after the old password’s tries were used up', async () => {
   const { id, email } = await someActor();
   await setPassword(database(), id, 'correct horse battery');
   for (let tries = 0; tries < 5; tries += 1) await authenticate({ email, password: `perhaps ${tries}` }, 'e');
@@ -68,7 +68,7 @@ it('works for 24 hours, and leaves the old password good until it is used', asyn
   expect(await withClock(hoursLater(24), () => use(token))).toEqual({ kind: 'expired' });
 });
 
-it('is void once there is a newer one, even where two are made at the same moment', async () => {
+it('is void once there is a newer one, even if both are created at once', async () => {
   const { id } = await someActor();
   const first = await withClock(noon, () => linkFor(id));
   const both = await withClock(hoursLater(1), () => Promise.all([linkFor(id), linkFor(id)]));
@@ -89,7 +89,7 @@ it('is void once its owner has changed the password themself, or the account is 
   for (const guess of ['', 'a guess', '\u0000'.repeat(50)]) expect(await use(guess)).toEqual({ kind: 'unknown' });
 });
 
-it('is kept as its hash alone, and who made it for whom is kept as a change', async () => {
+it('is stored only as a hash, and logged with its creator and recipient', async () => {
   const [olga, lin] = [await someActor(true), await someActor()];
   const token = await linkFor(lin.id, olga.id);
   await linkFor(lin.id);

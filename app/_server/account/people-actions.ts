@@ -51,6 +51,7 @@ export async function removeAccount(_state: FormState, data: FormData): Promise<
   );
 }
 
+/** Lets a removed account sign in again. Refuses if the account is not removed. */
 export async function restoreAccountByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayManageAccounts, async (actor, accountId) =>
     (await restoreAccount(database(), accountId, actor.id))
@@ -59,6 +60,7 @@ export async function restoreAccountByForm(_state: FormState, data: FormData): P
   );
 }
 
+/** Gives the account the same rights as every other operator. */
 export async function makeOperatorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayManageAccounts, async (actor, accountId) => {
     const done = await makeOperator(database(), accountId, actor.id);
@@ -66,6 +68,7 @@ export async function makeOperatorByForm(_state: FormState, data: FormData): Pro
   });
 }
 
+/** Revokes another operator's rights. Their account stays. */
 export async function dismissOperatorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(data, mayDismissOperator, async (actor, accountId) => {
     const done = await dismissOperator(database(), accountId, actor.id);

@@ -51,12 +51,13 @@ export async function listPeople(actor: Actor, { find, most }: { find: string; m
   const removed = everybody.filter(({ removedAt }) => removedAt !== null).length;
   const waits = ({ id, passwordAskedAt }: (typeof everybody)[number]): boolean =>
     passwordAskedAt !== null && passwordAskedAt > (linkMadeAt.get(id) ?? new Date(0));
+  const shown = found.slice(0, most).map(({ id }) => id);
   return {
     accounts: everybody.length - removed,
     removed,
     waiting: everybody.filter(waits).length,
     found: found.length,
-    rows: await rowsOf(found.slice(0, most).map(({ id }) => id), linkMadeAt), // prettier-ignore
+    rows: await rowsOf(shown, linkMadeAt),
   };
 }
 

@@ -4,6 +4,7 @@ import type { Decision } from '../../../records/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 import type { Actor } from './actor.ts';
 
+/** Only operators manage accounts. The policies below add rules about their own account. */
 export const mayManageAccounts = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));
 
 /** Operators cannot remove themselves, so an installation always has one. */

@@ -3,6 +3,7 @@ import { cookies } from 'next/headers';
 import { browserCookieName, browserMaxAgeSeconds, openBrowser, sealBrowser } from './known-browser.ts';
 import type { KnownBrowser } from './known-browser.ts';
 
+/** Returns null if the request has no valid known-browser cookie. */
 export const thisBrowser = async (): Promise<KnownBrowser | null> =>
   openBrowser((await cookies()).get(browserCookieName)?.value, secret());
 

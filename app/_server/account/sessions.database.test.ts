@@ -42,7 +42,7 @@ it('lists where somebody is signed in, and ends a session there at once', async 
   expect(await list()).toHaveLength(1);
 });
 
-it('lists neither what was signed out of nor what a new password ended, nor what has run out', async () => {
+it('omits sessions that were signed out, ended by a new password, or expired', async () => {
   const { id: accountId } = await someActor();
   const session = { accountId, version: 1 };
   const own = { ...session, id: randomUUID(), endsAt: friday };

@@ -31,7 +31,7 @@ describe('a date of a cohort in New York', () => {
   });
 });
 
-it('knows when clocks are changed next, and where they never are', () => {
+it('knows the next clock change, and which zones have none', () => {
   const january = utc('2027-01-20T00:00');
   expect(nextClockChange(january, newYork)).toEqual({ wall: '2027-03-14T03:00', direction: 'forward' });
   expect(nextClockChange(utc('2027-06-01T00:00'), newYork)).toEqual({ wall: '2027-11-07T01:00', direction: 'back' });

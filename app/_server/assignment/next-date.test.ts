@@ -6,7 +6,10 @@ import type { DateAt, NextDate } from './next-date.ts';
 
 const at = (atMs: number | null, cohort = 'Spring'): DateAt | null =>
   atMs === null ? null : { atMs, wall: '', zone: 'UTC', cohort };
-const dates = (opens: number | null, due: number | null, cohort?: string) => ({ opens: at(opens, cohort), due: at(due, cohort) }); // prettier-ignore
+const dates = (opens: number | null, due: number | null, cohort?: string) => ({
+  opens: at(opens, cohort),
+  due: at(due, cohort),
+});
 const told = (now: number, ...all: ReturnType<typeof dates>[]) => {
   const next = nextDateOf(all, now);
   return next && `${next.kind} ${next.atMs} ${next.cohort}`;
@@ -15,21 +18,23 @@ const told = (now: number, ...all: ReturnType<typeof dates>[]) => {
 describe('of a kata’s dates a learner is told', () => {
   it('when it opens, then when it is due, then that it is late', () => {
     const spring = dates(10, 20);
-    expect([9, 10, 19, 20].map((now) => told(now, spring))).toEqual(['opens 10 Spring', 'due 20 Spring', 'due 20 Spring', 'late 20 Spring']); // prettier-ignore
+    const answers = [9, 10, 19, 20].map((now) => told(now, spring));
+    expect(answers).toEqual(['opens 10 Spring', 'due 20 Spring', 'due 20 Spring', 'late 20 Spring']);
   });
 
   it('before it opens, when it is due, too', () => {
     expect([5, 15].map((now) => nextDateOf([dates(10, 20)], now)?.due?.atMs)).toEqual([20, undefined]);
   });
 
-  it('nothing where there is nothing more to come', () => {
+  it('nothing if no date is ahead', () => {
     expect(told(5, dates(1, null))).toBeNull();
     expect(told(5)).toBeNull();
   });
 
   it('the earliest of two cohorts: it is open once one of them has opened it', () => {
     const [spring, evening] = [dates(10, 40), dates(20, 30, 'Evening')];
-    expect([5, 15, 35].map((now) => told(now, spring, evening))).toEqual(['opens 10 Spring', 'due 30 Evening', 'late 30 Evening']); // prettier-ignore
+    const answers = [5, 15, 35].map((now) => told(now, spring, evening));
+    expect(answers).toEqual(['opens 10 Spring', 'due 30 Evening', 'late 30 Evening']);
   });
 });
 

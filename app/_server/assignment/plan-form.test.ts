@@ -6,8 +6,12 @@ const seen = JSON.stringify({ zone: 'UTC', katas: {} });
 const read = (fields: Record<string, string>) =>
   planFormSchema.safeParse({ cohort, seen, zone: 'New York', ...fields });
 
-it('reads days and times as they were typed, with the usual time where none is given', () => {
-  const { data } = read({ 'due-day:raft-election': '2027-02-12', 'due-time:raft-election': '', 'opens-time:raft-election': '08:00' }); // prettier-ignore
+it('reads days and times as they were typed, with the usual time if none is given', () => {
+  const { data } = read({
+    'due-day:raft-election': '2027-02-12',
+    'due-time:raft-election': '',
+    'opens-time:raft-election': '08:00',
+  });
   expect(data?.mine.zone).toBe('America/New_York');
   expect(data?.mine.katas['raft-election']).toEqual({ opens: null, due: '2027-02-12T23:59' });
 });

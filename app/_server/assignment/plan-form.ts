@@ -14,7 +14,9 @@ const time = /^([01]\d|2[0-3]):[0-5]\d$/;
 const isDay = (text: string): boolean =>
   day.test(text) && new Date(`${text}T00:00Z`).toISOString().slice(0, 10) === text;
 
-const wallSchema = z.string().refine((text) => isDay(text.slice(0, 10)) && time.test(text.slice(11)) && text[10] === 'T'); // prettier-ignore
+const isWall = (text: string): boolean => isDay(text.slice(0, 10)) && text[10] === 'T' && time.test(text.slice(11));
+
+const wallSchema = z.string().refine(isWall);
 const datesSchema = z.object({ opens: wallSchema.nullable(), due: wallSchema.nullable() });
 /** The plan that the form was filled from. */
 const seenSchema = z.object({ zone: z.string(), katas: z.record(z.string(), datesSchema) });

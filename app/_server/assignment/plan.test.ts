@@ -16,14 +16,14 @@ describe('two instructors who change dates at once', () => {
     expect(merged).toEqual({ plan: plan({ due: monday }, { due: tuesday }, 'Asia/Taipei'), conflicts: [] });
   });
 
-  it('are told where both changed the same date, unless they agree', () => {
+  it('are told if both changed the same date, unless they agree', () => {
     const conflict = { plan: plan({ due: tuesday }), conflicts: [{ kata: 'clocks', role: 'due' }] };
     expect(mergePlans(seen, plan({ due: monday }), plan({ due: tuesday }))).toEqual(conflict);
     expect(mergePlans(seen, plan({}), plan({ due: tuesday }))).toEqual(conflict);
     expect(mergePlans(seen, plan({ due: monday }), plan({ due: monday })).conflicts).toEqual([]);
   });
 
-  it('are told where both chose another zone', () => {
+  it('are told if both chose another zone', () => {
     const [mine, theirs] = [plan({ due: friday }, {}, 'Asia/Taipei'), plan({ due: friday }, {}, 'Europe/Paris')];
     expect(mergePlans(seen, mine, theirs)).toEqual({ plan: theirs, conflicts: ['zone'] });
   });

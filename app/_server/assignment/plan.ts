@@ -5,7 +5,7 @@
 
 export const dateRoles = ['opens', 'due'] as const;
 
-/** Wall-clock times in the cohort's zone (wall.ts), or null if not set. */
+/** Wall-clock times in the cohort's zone (moment-of.ts), or null if not set. */
 export type KataDates = Record<(typeof dateRoles)[number], string | null>;
 
 export interface Plan {

@@ -20,7 +20,8 @@ it('tells a learner what their open cohorts have due, at the moment that each co
     });
   await place('New York', 'America/New_York', '2027-03-14T23:59');
   const now = new Date('2027-03-01T00:00Z');
-  const due = { kind: 'due', due: null, atMs: Date.parse('2027-03-15T03:59Z'), wall: '2027-03-14T23:59', zone: 'America/New_York', cohort: 'New York' }; // prettier-ignore
+  const atMs = Date.parse('2027-03-15T03:59Z');
+  const due = { kind: 'due', due: null, atMs, wall: '2027-03-14T23:59', zone: 'America/New_York', cohort: 'New York' };
   expect(await selectNextDates(learner, now)).toEqual({ next: { [kata]: due }, mixed: false });
 
   // A later wall-clock time, but an earlier instant.

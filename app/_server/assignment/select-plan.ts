@@ -11,6 +11,10 @@ import { dateRoles, noDates } from './plan.ts';
 import type { KataDates, Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
 
+/**
+ * Reads a cohort's zone and dates, with an entry for every planned kata. Checks no policy, and throws if the cohort
+ * does not exist.
+ */
 export async function readPlan(reading: Pick<Prisma.TransactionClient, 'cohort'>, cohortId: string): Promise<Plan> {
   const { timeZone, assignments } = await reading.cohort.findUniqueOrThrow({
     where: { id: cohortId },
@@ -54,6 +58,7 @@ export interface ZoneClock {
   change: ClockChange | null;
 }
 
+/** Reads the zone's clock at `now()`. `zone` must be a valid IANA name. */
 export function clockOf(zone: string): ZoneClock {
   const ms = now().getTime();
   return { zone, wall: wallAt(ms, zone), change: nextClockChange(ms, zone) };

@@ -24,7 +24,11 @@ const withDates = (plan: Plan, kata: string, dates: Partial<KataDates>): Plan =>
 });
 
 const changesOf = (cohortId: string) =>
-  database().change.findMany({ where: { cohortId }, orderBy: { id: 'asc' }, select: { kind: true, detail: true, byId: true } }); // prettier-ignore
+  database().change.findMany({
+    where: { cohortId },
+    orderBy: { id: 'asc' },
+    select: { kind: true, detail: true, byId: true },
+  });
 
 describe('an instructor who plans a cohort’s work', () => {
   it('finds the dates as they set them, clears them again, and every change is in the log', async () => {
@@ -65,7 +69,9 @@ describe('an instructor who plans a cohort’s work', () => {
     const { instructor, id, saved } = await someCohort();
     const seen = await saved();
     const katas = ['logical-clocks', 'raft-election', 'idempotent-payments'];
-    const saving = katas.map((kata) => setPlan(instructor, { cohort: id, seen, mine: withDates(seen, kata, { due: friday }) })); // prettier-ignore
+    const saving = katas.map((kata) =>
+      setPlan(instructor, { cohort: id, seen, mine: withDates(seen, kata, { due: friday }) }),
+    );
     expect(await Promise.all(saving)).toEqual(katas.map(() => ({ kind: 'done', message: 'Saved.' })));
     expect(katas.map((kata) => [kata, friday])).toEqual(
       Object.entries((await saved()).katas).flatMap(([kata, { due }]) => (due === null ? [] : [[kata, due]])),

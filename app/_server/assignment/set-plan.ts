@@ -27,7 +27,9 @@ export async function setPlan(actor: Actor, { cohort: id, seen, mine }: PlanChan
     if (conflicts.length > 0) return refused(conflictWords(conflicts));
     const wrong = Object.keys(plan.katas).find((kata) => isOutOfOrder(plan.katas[kata]!));
     if (wrong !== undefined)
-      return refused(`Someone else just changed the dates, so ${titleOf(wrong)} would be due before it opens. Change one of the two dates.`); // prettier-ignore
+      return refused(
+        `Someone else just changed the dates, so ${titleOf(wrong)} would be due before it opens. Change one of the two dates.`,
+      );
     const changed = await write(transaction, { actor, id, current, plan });
     if (!changed) return { kind: 'done', message: 'No changes to save.' };
     const moved = plan.zone !== current.zone;
@@ -41,7 +43,9 @@ export async function setPlan(actor: Actor, { cohort: id, seen, mine }: PlanChan
 const titleOf = (kata: string): string => findKata(kata)?.title ?? kata;
 
 function conflictWords(conflicts: readonly Conflict[]): string {
-  const things = conflicts.map((one) => (one === 'zone' ? 'the time zone' : `when ${titleOf(one.kata)} ${one.role === 'due' ? 'is due' : 'opens'}`)); // prettier-ignore
+  const things = conflicts.map((one) =>
+    one === 'zone' ? 'the time zone' : `when ${titleOf(one.kata)} ${one.role === 'due' ? 'is due' : 'opens'}`,
+  );
   const listed = new Intl.ListFormat('en-GB').format(new Set(things));
   return `Someone else just changed ${listed}. Your changes weren’t saved. Save again to overwrite theirs.`;
 }

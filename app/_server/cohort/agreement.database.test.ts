@@ -67,7 +67,7 @@ it('asks nobody again who said “not now”, and lets them agree later', async 
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
 });
 
-it('takes joining again for an agreement, as the page to join lists what is shared', async () => {
+it('treats rejoining as agreement, because the join page lists what is shared', async () => {
   const { id, code, instructor, learner } = await earlierMember();
   await answerSharing(learner, id, false);
   await leaveCohort(learner, id);
@@ -81,7 +81,7 @@ it('takes joining again for an agreement, as the page to join lists what is shar
   expect(await seesWorkOf(instructor, learner.id)).toBe(false);
 });
 
-it('tells those who left what is still seen of them', async () => {
+it('tells learners who left what their instructors still see', async () => {
   const { id, learner } = await earlierMember();
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
   expect(await handInExplanation(learner, { kata: 'raft-election', sentence })).toMatchObject({ kind: 'accepted' });

@@ -42,6 +42,7 @@ async function manage<Value>(
   });
 }
 
+/** Refuses unless the actor manages the cohort. An unchanged name succeeds and is not logged. */
 export const renameCohort = (actor: Actor, cohortId: string, name: string): Promise<CohortDone> =>
   manage(actor, cohortId, async (transaction, { name: from }) => {
     if (name === from) return { kind: 'done' };

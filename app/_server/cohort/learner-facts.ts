@@ -86,20 +86,25 @@ function openAttempt({ kata, startedAt, deadlineAt, savedAt }: NewestRow, tries:
 
 type AttemptColumns = Omit<AttemptRecord, 'id' | 'kata'> & { attemptId: string; kata: string };
 
-const attemptRecord = ({ attemptId: id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end }: AttemptColumns): AttemptRecord => ({ id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end }); // prettier-ignore
+function attemptRecord(row: AttemptColumns): AttemptRecord {
+  const { attemptId: id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end } = row;
+  return { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end };
+}
 
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
 function passRecord(row: PassRow): StandingRecord {
   const { id, kata, at, language, pastedPercent } = row;
   const unread = { headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] };
   const attempt = attemptRecord(row);
-  return { kind: 'submission', id, kata, at, language, pastedPercent, outcome: 'passed', attempt, usedMs: usedMs(attempt, at), ...unread }; // prettier-ignore
+  const timing = { at, attempt, usedMs: usedMs(attempt, at) };
+  return { kind: 'submission', id, kata, language, pastedPercent, outcome: 'passed', ...timing, ...unread };
 }
 
 function writingRecord(row: WritingRow): StandingRecord {
   const { kind, id, kata, incident, at, words } = row;
   const attempt = row.attemptId === null ? null : attemptRecord(row);
-  return { kind, id, kata, incident, at, words, attempt, usedMs: attempt && usedMs(attempt, at), sentence: null, review: reviewOf(row) }; // prettier-ignore
+  const timing = { at, attempt, usedMs: attempt && usedMs(attempt, at) };
+  return { kind, id, kata, incident, words, ...timing, sentence: null, review: reviewOf(row) };
 }
 
 /** The reviewer's identity does not affect what counts. */

@@ -70,6 +70,7 @@ export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident'
   reviewedAt: Date | null;
 } & ({ attemptId: null } | ({ attemptId: string } & Omit<OfAttempt, 'incident'>));
 
+/** Reads each submitted writing with its latest review and its attempt, but without its text. */
 export const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
   database().$queryRaw`
     select w."accountId", w.id, w.kind::text as kind, w.kata, w.incident, w."createdAt" as at, w.words, w.complete,
@@ -94,6 +95,7 @@ export interface NewestRow {
   savedAt: Date | null;
 }
 
+/** Returns one row per learner and kata that they have attempted. */
 export const readNewest = (ids: readonly string[]): Promise<NewestRow[]> =>
   database().$queryRaw`
     select a."accountId", a.kata, a."startedAt", a."deadlineAt", a."endedAt", a."end"::text as "end", d."savedAt"

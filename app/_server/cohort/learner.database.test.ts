@@ -47,12 +47,15 @@ beforeAll(async () => {
   });
   cohort = id;
   const accountId = learner.id;
-  const ended = { kata, mode: 'timed', startedAt: minute(0), deadlineAt: minute(30), endedAt: minute(30), end: 'expired' } as const; // prettier-ignore
+  const solution = { kata, language: 'typescript', source: Buffer.from('a\nb') };
+  const timed = (from: number, to: number) =>
+    ({ kata, mode: 'timed', startedAt: minute(from), deadlineAt: minute(to) }) as const;
+  const ended = { ...timed(0, 30), endedAt: minute(30), end: 'expired' } as const;
   const first = await someAttempt(database(), accountId, ended);
-  const second = await someAttempt(database(), accountId, { kata, mode: 'timed', startedAt: minute(31), deadlineAt: minute(91) }); // prettier-ignore
+  const second = await someAttempt(database(), accountId, timed(31, 91));
   const submit = (attemptId: string, at: number, verdict: object) =>
     database().submission.create({
-      data: { accountId, kata, attemptId, language: 'typescript', source: Buffer.from('a\nb'), verdict, state: 'done', createdAt: minute(at) }, // prettier-ignore
+      data: { accountId, attemptId, ...solution, verdict, state: 'done', createdAt: minute(at) },
     });
   await submit(first.id, 10, failed('no-panic', rule));
   await submit(first.id, 20, failed(rule));

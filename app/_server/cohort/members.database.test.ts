@@ -76,7 +76,7 @@ describe('an instructor', () => {
   });
 });
 
-it('keeps who changed what, for those who manage the cohort', async () => {
+it('logs each change for the cohort’s managers', async () => {
   const { id, operator, instructor, learner } = await someClass();
   await renameCohort(instructor, id, 'Autumn 2026');
   await renameCohort(instructor, id, 'Autumn 2026');

@@ -57,6 +57,10 @@ export interface Appointee {
   learnsHere: boolean;
 }
 
+/**
+ * Refuses if the actor does not manage the cohort, no account has this email, or its owner already instructs the
+ * cohort.
+ */
 export async function findAppointee(
   actor: Actor,
   cohortId: string,
@@ -105,7 +109,8 @@ export async function leaveCohort(actor: Actor, cohortId: string): Promise<Cohor
 /** Stops instructing a cohort. */
 export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   database().$transaction(async (transaction) => {
-    const decision = mayStepDown(await roleIn(cohortId, actor.id, transaction), await lockInstructors(transaction, cohortId)); // prettier-ignore
+    const role = await roleIn(cohortId, actor.id, transaction);
+    const decision = mayStepDown(role, await lockInstructors(transaction, cohortId));
     if (decision.kind === 'denied') return refused(decision.message);
     await end(transaction, cohortId, actor.id);
     const kept = { by: actor.id, cohort: cohortId, about: actor.id };
@@ -118,7 +123,8 @@ export const dismissMember = (actor: Actor, cohortId: string, accountId: string)
   database().$transaction(async (transaction) => {
     const instructors = await lockInstructors(transaction, cohortId);
     const role = await roleIn(cohortId, accountId, transaction);
-    const decision = mayDismiss(actor, await roleIn(cohortId, actor.id, transaction), { id: accountId, role }, instructors); // prettier-ignore
+    const own = await roleIn(cohortId, actor.id, transaction);
+    const decision = mayDismiss(actor, own, { id: accountId, role }, instructors);
     if (decision.kind === 'denied') return refused(decision.message);
     await end(transaction, cohortId, accountId);
     const kind = role === 'learner' ? 'learner-dismissed' : 'instructor-dismissed';

@@ -7,6 +7,7 @@ import { missing } from '../refusal.ts';
 /** A user's role in a cohort. Null if they never joined or have left. */
 export type Role = 'learner' | 'instructor' | null;
 
+/** Only operators create cohorts. Instructors are appointed to existing ones. */
 export const mayMakeCohort = (actor: Actor): Decision =>
   actor.operator ? allowed : denied('Only an operator can create cohorts.');
 
@@ -14,6 +15,7 @@ export const mayMakeCohort = (actor: Actor): Decision =>
 export const mayManageCohort = (actor: Actor, role: Role): Decision =>
   actor.operator || role === 'instructor' ? allowed : denied(missing.cohort);
 
+/** `cohort` is null if the code matches none. An archived cohort gets the same denial. */
 export function mayJoin(cohort: { archived: boolean } | null, role: Role): Decision {
   if (cohort === null || cohort.archived) return denied('This join code isn’t valid. Check it with your instructor.');
   if (role === 'instructor') return denied('You’re an instructor in this cohort.');

@@ -34,9 +34,8 @@ it('changes with everything that a cohort’s page shows, and with nothing else'
   expect(await pulse()).toBe(last);
   await database().submission.update({ where: { id }, data: { state: 'done' } });
   await expectNew();
-  await database().writing.create({
-    data: { accountId: learner.id, kind: 'explanation', kata, text: new Uint8Array(), words: 0, complete: true, createdAt: startedAt }, // prettier-ignore
-  });
+  const explanation = { kind: 'explanation', kata, text: new Uint8Array(), words: 0, complete: true } as const;
+  await database().writing.create({ data: { accountId: learner.id, ...explanation, createdAt: startedAt } });
   await expectNew();
   await started(stranger, 'timed');
   expect(await pulse()).toBe(last);

@@ -29,7 +29,10 @@ const violation = (invariant: string, events: number, schedule = [{ kind: 'local
     violatedAt: events - 1,
     causes: [events - 1],
     shrunkFrom: events,
-    trace: { nodes: 1, events: Array.from({ length: events }, (_, at) => ({ at, node: 0, kind: 'local' as const, state: {} })) }, // prettier-ignore
+    trace: {
+      nodes: 1,
+      events: Array.from({ length: events }, (_, at) => ({ at, node: 0, kind: 'local' as const, state: {} })),
+    },
   },
 });
 const failed = (...violations: Violation[]) => ({ kind: 'failed', violations });
@@ -44,7 +47,9 @@ async function learns(
   place: { leftAt?: Date; sharesSince?: null } = {},
 ): Promise<string> {
   const { id: accountId } = await someActor();
-  await database().membership.create({ data: { cohortId: cohort, accountId, role: 'learner', sharesSince: new Date(), ...place } }); // prettier-ignore
+  await database().membership.create({
+    data: { cohortId: cohort, accountId, role: 'learner', sharesSince: new Date(), ...place },
+  });
   const { id: attemptId } = await someAttempt(database(), accountId, { endedAt: new Date(), end: 'handed_in' });
   for (const [index, verdict] of verdicts.entries()) {
     const of = { accountId, attemptId, kata, language: 'typescript', source: Buffer.from('') };
@@ -61,7 +66,7 @@ beforeAll(async () => {
   cohort = (await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } })).id;
 });
 
-it('tells who broke the rule, how often and whether they mended it, and leaves out what is not shared', async () => {
+it('lists who broke the rule, how often and whether they fixed it, and omits unshared work', async () => {
   const mended = await learns([
     failed(violation(rule, 5)),
     failed(violation(other, 2), violation(rule, 4)),
@@ -76,15 +81,21 @@ it('tells who broke the rule, how often and whether they mended it, and leaves o
   const found = (await asked(instructor))!;
   const learners = await listSharing(found.cohort);
   const { breakers, judged, learners: submitted } = await selectRuleBoard(found, learners);
-  expect(new Map(breakers.map((one) => [one.learner.id, [one.tries, one.judged, one.mended]]))).toEqual(
-    new Map([[mended, [2, 3, true]], [still, [1, 3, false]]]),
-  ); // prettier-ignore
+  const counts = Object.fromEntries(breakers.map((one) => [one.learner.id, [one.tries, one.judged, one.mended]]));
+  expect(counts).toEqual({ [mended]: [2, 3, true], [still]: [1, 3, false] });
   expect({ judged, submitted }).toEqual({ judged: 8, submitted: 3 });
   expect((await selectOptionalShortest(found, learners))!.message).toBe('4 events break it.');
 });
 
 it('counts as the submissions do, one by one', async () => {
-  const verdicts = [passed, crashed, ours, failed(violation(rule, 9)), failed(violation(other, 9)), failed(violation(other, 9), violation(rule, 8))]; // prettier-ignore
+  const verdicts = [
+    passed,
+    crashed,
+    ours,
+    failed(violation(rule, 9)),
+    failed(violation(other, 9)),
+    failed(violation(other, 9), violation(rule, 8)),
+  ];
   for (let learner = 0; learner < 12; learner += 1)
     await learns(
       Array.from({ length: 1 + (learner % 7) }, (_, at) => verdicts[(learner * 5 + at * at) % verdicts.length]),
@@ -107,7 +118,7 @@ it('counts as the submissions do, one by one', async () => {
   expect(medianOf(breakers.filter(({ mended }) => mended).map(({ tries }) => tries))).not.toBeNull();
 });
 
-it('agrees with the cohort’s page that a rule is not mended where a verdict had no room for it', async () => {
+it('agrees with the cohort’s page that a rule is not fixed if a verdict had no room for it', async () => {
   const full = failed(...['a', 'b', 'c', 'd', 'e'].map((name) => violation(name, 3)));
   const learner = await learns([failed(violation('one-event-per-tick', 3)), full]);
   const found = (await asked(instructor, 'one-event-per-tick'))!;
@@ -117,13 +128,13 @@ it('agrees with the cohort’s page that a rule is not mended where a verdict ha
   expect(rules.find((one) => one.rule === 'one-event-per-tick')).toMatchObject({ learners: 1, still: 1 });
 });
 
-it('shows no code where a rule is about the code itself', async () => {
+it('shows no code if a rule is about the code itself', async () => {
   await learns([failed(violation('stamps-well-formed', 1, []))]);
   const found = (await asked(instructor, 'stamps-well-formed'))!;
   expect(await selectOptionalShortest(found, await listSharing(found.cohort))).toBeNull();
 });
 
-it('has a page for a rule that nobody broke, and none for a rule that there is not', async () => {
+it('has a page for a rule that nobody broke, and none for an unknown rule', async () => {
   const found = (await asked(instructor, 'delivered-once'))!;
   const learners = await listSharing(found.cohort);
   expect((await selectRuleBoard(found, learners)).breakers).toEqual([]);
@@ -131,7 +142,7 @@ it('has a page for a rule that nobody broke, and none for a rule that there is n
   expect(await asked(instructor, 'single-leader-per-term')).toBeNull();
 });
 
-it('tells which concepts those who share their work miss', async () => {
+it('lists the concepts that sharing learners miss', async () => {
   const { id, concepts, tempting } = vignettes.find((one) => one.concepts.length === 1)!;
   const picked = [tempting[0]!.id];
   const answer = async (accountId: string) =>
@@ -144,9 +155,11 @@ it('tells which concepts those who share their work miss', async () => {
   ]);
 });
 
-it('exists for those who manage the cohort alone, and shows no work once it is archived', async () => {
+it('exists only for the cohort’s managers, and shows no work once it is archived', async () => {
   const learner = await someActor();
-  await database().membership.create({ data: { cohortId: cohort, accountId: learner.id, role: 'learner', sharesSince: new Date() } }); // prettier-ignore
+  await database().membership.create({
+    data: { cohortId: cohort, accountId: learner.id, role: 'learner', sharesSince: new Date() },
+  });
   for (const stranger of [learner, await someActor()]) expect(await asked(stranger)).toBeNull();
   expect(await asked(await someActor(true))).not.toBeNull();
   await database().cohort.update({ where: { id: cohort }, data: { archivedAt: new Date() } });

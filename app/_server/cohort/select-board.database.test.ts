@@ -1,8 +1,7 @@
 /** Checks every dashboard figure against an independent count, from the learner's own records or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { standingOf } from '../../../content/standing/standard.ts';
-import { randomOf } from '../../../grader/sim/random.ts';
-import type { Prisma, Submission } from '../../../prisma/generated/client.ts';
+import type { Submission } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -10,68 +9,9 @@ import { listRecords } from '../standing/records.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Board } from './board.ts';
 import { selectOptionalBoard } from './select-board.ts';
+import { minuteMs, now, rules, someAttempt, someWriting, bytes, violation } from './testing/random-history.ts';
 
 withServerDatabase();
-
-const minuteMs = 60_000;
-const now = new Date('2026-03-10T12:00:00Z');
-const random = randomOf(7301);
-const rules = ['single-leader-per-term', 'vote-durable-before-reply', 'election-timer-reset'];
-const incidents = ['github-2018-10-21', 'roblox-2021-10-28'];
-const bytes = (text: object) => new TextEncoder().encode(JSON.stringify(text));
-
-const violation = (invariant: string, bonus = false) => ({ invariant, bonus, message: '', counterexample: { trace: { events: [{}] } } }); // prettier-ignore
-/**
- * A verdict with only the fields that the dashboard reads: a pass, some broken rules, a crash, an internal error, or
- * none yet.
- */
-function someVerdict(): object | null {
-  if (random.chance(0.3)) return { kind: 'passed', violations: null };
-  if (random.chance(0.1)) return { kind: 'crashed', error: 'x is not a function' };
-  if (random.chance(0.05)) return { kind: 'internal-error', id: 'x' };
-  if (random.chance(0.05)) return null;
-  const broken = rules.filter(() => random.chance(0.5));
-  return {
-    kind: 'failed',
-    violations: [...(broken.length > 0 ? broken : rules).map((rule) => violation(rule)), violation('a-bonus', true)],
-  };
-}
-
-async function someAttempt(accountId: string, kata: string, number: number): Promise<void> {
-  const prose = kata === 'outage-postmortem';
-  const mode = random.pick(['practice', 'timed', 'from_memory'] as const);
-  const startedAt = new Date(now.getTime() - (40 - number * 4) * 24 * 60 * minuteMs);
-  const at = () => new Date(startedAt.getTime() + random.below(70) * minuteMs);
-  const attempt: Prisma.AttemptUncheckedCreateInput = {
-    ...{ accountId, kata, mode, number, startedAt, contentHash: '' },
-    incident: prose ? random.pick(incidents) : null,
-    deadlineAt: mode === 'practice' ? null : new Date(startedAt.getTime() + 60 * minuteMs),
-    endedAt: new Date(startedAt.getTime() + 70 * minuteMs),
-    end: random.pick(['handed_in', 'expired', 'abandoned']),
-  };
-  const { id: attemptId, incident } = await database().attempt.create({ data: attempt });
-  const handedIn = { accountId, kata, attemptId };
-  for (let each = random.below(5); each > 0 && !prose; each--) {
-    const verdict = someVerdict() as Prisma.InputJsonObject | null;
-    const state = verdict === null ? ('queued' as const) : ('done' as const);
-    const submission = { ...handedIn, createdAt: at(), language: 'typescript', source: bytes({}), state };
-    await database().submission.create({ data: { ...submission, ...(verdict && { verdict }) } });
-  }
-  const kind = prose ? 'analysis' : 'argument';
-  if (prose || kata === 'idempotent-payments')
-    await someWriting({ ...handedIn, kind, incident, words: random.between(40, 90), createdAt: at() });
-}
-
-async function someWriting(writing: Omit<Prisma.WritingUncheckedCreateInput, 'text' | 'complete'>): Promise<void> {
-  const data = { ...writing, complete: random.chance(0.9), text: bytes({ sentence: 'A majority votes once.' }) };
-  const { id } = await database().writing.create({ data });
-  for (let each = random.below(3); each > 0; each--) {
-    const outcome = random.pick(['accepted', 'returned'] as const);
-    const review = { writingId: id, reviewerId: instructor.id, selfAssessed: false, outcome, reasons: '' };
-    const createdAt = new Date(now.getTime() - each * minuteMs);
-    await database().review.create({ data: { ...review, marks: {}, remarks: [], createdAt } });
-  }
-}
 
 let instructor: Actor;
 let cohortId: string;
@@ -80,7 +20,12 @@ const learners: Actor[] = [];
 /** One has left the cohort and the other has not agreed to share. No figure may include their work. */
 let former: Actor, reserved: Actor;
 
-const joined = (of: Actor, more: object = {}) => ({ accountId: of.id, role: 'learner' as const, sharesSince: now, ...more }); // prettier-ignore
+const joined = (of: Actor, more: object = {}) => ({
+  accountId: of.id,
+  role: 'learner' as const,
+  sharesSince: now,
+  ...more,
+});
 
 beforeAll(async () => {
   instructor = await someActor();
@@ -88,9 +33,9 @@ beforeAll(async () => {
   [former, reserved] = [await someActor(), await someActor()];
   for (const { id } of [...learners, former, reserved, instructor]) {
     for (const kata of ['logical-clocks', 'raft-election', 'idempotent-payments', 'outage-postmortem'])
-      for (let number = 1; number <= 4; number++) await someAttempt(id, kata, number);
+      for (let number = 1; number <= 4; number++) await someAttempt(id, kata, number, instructor.id);
     for (const kata of ['logical-clocks', 'raft-election'])
-      await someWriting({ accountId: id, kind: 'explanation', kata, words: 6, createdAt: now });
+      await someWriting({ accountId: id, kind: 'explanation', kata, words: 6, createdAt: now }, instructor.id);
   }
   const memberships = [
     { accountId: instructor.id, role: 'instructor' as const },
@@ -111,12 +56,12 @@ const judgedBy = ({ id: accountId }: Actor, kata: string): Promise<Submission[]>
   });
 
 describe('a cohort’s dashboard', () => {
-  it('has a row for each learner who is in it, and says of one who shares nothing no more than the name', () => {
+  it('has a row per learner, with only the name of one who shares nothing', () => {
     expect(board.rows.map(({ id }) => id).toSorted()).toEqual([...learners, reserved].map(({ id }) => id).toSorted());
     expect(board.rows.filter(({ work }) => work === null).map(({ id }) => id)).toEqual([reserved.id]);
   });
 
-  it('says of each requirement what the learner’s own standing says, with the fastest that counts', async () => {
+  it('matches the learner’s own standing for each requirement, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
       const { requirements } = standingOf((await listRecords([learner.id])).get(learner.id)!.records);
@@ -136,7 +81,7 @@ describe('a cohort’s dashboard', () => {
     expect(met).toBeGreaterThan(3);
   });
 
-  it('counts as tries what was judged, and texts that were handed in', async () => {
+  it('counts judged submissions and submitted texts as tries', async () => {
     for (const learner of learners) {
       const { id: accountId } = learner;
       const [clocks, raft, payments, analyses, sentences] = workOf(learner).cells.map(({ tries }) => tries);
@@ -191,7 +136,8 @@ describe('a cohort’s dashboard', () => {
         if (broke.findLast((one) => one !== null)) still.push(learner.id);
         else triesOfMended.push(times);
       }
-      expect([kata, rule, figures.learners, figures.still]).toEqual([kata, rule, still.length + triesOfMended.length, still.length]); // prettier-ignore
+      const ever = still.length + triesOfMended.length;
+      expect([kata, rule, figures.learners, figures.still]).toEqual([kata, rule, ever, still.length]);
       triesOfMended.sort((one, other) => one - other);
       const [low, high] = [triesOfMended[(triesOfMended.length - 1) >> 1], triesOfMended[triesOfMended.length >> 1]];
       expect(figures.triesUntilMended).toBe(triesOfMended.length === 0 ? null : (low! + high!) / 2);
@@ -204,21 +150,23 @@ describe('a cohort’s dashboard', () => {
     for (const learner of learners) expect(workOf(learner).seenMs).toBe(now.getTime());
     const [learner] = learners;
     await database().writing.updateMany({ where: { accountId: learner!.id }, data: { createdAt: new Date(0) } });
-    const submission = await database().submission.findFirst({ where: { accountId: learner!.id }, orderBy: { createdAt: 'desc' } }); // prettier-ignore
-    const attempt = await database().attempt.findFirst({ where: { accountId: learner!.id }, orderBy: { startedAt: 'desc' } }); // prettier-ignore
+    const where = { accountId: learner!.id };
+    const submission = await database().submission.findFirst({ where, orderBy: { createdAt: 'desc' } });
+    const attempt = await database().attempt.findFirst({ where, orderBy: { startedAt: 'desc' } });
     const again = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
     const { work } = again.rows.find(({ id }) => id === learner!.id)!;
     expect(work!.seenMs).toBe(Math.max(submission!.createdAt.getTime(), attempt!.startedAt.getTime()));
   });
 
-  it('says who is late: whoever owes something of a kata that was due, by the cohort’s own clock', async () => {
+  it('marks learners as late if they owe work for a kata that is overdue in the cohort’s zone', async () => {
     const lateOf = async (due: string) => {
       const where = { cohortId_kata: { cohortId, kata: 'raft-election' } };
       const create = { cohortId, kata: 'raft-election', due };
       await database().assignment.upsert({ where, create, update: { due } });
       const { dues, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
       expect(dues.map((one) => one?.wall ?? null)).toEqual([null, due, null, null, null]);
-      return rows.filter(({ work }) => work?.late.includes(1)).map(({ id }) => id).toSorted(); // prettier-ignore
+      const late = rows.filter(({ work }) => work?.late.includes(1));
+      return late.map(({ id }) => id).toSorted();
     };
     await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'America/New_York' } });
     const owing = learners.filter((learner) => workOf(learner).cells[1]!.state !== 'met').map(({ id }) => id);
@@ -257,7 +205,7 @@ describe('a cohort’s dashboard', () => {
     ]);
   });
 
-  it('is seen by those who manage the cohort alone, and by nobody while it is archived', async () => {
+  it('is visible only to the cohort’s managers, and to nobody while it is archived', async () => {
     expect(await selectOptionalBoard(learners[0]!, cohortId)).toBeNull();
     expect(await selectOptionalBoard(await someActor(), cohortId)).toBeNull();
     expect(await selectOptionalBoard(await someActor(true), cohortId)).not.toBeNull();

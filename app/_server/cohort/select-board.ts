@@ -25,12 +25,12 @@ export async function selectOptionalBoard(actor: Actor, cohortId: string): Promi
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
   const learners = cohort.members.filter(({ role, removed }) => role === 'learner' && !removed);
-  const [facts, sittings, dues] = await Promise.all([
+  const [facts, open, dues] = await Promise.all([
     listLearnerFacts(learners.filter(({ shares }) => shares).map(({ id }) => id)),
     listAtWork(actor, cohortId),
     listDues(cohort),
   ]);
-  return boardOf({ learners, facts, atWork: new Set(sittings.map(({ accountId }) => accountId)), dues }, now());
+  return boardOf({ learners, facts, atWork: new Set(open.map(({ accountId }) => accountId)), dues }, now());
 }
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
@@ -45,6 +45,7 @@ interface BoardSources {
   dues: ReadonlyMap<string, BoardDue>;
 }
 
+/** Assembles the board from rows that were already read. Pure: `at` decides what is late. */
 export function boardOf({ learners, facts, atWork, dues: byKata }: BoardSources, at: Date): Board {
   const dues = standard.map(({ katas }) => (katas.length === 1 ? (byKata.get(katas[0]!) ?? null) : null));
   const rows = learners
@@ -55,7 +56,8 @@ export function boardOf({ learners, facts, atWork, dues: byKata }: BoardSources,
 
 function workOf(facts: LearnerFacts | undefined, dues: Board['dues'], at: Date): BoardRow['work'] {
   if (facts === undefined) return null;
-  const isLate = (one: RequirementStanding, column: number) => (dues[column]?.atMs ?? Infinity) <= at.getTime() && isOwed(one); // prettier-ignore
+  const isLate = (one: RequirementStanding, column: number) =>
+    (dues[column]?.atMs ?? Infinity) <= at.getTime() && isOwed(one);
   return {
     cells: facts.requirements.map((standing) => cellOf(standing, facts)),
     met: facts.requirements.filter(({ state }) => state === 'met').length,
@@ -102,7 +104,8 @@ const lacksArgument: readonly WhyNot[] = ['no-argument', 'argument-in-overtime',
 function fastestMs({ evidence }: RequirementStanding): number | null {
   const times = evidence.flatMap((one) => {
     const { counting } = one;
-    const inTime = counting.kind === 'counts' || (counting.kind === 'does-not-count' && lacksArgument.includes(counting.why)); // prettier-ignore
+    const inTime =
+      counting.kind === 'counts' || (counting.kind === 'does-not-count' && lacksArgument.includes(counting.why));
     if (!inTime || one.kind === 'explanation') return [];
     return one.kind === 'attempt' ? one.submission.usedMs : one.usedMs;
   });
@@ -120,5 +123,7 @@ function rulesOf(learners: readonly LearnerFacts[]): BrokenRule[] {
       const triesUntilMended = medianOf(mended.map(({ tries }) => tries));
       return { kata, rule, learners: ofRule.length, still: ofRule.length - mended.length, triesUntilMended };
     })
-    .toSorted((one, other) => other.learners - one.learners || other.still - one.still || byName.compare(one.rule, other.rule)); // prettier-ignore
+    .toSorted(
+      (one, other) => other.learners - one.learners || other.still - one.still || byName.compare(one.rule, other.rule),
+    );
 }

@@ -119,10 +119,16 @@ it('an operator reads what is shared in any open cohort, texts included, and rev
   expect(await selectOptionalWriting(operator, writing)).toMatchObject({ may: { review: false, selfAssess: false } });
 });
 
-it('whoever sees an attempt sees the others of its learner beside it, and cannot work at it', async () => {
+it('a viewer of an attempt also sees the learner’s other attempts, and cannot work on it', async () => {
   const instructor = await instructorOf({});
   await database().submission.create({
-    data: { accountId: instructor.id, kata, attemptId: (await someAttempt(database(), instructor.id)).id, language: 'typescript', source }, // prettier-ignore
+    data: {
+      accountId: instructor.id,
+      kata,
+      attemptId: (await someAttempt(database(), instructor.id)).id,
+      language: 'typescript',
+      source,
+    },
   });
   const seen = (await selectOptionalSubmission(instructor, submission))!;
   const { others } = await selectSurroundings(instructor, seen);

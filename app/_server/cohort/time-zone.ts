@@ -12,4 +12,6 @@ function isTimeZone(name: string): boolean {
   }
 }
 
-export const timeZoneSchema = z.string().max(100, 'Unknown time zone.').refine(isTimeZone, 'Unknown time zone.'); // prettier-ignore
+const unknownZone = 'Unknown time zone.';
+
+export const timeZoneSchema = z.string().max(100, unknownZone).refine(isTimeZone, unknownZone);

@@ -17,7 +17,11 @@ it('shows the newest try by the rule that each of them broke, and counts all tha
 });
 
 it('of tries that broke no rule counts those that ended in the same way', () => {
-  expect(failedTryOf([sameRule(null)], [failed('1', 'a'), crashed('2'), crashed('3')])).toMatchObject({ rule: null, alike: 2, judged: 3 }); // prettier-ignore
+  expect(failedTryOf([sameRule(null)], [failed('1', 'a'), crashed('2'), crashed('3')])).toMatchObject({
+    rule: null,
+    alike: 2,
+    judged: 3,
+  });
 });
 
 it('of a silence takes the worst rule that the last try broke', () => {
@@ -25,7 +29,7 @@ it('of a silence takes the worst rule that the last try broke', () => {
   expect(failedTryOf([silent], [failed('1', 'a', 'b')])?.rule).toBe('a');
 });
 
-it('looks on where the first reason has nothing to show', () => {
+it('moves on if the first reason has nothing to show', () => {
   const time: Stuck = { kind: 'time', kata: 'logical-clocks', leftMs: 60_000 };
   expect(failedTryOf([time, sameRule('a')], [passed('0', 'logical-clocks'), failed('1', 'a')])?.submission).toBe('1');
   expect(failedTryOf([time], [])).toBeNull();

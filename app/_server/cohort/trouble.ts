@@ -42,7 +42,9 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
     const last = judged.at(-1);
     if (last === undefined || !isVerdict(last.outcome) || last.outcome === 'passed') continue;
     const rule = reason.kind === 'same-rule' ? reason.rule : (last.rules[0] ?? null);
-    const alike = judged.filter(({ rules, outcome }) => (rule === null ? outcome === last.outcome : rules.includes(rule))); // prettier-ignore
+    const alike = judged.filter(({ rules, outcome }) =>
+      rule === null ? outcome === last.outcome : rules.includes(rule),
+    );
     const { id: submission, kata, outcome } = last;
     return { kata, submission, rule, outcome, alike: alike.length, judged: judged.length };
   }

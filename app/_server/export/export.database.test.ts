@@ -23,7 +23,7 @@ let learners: Actor[];
 let silent: Actor;
 
 /** A timed attempt with one failure, then a pasted pass after `passedAfter` seconds. */
-async function sit(accountId: string, passedAfter: number): Promise<void> {
+async function makeAttempt(accountId: string, passedAfter: number): Promise<void> {
   const clock = { startedAt, limitSeconds: 1200, deadlineAt: later(1200), endedAt: later(1200) };
   const { id: attemptId } = await someAttempt(database(), accountId, { ...clock, mode: 'timed', end: 'handed_in' });
   const submit = (at: Date, verdict: object) =>
@@ -66,7 +66,7 @@ beforeAll(async () => {
   const made = { name: 'Distributed Systems: Autumn é', joinCode: randomUUID(), memberships: { create: memberships } };
   cohort = (await database().cohort.create({ data: made })).id;
   for (const [index, { id }] of [...learners, silent].entries())
-    for (let sitting = 0; sitting <= index; sitting += 1) await sit(id, 700 + index);
+    for (let made = 0; made <= index; made += 1) await makeAttempt(id, 700 + index);
 });
 
 type Line = Record<string, string>;

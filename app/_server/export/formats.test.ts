@@ -18,7 +18,8 @@ const parse = (text: string) => Papa.parse<string[]>(text, { skipEmptyLines: tru
 describe('a spreadsheet', () => {
   it('reads é, quotes, commas and lines within a cell as they were', async () => {
     const names = ['Zoë “Z” d’Été', 'a,b;c', 'say "no"', 'two\r\nlines', '名前', ' spaced '];
-    const text = await textOf('csv', names.map((name) => [name, 1])); // prettier-ignore
+    const rows = names.map((name) => [name, 1]);
+    const text = await textOf('csv', rows);
     expect(text.startsWith('\uFEFFname,value\r\n')).toBe(true);
     expect(parse(text)).toEqual([['name', 'value'], ...names.map((name) => [name, '1'])]);
   });
@@ -31,13 +32,22 @@ describe('a spreadsheet', () => {
   );
 
   it('gets numbers as numbers, also those below zero, and moments in UTC', async () => {
-    const text = await textOf('csv', [[new Date(Date.UTC(2026, 10, 23, 9)), -5], [null, true]]); // prettier-ignore
+    const text = await textOf('csv', [
+      [new Date(Date.UTC(2026, 10, 23, 9)), -5],
+      [null, true],
+    ]);
     expect(text).toBe('\uFEFFname,value\r\n2026-11-23T09:00:00.000Z,-5\r\n,true\r\n');
   });
 });
 
 it('a program reads the same values as JSON, names untouched', async () => {
-  const text = await textOf('json', [['=1+1', -5], ['Zoë', null]]); // prettier-ignore
-  expect(JSON.parse(text)).toEqual([{ name: '=1+1', value: -5 }, { name: 'Zoë', value: null }]); // prettier-ignore
+  const text = await textOf('json', [
+    ['=1+1', -5],
+    ['Zoë', null],
+  ]);
+  expect(JSON.parse(text)).toEqual([
+    { name: '=1+1', value: -5 },
+    { name: 'Zoë', value: null },
+  ]);
   expect(JSON.parse(await textOf('json', []))).toEqual([]);
 });

@@ -27,6 +27,7 @@ const learnerColumns = {
 /** How many learners' work is in memory at a time. Most cohorts fit into one round of queries. */
 const batchLearners = 200;
 
+/** A table's header row: the learner's columns, then the table's own. */
 export const columnNames = ({ columns }: Pick<Table<never>, 'columns'>): string[] => [
   ...Object.keys(learnerColumns),
   ...Object.keys(columns),
@@ -47,4 +48,5 @@ export async function* rowsOf<Work>(table: Table<Work>, learners: readonly Membe
   }
 }
 
+/** Rounds to whole seconds. Null stays null, which becomes an empty cell. */
 export const secondsOf = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 1000));

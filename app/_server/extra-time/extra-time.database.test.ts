@@ -57,7 +57,8 @@ describe('extra time in advance', () => {
 
   it('is the larger of two cohorts’ and never their sum; a cohort that is archived or left gives none', async () => {
     const learner = await someActor();
-    const [one, other, archived, left] = [await someCohort(learner), await someCohort(learner), await someCohort(learner), await someCohort(learner)]; // prettier-ignore
+    const [one, other] = [await someCohort(learner), await someCohort(learner)];
+    const [archived, left] = [await someCohort(learner), await someCohort(learner)];
     await one.give(50, 0);
     await other.give(0, 9);
     await archived.give(100, 0);
@@ -68,7 +69,7 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toMatchObject({ granted: [10] });
   });
 
-  it('stays when the account of who gave it is gone', async () => {
+  it('stays after the account that set it is deleted', async () => {
     const learner = await someActor();
     const { id, give } = await someCohort(learner);
     await give(50, 0);
@@ -77,7 +78,7 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toMatchObject({ granted: [10] });
   });
 
-  it('is set by those who manage the cohort, for its learners alone, and is in its log', async () => {
+  it('is set by the cohort’s managers, only for its learners, and is logged', async () => {
     const learner = await someActor();
     const { id, instructor, give } = await someCohort(learner);
     expect(await give(25, 0, learner)).toMatchObject({ kind: 'refused' });
@@ -100,7 +101,6 @@ it.each([
   ['0', '241'],
   ['0', 'Infinity'],
 ])('refuses %s percent and %s minutes', (percent, minutes) => {
-  // prettier-ignore
   const ids = { cohort: randomUUID(), account: randomUUID() };
   expect(extraTimeSchema.safeParse({ ...ids, percent, minutes }).error?.issues[0]?.message).toMatch(
     /^(Percent|Minutes) must be a whole number from 0 to/,

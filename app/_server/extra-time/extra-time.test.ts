@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { extraMinutesOf, extraWords } from './extra-time.ts';
 
-it('comes to whole minutes of each kata, and a part of one is given whole', () => {
+it('rounds up to whole minutes for each kata', () => {
   const quarter = { percent: 25, minutes: 0 };
   expect([20, 30, 60].map((limit) => extraMinutesOf(quarter, limit))).toEqual([5, 8, 15]);
   expect(extraMinutesOf({ percent: 50, minutes: 10 }, 60)).toBe(40);

@@ -12,7 +12,8 @@ import { refused, missing } from '../refusal.ts';
 import { extraWords, minutesMax, percentMax } from './extra-time.ts';
 
 /** An empty field is 0. */
-const upTo = (most: number, message: string) => z.coerce.number(message).int(message).min(0, message).max(most, message); // prettier-ignore
+const upTo = (most: number, message: string) =>
+  z.coerce.number(message).int(message).min(0, message).max(most, message);
 
 export const extraTimeSchema = z.object({
   cohort: z.uuid(missing.cohort),
@@ -21,9 +22,13 @@ export const extraTimeSchema = z.object({
   minutes: upTo(minutesMax, `Minutes must be a whole number from 0 to ${minutesMax}.`),
 });
 
+/**
+ * Replaces a learner's extra time and logs the change. Refuses unless the actor manages the cohort and the learner is
+ * still in it.
+ */
 export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTimeSchema>): Promise<Outcome> {
   const { cohort: cohortId, account: accountId, percent, minutes } = given;
-  if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort); // prettier-ignore
+  if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
   return database().$transaction(async (transaction) => {
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId, role: 'learner', leftAt: null },

@@ -22,6 +22,7 @@ export interface Backup extends BackupStatus {
  */
 let reading: Promise<string> | null = null;
 
+/** Never throws, and waits at most a second. A missing status file means that there is no backup yet. */
 export async function readBackup(): Promise<Backup> {
   const daily = makesDailyBackups();
   const file = join(/* turbopackIgnore: true */ backupDirectory(), backupStatusFile);

@@ -16,6 +16,7 @@ let probed: { at: number; writable: Promise<boolean> } | null = null;
 /** Less than the 5 s that load balancers commonly wait for a health check. */
 export const patienceMs = 3000;
 
+/** Never throws. Returns `unavailable`, and logs why, if the database fails or takes more than 3 s. */
 export async function selectHealth(): Promise<Health> {
   try {
     return await withPatience(askDatabase(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);

@@ -8,7 +8,7 @@ import { installationStatus } from './queries.ts';
 
 withServerDatabase();
 
-it('tells of the database', async () => {
+it('reports the database', async () => {
   const folders = readdirSync(join(import.meta.dirname, '../../../prisma/migrations'), { withFileTypes: true });
   const status = await installationStatus();
   expect(status.database.version).toMatch(/^\d+\.\d+/);
@@ -19,7 +19,7 @@ it('tells of the database', async () => {
   expect((await installationStatus()).database.builtIn).toBe(false);
 });
 
-it('tells of the workers that were heard from just now', async () => {
+it('reports the workers that were seen just now', async () => {
   const walls = [{ name: 'network namespace', holds: false, note: 'the kernel does not allow one' }];
   const alive = { id: randomUUID(), warm: true, walls };
   await database().worker.create({ data: alive });

@@ -4,6 +4,7 @@ import { fromThisMachineHeader } from '../../../contract/site-process.ts';
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 
+/** `token` is null if none is configured. Compares the bearer token in constant time. */
 export function metricsAccess(headers: Headers, token: string | null): 'granted' | 'wrong-token' | 'not-local' {
   if (token === null) return headers.get(fromThisMachineHeader) === '1' ? 'granted' : 'not-local';
   const given = /^Bearer +(.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? '';

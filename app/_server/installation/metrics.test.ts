@@ -23,7 +23,7 @@ test('Prometheus reads the same figures and warnings as the operator', async () 
   );
 });
 
-test('what is not known is left out', async () => {
+test('unknown values are left out', async () => {
   expect(await metricsOf({ ...well, disk: null })).not.toContain('dojo_disk');
   expect(samples(await metricsOf(null))).toEqual(['dojo_ready 0', 'dojo_database_up 0']);
 });

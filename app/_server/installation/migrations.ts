@@ -10,6 +10,7 @@ export interface MigrationGap {
   unknown: number;
 }
 
+/** Compares the folders in prisma/migrations with the migrations that the database has applied. */
 export async function readMigrationGap(): Promise<MigrationGap> {
   // The site always runs from the root of its sources (ops/supervise.ts).
   const folder = join(/* turbopackIgnore: true */ process.cwd(), 'prisma/migrations');

@@ -15,6 +15,7 @@ export type InstallationStatus = {
 
 type WorkerRow = { id: string; seenAt: Date; warm: boolean; walls: unknown };
 
+/** Reads the database's version and the live workers. Checks no policy. */
 export async function installationStatus(): Promise<InstallationStatus> {
   const [versions, migrations, workers] = await Promise.all([
     database().$queryRaw<{ server_version: string }[]>`show server_version`,

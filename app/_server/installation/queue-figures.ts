@@ -71,6 +71,7 @@ type RecentRow = Omit<KataWork, 'kata'> & {
   lastDone: number | null;
 };
 
+/** Sums up pg-boss's recently completed jobs by kata. */
 export async function readRecentJobs(): Promise<RecentJobs> {
   const rows = await database().$queryRaw<RecentRow[]>`
     with recent as materialized (

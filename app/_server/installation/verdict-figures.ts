@@ -13,6 +13,7 @@ export interface Verdicts {
 
 type Row = { kind: Verdict['kind']; minutesAgo: number | null; count: number };
 
+/** Counts submissions by outcome. Runs contribute only to `internalErrors`. */
 export async function readVerdicts(): Promise<Verdicts> {
   const rows = await database().$queryRaw<Row[]>`
     select outcome as kind, count(*)::int as count,

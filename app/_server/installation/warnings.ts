@@ -49,6 +49,7 @@ const fullBytes = 100e6;
 /** A day, and half a day for a backup that is late. */
 const backupOldSeconds = 36 * 3600;
 
+/** Returns the worst warning first, and an empty list if all is well. */
 export function warningsOf(figures: Figures): Warning[] {
   const { database, migrations, disk, verdicts, accounts } = figures;
   const found: (Warning | false | null)[] = [

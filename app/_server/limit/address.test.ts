@@ -15,7 +15,7 @@ it('counts a whole /64 of IPv6 together, and no more than that', () => {
   expect(addressOf('::1')).toBe('0:0:0:0::/64');
 });
 
-it('counts all together of whom nothing is known', () => {
+it('counts all unknown addresses together', () => {
   expect(addressOf(null)).toBe('unknown');
   expect(addressOf('')).toBe('unknown');
 });

@@ -3,7 +3,7 @@ import { countedTries, freeTries, slowDownMs } from './slow-down.ts';
 
 const after = (tries: number) => ({ kind: 'taken', left: countedTries - tries, resetsInMs: 1 }) as const;
 
-it('lets nobody wait who mistypes, and everybody who guesses on, though never for long', () => {
+it('does not delay a typo, and delays continued guessing, though never for long', () => {
   expect(slowDownMs(after(10), freeTries.account)).toBe(0);
   expect(slowDownMs(after(15), freeTries.account)).toBe(500);
   expect(slowDownMs(after(900), freeTries.account)).toBe(5000);

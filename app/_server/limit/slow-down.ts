@@ -10,6 +10,7 @@ export const freeTries = { account: 10, address: 300 } as const;
 const stepMs = 100;
 const longestMs = 5000;
 
+/** Adds 100 ms for each try beyond the `free` ones, up to 5 s. */
 export function slowDownMs(taken: Taken, free: number): number {
   const tries = taken.kind === 'exceeded' ? countedTries : countedTries - taken.left;
   return Math.min(longestMs, Math.max(0, tries - free) * stepMs);

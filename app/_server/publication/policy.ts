@@ -4,4 +4,5 @@ import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 
+/** Only operators may read, import or remove the texts. */
 export const mayManagePublications = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));

@@ -26,7 +26,7 @@ async function complete(actor: Actor) {
     await database().review.create({ data: { ...review, writingId: id, reasons: '', createdAt: later(60) } });
     return id;
   };
-  const sit = async (kata: string, number: number, mode: 'timed' | 'from_memory', incident?: string) => {
+  const makeAttempt = async (kata: string, number: number, mode: 'timed' | 'from_memory', incident?: string) => {
     const clock = { startedAt: start, limitSeconds: 1200, deadlineAt: later(20), endedAt: later(16) };
     const { id } = await database().attempt.create({
       data: { accountId: actor.id, kata, number, mode, incident, end: 'handed_in', contentHash: 'abc', ...clock },
@@ -34,7 +34,7 @@ async function complete(actor: Actor) {
     return id;
   };
   const pass = async (kata: string, number: number, mode: 'timed' | 'from_memory') => {
-    const attemptId = await sit(kata, number, mode);
+    const attemptId = await makeAttempt(kata, number, mode);
     const verdict = {
       ...internalErrorVerdict({ id: '', kata }),
       ...{ kind: 'passed', suite: '41bd07e9ab12', traceHash: '9a0c2f77', bonus: [], bonusViolations: [] },
@@ -53,8 +53,8 @@ async function complete(actor: Actor) {
   for (const [index, incident] of ['roblox-2021-10-28', 'github-2018-10-21'].entries()) {
     const analysis = { incident, answers, quotation: 'A line.', concepts: [] };
     const text = new TextEncoder().encode(JSON.stringify(analysis));
-    const sitting = await sit('outage-postmortem', index + 1, 'timed', incident);
-    await write({ kind: 'analysis', kata: 'outage-postmortem', incident, attemptId: sitting, text, words: 600 });
+    const attemptId = await makeAttempt('outage-postmortem', index + 1, 'timed', incident);
+    await write({ kind: 'analysis', kata: 'outage-postmortem', incident, attemptId, text, words: 600 });
   }
   const sentences: string[] = [];
   for (const slug of requiredKatas) {
@@ -76,7 +76,7 @@ it('is refused while a requirement is open', async () => {
   expect(await selectOwnRecord(actor)).toBeNull();
 });
 
-it('holds for whoever has its link, shows the name and no address, and is made once however often it is asked for', async () => {
+it('is valid for anyone with its link, shows the name but no email, and is created only once', async () => {
   const actor = await someActor();
   await complete(actor);
   const tokens = await Promise.all([make(actor), make(actor), make(actor)]);
@@ -105,7 +105,8 @@ it('says which entry is no longer as it was, and which is gone', async () => {
   await database().review.deleteMany({ where: { writingId: sentences[0] } });
   await database().writing.delete({ where: { id: sentences[0] } });
   expect(await checks()).toEqual({ holds: false, not: ['not-found'] });
-  await database().submission.updateMany({ where: { accountId: actor.id, kata: 'raft-election' }, data: { verdict: { kind: 'failed', suite: '41bd07e9ab12', traceHash: '9a0c2f77', violations: [] } } }); // prettier-ignore
+  const verdict = { kind: 'failed', suite: '41bd07e9ab12', traceHash: '9a0c2f77', violations: [] };
+  await database().submission.updateMany({ where: { accountId: actor.id, kata: 'raft-election' }, data: { verdict } });
   expect(await checks()).toEqual({ holds: false, not: ['differs', 'not-found'] });
 });
 
@@ -120,7 +121,7 @@ it('no longer vouches for a pass whose attempt was given up afterwards', async (
   expect(await selectSharedRecord(token, 'there')).toMatchObject({ record: { holds: false } });
 });
 
-it('says how the code arrived, and opens as it was where it was made before that was kept', async () => {
+it('says how the code arrived, and still opens if it predates that field', async () => {
   const actor = await someActor();
   await complete(actor);
   await database().submission.updateMany({ where: { accountId: actor.id }, data: { pastedPercent: 94 } });
@@ -155,7 +156,7 @@ it('is withdrawn by its owner alone, for good, and a new one has another link', 
   expect(await selectSharedRecord(token, 'there')).toEqual({ kind: 'withdrawn' });
 });
 
-it('is withdrawn when its owner is removed, and stands for nobody who was', async () => {
+it('is withdrawn when its owner is removed, and is never valid for a removed owner', async () => {
   const [actor, other, early] = [await someActor(), await someActor(), await someActor()];
   for (const one of [actor, other, early]) await complete(one);
   const [token, others, earlier] = [await make(actor), await make(other), await make(early)];

@@ -8,7 +8,7 @@ import { now } from '../../../records/clock.ts';
 import { newJoinCode } from '../../../records/cohort/join-code.ts';
 import { personalLength } from '../../../records/cohort/typed-code.ts';
 import { database } from '../database.ts';
-import { refused, missing, type Refused } from '../refusal.ts';
+import { refused, type Refused } from '../refusal.ts';
 import { compareRoster } from './compare.ts';
 import { nameFromAddress } from './name-from-address.ts';
 import type { Person } from './person.ts';
@@ -71,7 +71,9 @@ function firstProblem(rows: readonly RosterRow[], people: readonly Person[]): st
 
 /** One statement for all rows, because hundreds of statements would be noticeably slow. */
 async function update(transaction: Prisma.TransactionClient, changes: readonly Extract<Change, { kind: 'update' }>[]) {
-  const [ids, names, emails] = [changes.map(({ id }) => id), changes.map(({ data }) => data.name), changes.map(({ data }) => data.email)]; // prettier-ignore
+  const ids = changes.map(({ id }) => id);
+  const names = changes.map(({ data }) => data.name);
+  const emails = changes.map(({ data }) => data.email);
   await transaction.$executeRaw`
     update "Invitation" invitation set name = given.name, email = given.email, "unlistedAt" = null
     from unnest(${ids}::uuid[], ${names}::text[], ${emails}::text[]) as given(id, name, email)

@@ -25,8 +25,8 @@ async function* inOnePiece<Row>(rows: Row[]) {
 }
 
 /**
- * The origin by which the browser reached this site, to match the links that it copies. The operator's configured URL
- * knows about an https proxy in front.
+ * The origin by which the browser reached this site, to match the links that it copies. Prefers the configured URL if
+ * its host matches, because that knows about an https proxy.
  */
 function siteOf(headers: Headers): string {
   const published = process.env['NEXTAUTH_URL'] ?? '';

@@ -21,7 +21,9 @@ const rowsOf = (...people: string[]): RosterRow[] =>
     return { row: index + 1, name, email };
   });
 
-const [ada, grace, edsger] = ['Ada Lovelace <ada@example.test>', 'Grace Hopper <grace@example.test>', 'Edsger <edsger@example.test>'] as const; // prettier-ignore
+const ada = 'Ada Lovelace <ada@example.test>';
+const grace = 'Grace Hopper <grace@example.test>';
+const edsger = 'Edsger <edsger@example.test>';
 
 async function someCohort() {
   const operator = await someActor(true);
@@ -41,7 +43,7 @@ async function someCohort() {
 const password = 'correct horse battery staple';
 const byEmail = (email: string): Promise<Actor> => database().account.findUniqueOrThrow({ where: { email } });
 
-it('invites everybody with a link of their own, or nobody where one row is bad', async () => {
+it('invites everybody with a link of their own, or nobody if one row is bad', async () => {
   const { invite, people, cohortId } = await someCohort();
   const refused = await invite(rowsOf(ada, 'Inês Carvalho <ines.example.test>'));
   expect(refused).toEqual({ kind: 'refused', message: 'No one was invited. Row 2: The email is missing an @.' });
@@ -60,7 +62,11 @@ it('updates people when a roster comes again, and shows those who left the list'
   const link = await linkOf('Ada Lovelace');
   const again = await invite(rowsOf('Ada King <ADA@example.test>', edsger));
   expect(again).toMatchObject({ added: 1, updated: 1, unlisted: 1 });
-  expect((await people()).map(({ name, listed }) => [name, listed])).toEqual([['Ada King', true], ['Edsger', true], ['Grace Hopper', false]]); // prettier-ignore
+  expect((await people()).map(({ name, listed }) => [name, listed])).toEqual([
+    ['Ada King', true],
+    ['Edsger', true],
+    ['Grace Hopper', false],
+  ]);
   expect(await linkOf('Ada King')).toBe(link);
   expect(await invite(rowsOf(grace), false)).toMatchObject({ added: 0, updated: 1, unlisted: 0 });
   expect((await people()).every(({ listed }) => listed)).toBe(true);
@@ -74,7 +80,8 @@ it('takes a person with a corrected address for the same person, unless somebody
   const link = await linkOf('Ada Lovelace');
   const [corrected, namesake] = rowsOf('ada lovelace <ada.lovelace@example.test>', 'Wei Zhang <wei2@example.test>');
   expect(await invite([corrected!, { ...namesake!, namesake: true }], false)).toMatchObject({ added: 1, updated: 1 });
-  expect((await people()).map(({ email }) => email)).toEqual(['ada.lovelace@example.test', 'wei@example.test', 'wei2@example.test']); // prettier-ignore
+  const emails = (await people()).map(({ email }) => email);
+  expect(emails).toEqual(['ada.lovelace@example.test', 'wei@example.test', 'wei2@example.test']);
   expect(await linkOf('ada lovelace')).toBe(link);
 });
 
@@ -87,7 +94,7 @@ it('does not invite somebody a second time who joined with the code and an addre
   expect(await people()).toMatchObject([{ place: 'learner', email: 'student.7@example.test', code: null }]);
 });
 
-it('corrects an address by hand, but gives nobody that of somebody else', async () => {
+it('corrects an address by hand, but refuses another person’s address', async () => {
   const { invite, people, linkOf, operator } = await someCohort();
   await invite(rowsOf(ada, 'Grace Hopper <grace@exmaple.test>'));
   const [link, { invitation }] = [await linkOf('Grace Hopper'), (await people())[1]!];
@@ -118,10 +125,14 @@ it('keeps people on the list whom another instructor has invited since the previ
   const gone = (await people()).map(({ invitation }) => invitation!);
   await invite(rowsOf(edsger), false);
   expect(await importRoster(operator.id, { cohortId, rows: rowsOf(grace), gone })).toMatchObject({ unlisted: 1 });
-  expect(await people()).toMatchObject([{ name: 'Ada Lovelace', listed: false }, { name: 'Edsger', listed: true }, { name: 'Grace Hopper' }]); // prettier-ignore
+  expect(await people()).toMatchObject([
+    { name: 'Ada Lovelace', listed: false },
+    { name: 'Edsger', listed: true },
+    { name: 'Grace Hopper' },
+  ]);
 });
 
-it('doubles nobody when two instructors import the same roster at once', async () => {
+it('creates no duplicates when two instructors import the same roster at once', async () => {
   const { invite, people } = await someCohort();
   const both = await Promise.all([invite(rowsOf(ada, grace)), invite(rowsOf(ada, grace))]);
   expect(both.map((one) => one.kind === 'done' && one.added).toSorted()).toEqual([0, 2]);
@@ -133,17 +144,21 @@ it('makes one learner of a link, with an account that did not exist, though sign
   await invite(rowsOf('Alan Turing <alan@example.test>'));
   const link = await linkOf('Alan Turing');
   const account = { name: 'Alan M. Turing', email: 'alan.turing@example.test', password };
-  const both = await Promise.all([signUpInvited(link, account), signUpInvited(link, { ...account, email: 'other@example.test' })]); // prettier-ignore
+  const both = await Promise.all([
+    signUpInvited(link, account),
+    signUpInvited(link, { ...account, email: 'other@example.test' }),
+  ]);
   expect(both.map(({ kind }) => kind).toSorted()).toEqual(['done', 'refused']);
   expect(await people()).toMatchObject([{ name: 'Alan Turing', place: 'learner', code: null }]);
-  expect(await database().account.count({ where: { email: { in: ['alan.turing@example.test', 'other@example.test'] } } })).toBe(1); // prettier-ignore
+  const either = { in: ['alan.turing@example.test', 'other@example.test'] };
+  expect(await database().account.count({ where: { email: either } })).toBe(1);
   expect(await countInvitations(cohortId)).toEqual({ invited: 1, joined: 1 });
   expect(await lookUpInvitation(link, null, '')).toMatchObject({
     message: expect.stringContaining('has already been used'),
   });
 });
 
-it('keeps the link for later where the e-mail has an account already', async () => {
+it('keeps the link for later if the email already has an account', async () => {
   const { invite, linkOf } = await someCohort();
   await invite(rowsOf('Barbara <barbara@example.test>'));
   const link = await linkOf('Barbara');
@@ -157,10 +172,18 @@ it('knows people who are in the cohort already, and gives them no new link', asy
   const [early, late] = [await someActor(), await someActor()];
   await joinCohort(early, joinCode);
   await invite(rowsOf(`Early <${early.email}>`, `Late <${late.email}>`, edsger));
-  expect(await people()).toMatchObject([{ name: 'Early', place: 'learner', code: null }, { name: 'Edsger' }, { name: 'Late', place: 'invited' }]); // prettier-ignore
+  expect(await people()).toMatchObject([
+    { name: 'Early', place: 'learner', code: null },
+    { name: 'Edsger' },
+    { name: 'Late', place: 'invited' },
+  ]);
   // Late has their own link but uses someone else's, which stays valid for its recipient.
   await joinInvited(await linkOf('Edsger'), late);
-  expect(await people()).toMatchObject([{ name: 'Early' }, { name: 'Edsger', place: 'invited' }, { name: 'Late', place: 'learner' }]); // prettier-ignore
+  expect(await people()).toMatchObject([
+    { name: 'Early' },
+    { name: 'Edsger', place: 'invited' },
+    { name: 'Late', place: 'learner' },
+  ]);
   expect(await countInvitations(cohortId)).toEqual({ invited: 3, joined: 2 });
 });
 
@@ -183,7 +206,7 @@ it('replaces and removes links of those who have not joined, and of those who le
   expect(await people()).toEqual([]);
 });
 
-it('gives somebody a new link whose own one a classmate used, and leaves the classmate in the cohort', async () => {
+it('replaces a link that a classmate used, and leaves the classmate in the cohort', async () => {
   const { invite, linkOf, people, operator } = await someCohort();
   await invite(rowsOf('Max <max@example.test>'));
   const classmate = await someActor();
@@ -201,7 +224,9 @@ it('lets nobody into an archived cohort, nor invites anybody to it', async () =>
   const { invite, linkOf, operator, cohortId } = await someCohort();
   await invite(rowsOf(ada));
   await archiveCohort(operator, cohortId, true);
-  expect(await lookUpInvitation(await linkOf('Ada Lovelace'), null, '')).toMatchObject({ message: expect.stringContaining('archived') }); // prettier-ignore
+  expect(await lookUpInvitation(await linkOf('Ada Lovelace'), null, '')).toMatchObject({
+    message: expect.stringContaining('archived'),
+  });
   expect(await joinInvited(await linkOf('Ada Lovelace'), await someActor())).toMatchObject({ kind: 'refused' });
   expect(await invite(rowsOf(grace))).toMatchObject({ message: expect.stringContaining('archived') });
 });

@@ -28,7 +28,7 @@ it('sends the story and how many to pick, and nothing of the answer', async () =
   expect(Object.keys(spotting.question).sort()).toEqual(['id', 'picks', 'text']);
 });
 
-it('tells after an answer what the story shows, and asks another one', async () => {
+it('reveals what the story shows after an answer, and asks another one', async () => {
   const actor = await someActor();
   const { id, right } = await firstQuestion(actor);
   expect(await withClock(monday, () => answerVignette(actor, { vignette: id, picked: right }))).toMatchObject({
@@ -40,7 +40,8 @@ it('tells after an answer what the story shows, and asks another one', async () 
   });
   expect(await withClock(later(1), () => selectSpotting(actor))).not.toMatchObject({ question: { id } });
   const accuracy = (await selectAccuracy(actor)).filter(({ asked }) => asked > 0);
-  expect(accuracy.map(({ concept, right: times }) => [concept, times]).sort()).toEqual(right.map((one) => [one, 1]).sort()); // prettier-ignore
+  const spotted = accuracy.map(({ concept, right: times }) => [concept, times]);
+  expect(spotted.sort()).toEqual(right.map((one) => [one, 1]).sort());
 });
 
 it('asks what was missed again after ten minutes, before anything new', async () => {
@@ -49,10 +50,14 @@ it('asks what was missed again after ten minutes, before anything new', async ()
   const missed = await withClock(monday, () => answerVignette(actor, { vignette: id, picked: wrong }));
   expect(missed).toMatchObject({ right: false, againAt: later(10).getTime(), wrong: [{ id: wrong[0] }] });
   expect(await withClock(later(9), () => selectSpotting(actor))).toMatchObject({ again: false, due: 0 });
-  expect(await withClock(later(10), () => selectSpotting(actor))).toMatchObject({ again: true, due: 1, question: { id } }); // prettier-ignore
+  expect(await withClock(later(10), () => selectSpotting(actor))).toMatchObject({
+    again: true,
+    due: 1,
+    question: { id },
+  });
 });
 
-it('asks no more new stories in a day than are good, and goes on with them for whoever wants to', async () => {
+it('limits new stories per day, unless the learner asks for more', async () => {
   const actor = await someActor();
   for (let minute = 0; minute < newPerDay; minute += 1) {
     const spotting = await withClock(later(minute), () => selectSpotting(actor));
@@ -70,12 +75,16 @@ it('asks no more new stories in a day than are good, and goes on with them for w
   if (more.kind !== 'question') throw new Error('nothing more');
   expect(more).toMatchObject({ again: false, unmet });
   const picked = [...findVignette(more.question.id)!.concepts];
-  expect(await withClock(later(60), () => answerVignette(actor, { vignette: more.question.id, picked }))).toMatchObject({ kind: 'answered', earlier: false }); // prettier-ignore
+  const extra = await withClock(later(60), () => answerVignette(actor, { vignette: more.question.id, picked }));
+  expect(extra).toMatchObject({ kind: 'answered', earlier: false });
   expect(await withClock(later(24 * 60), () => selectSpotting(actor))).toMatchObject({ kind: 'done' });
-  expect(await withClock(later(24 * 60 + 1), () => selectSpotting(actor))).toMatchObject({ kind: 'question', again: false }); // prettier-ignore
+  expect(await withClock(later(24 * 60 + 1), () => selectSpotting(actor))).toMatchObject({
+    kind: 'question',
+    again: false,
+  });
 });
 
-it('takes one answer where a question is sent ten times at once, and shows all the same one', async () => {
+it('records one of ten concurrent answers, and returns its result to all', async () => {
   const actor = await someActor();
   const { id, right, wrong } = await firstQuestion(actor);
   const all = await withClock(monday, () =>
@@ -88,7 +97,7 @@ it('takes one answer where a question is sent ten times at once, and shows all t
   expect(new Set(all.map((one) => one.kind === 'answered' && one.picked.join())).size).toBe(1);
 });
 
-it('refuses what is no answer, tells nothing for it, and keeps none of it', async () => {
+it('refuses an invalid answer, and neither reveals nor stores anything', async () => {
   const actor = await someActor();
   const { id } = await firstQuestion(actor);
   const hostile: unknown[] = [

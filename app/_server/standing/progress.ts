@@ -24,6 +24,7 @@ export interface Progress {
   mixed: boolean;
 }
 
+/** Reads the actor's own progress. `at` decides which dates are still ahead. */
 export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
   const [read, katas, { next, mixed }] = await Promise.all([
     selectRecords(actor),

@@ -21,7 +21,7 @@ const later = (minutes: number, ms = 0) => new Date(monday.getTime() + minutes *
 type Attempt = Prisma.AttemptUncheckedCreateInput;
 
 /** A timed attempt at kata 1 that starts on Monday at 09:00 and that the learner ends. */
-const sit = (actor: Actor, more: Partial<Attempt> = {}) =>
+const makeAttempt = (actor: Actor, more: Partial<Attempt> = {}) =>
   database().attempt.create({
     data: {
       accountId: actor.id,
@@ -93,8 +93,8 @@ const review = (writingId: string, reviewer: Actor, outcome: 'accepted' | 'retur
     },
   });
 
-describe('what is read of a learner', () => {
-  it('is nothing of somebody who has done nothing', async () => {
+describe('a learner’s record list', () => {
+  it('is empty for a learner who has done nothing', async () => {
     const actor = await someActor();
     expect(await selectRecords(actor)).toEqual({ attempts: [], records: [] });
     expect((await selectStanding(actor)).met).toBe(0);
@@ -102,7 +102,7 @@ describe('what is read of a learner', () => {
 
   it('is a submission with its attempt, the time it took and the few fields of its verdict', async () => {
     const actor = await someActor();
-    const attempt = await sit(actor, { mode: 'from_memory' });
+    const attempt = await makeAttempt(actor, { mode: 'from_memory' });
     const id = await handIn(actor, attempt, later(12.5));
     expect((await selectRecords(actor)).records).toEqual([
       {
@@ -136,7 +136,7 @@ describe('what is read of a learner', () => {
 
   it('says what broke first, what is still to be judged, and how many schedules were explored so far', async () => {
     const actor = await someActor();
-    const attempt = await sit(actor);
+    const attempt = await makeAttempt(actor);
     const violations = [{ invariant: 'stamps-never-change' }, { invariant: 'later-one' }];
     await handIn(actor, attempt, later(1), { ...common(attempt.kata), kind: 'failed', violations });
     await handIn(actor, attempt, later(2), { ...common(attempt.kata), kind: 'crashed', error: 'TypeError: x' });
@@ -148,9 +148,9 @@ describe('what is read of a learner', () => {
     ]);
   });
 
-  it('is nobody else’s, also where several are read at once', async () => {
+  it('holds nobody else’s work, even if several learners are read at once', async () => {
     const [one, other] = [await someActor(), await someActor()];
-    const id = await handIn(one, await sit(one), later(5));
+    const id = await handIn(one, await makeAttempt(one), later(5));
     await explain(other);
     const found = await listRecords([one.id, other.id]);
     expect(found.get(one.id)!.records.map((record) => record.id)).toEqual([id]);
@@ -158,11 +158,11 @@ describe('what is read of a learner', () => {
     expect(found.get(other.id)!.attempts).toEqual([]);
   });
 
-  it('keeps to itself what broke in a kata while that is being worked on from memory', async () => {
+  it('withholds what broke in a kata during a from-memory attempt at it', async () => {
     const actor = await someActor();
     const failed = { ...common('logical-clocks'), kind: 'failed', violations: [{ invariant: 'stamps-never-change' }] };
-    await handIn(actor, await sit(actor), later(5), failed);
-    const open = await sit(actor, { mode: 'from_memory', number: 2, endedAt: null, end: null });
+    await handIn(actor, await makeAttempt(actor), later(5), failed);
+    const open = await makeAttempt(actor, { mode: 'from_memory', number: 2, endedAt: null, end: null });
     await handIn(actor, open, later(6), failed);
     const headlines = async () =>
       (await selectRecords(actor)).records.map((record) => record.kind === 'submission' && record.headline);
@@ -175,8 +175,8 @@ describe('what is read of a learner', () => {
 describe('the standing that follows', () => {
   it('meets the first requirement with one timed pass and one from memory, and not a millisecond after the grace', async () => {
     const actor = await someActor();
-    await handIn(actor, await sit(actor), later(12));
-    const second = await sit(actor, { mode: 'from_memory', number: 2 });
+    await handIn(actor, await makeAttempt(actor), later(12));
+    const second = await makeAttempt(actor, { mode: 'from_memory', number: 2 });
     await handIn(actor, second, later(20, graceMs + 1));
     expect((await selectStanding(actor)).requirements[0]).toMatchObject({ state: 'partly', have: 1, need: 2 });
     await handIn(actor, second, later(20, graceMs));
@@ -185,7 +185,7 @@ describe('the standing that follows', () => {
 
   it('takes the whole time, and no more, for what came within the grace', async () => {
     const actor = await someActor();
-    await handIn(actor, await sit(actor), later(20, graceMs));
+    await handIn(actor, await makeAttempt(actor), later(20, graceMs));
     expect((await selectRecords(actor)).records).toMatchObject([{ usedMs: 20 * minuteMs }]);
   });
 });
@@ -205,7 +205,7 @@ describe('prose', () => {
     expect(await waitsFor()).toEqual([{ kind: 'waiting', for: 'writer' }]);
   });
 
-  it('is as its latest review says, with the name of who gave it', async () => {
+  it('follows its latest review, and names the reviewer', async () => {
     const [actor, reader] = [await someActor(), await someActor()];
     const { id } = await explain(actor);
     await review(id, reader, 'accepted', later(90));
@@ -231,7 +231,7 @@ describe('prose', () => {
 
   it('belongs to its attempt: an argument meets the third requirement with a pass of the same one', async () => {
     const actor = await someActor();
-    const attempt = await sit(actor, { kata: 'idempotent-payments', deadlineAt: later(30) });
+    const attempt = await makeAttempt(actor, { kata: 'idempotent-payments', deadlineAt: later(30) });
     await handIn(actor, attempt, later(25));
     expect((await selectStanding(actor)).requirements[2]).toMatchObject({ state: 'partly' });
     const text = encodeWriting({ kind: 'argument', argument: 'word '.repeat(50) });

@@ -12,6 +12,7 @@ export const kata = 'logical-clocks';
 export const limitMs = 20 * 60_000;
 export const startedAt = new Date('2026-03-01T10:00:00Z');
 export const deadlineAt = new Date(startedAt.getTime() + limitMs);
+/** The time `ms` later than `date`. */
 export const after = (date: Date, ms: number): Date => new Date(date.getTime() + ms);
 
 /** Starts an attempt for `actor`. Throws if that is refused. */
@@ -38,8 +39,10 @@ export async function saved(actor: Actor, attempt: string, at: Date, over: objec
   return outcome.revision;
 }
 
+/** The queue entries that will end this attempt, each with its start time. */
 export const deadlineJobs = (attempt: string): Promise<{ startAfter: Date }[]> =>
   database().$queryRaw`
     select start_after as "startAfter" from pgboss.job where name = 'deadlines' and data->>'attempt' = ${attempt}`;
+/** The queue entries for the submission or run with this id. */
 export const judgingJobs = (id: string): Promise<unknown[]> =>
   database().$queryRaw`select id from pgboss.job where name = 'judging' and id = ${id}::uuid`;

@@ -2,6 +2,7 @@
 import type { Figures } from '../installation/figures.ts';
 
 export const atMs = Date.parse('2026-03-01T10:00:00Z');
+/** An ISO timestamp, counted back from `atMs`. */
 export const hoursAgo = (hours: number): string => new Date(atMs - hours * 3_600_000).toISOString();
 
 export const well: Figures = {

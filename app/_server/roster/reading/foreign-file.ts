@@ -38,7 +38,7 @@ export function foreignFile(bytes: Uint8Array): string | null {
   return /^\W{0,3}\s*<(!doctype html|html|table|\?xml)/i.test(file.toString('latin1', 0, 200)) ? messages.page : null;
 }
 
-/** Detects a binary file by what is left of it after decoding. */
+/** Returns advice if decoded text contains control characters, as a binary file does, or else null. */
 export const notText = (text: string): string | null =>
-  // eslint-disable-next-line no-control-regex -- these are what is looked for
+  // eslint-disable-next-line no-control-regex -- the search is for control characters
   /[\u0000-\u0008\u000e-\u001a]/.test(text) ? messages.other : null;

@@ -34,7 +34,11 @@ const addressless: Readonly<Record<string, Line>> = {
 };
 
 const forms = { ...whole, ...nameless, ...addressless };
-const names = [['Ada', 'Lovelace'], ['Ismail', 'Maillard'], ['Grace', 'Hopper']] as const; // prettier-ignore
+const names = [
+  ['Ada', 'Lovelace'],
+  ['Ismail', 'Maillard'],
+  ['Grace', 'Hopper'],
+] as const;
 
 /** Reads a list with one line in each of these formats. Returns what was misread, or null. */
 function misread(list: readonly string[], headings: string): string | null {

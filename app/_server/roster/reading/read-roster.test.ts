@@ -38,7 +38,7 @@ it('says which encoding it assumed, and reads the file in another one when asked
   expect(people(readFile(bytes, polish))).toEqual(['2 Łucja Żółkiewska <lucja@example.test>']);
 });
 
-it('keeps to UTF-8 where a single byte of it is broken', () => {
+it('stays with UTF-8 if a single byte is broken', () => {
   const text = Buffer.from('name,email\nZoë Ünal Çağrı Şöğüt Ñandú Ölmez,zoe@example.test\nIn#s,ines@example.test\n');
   text[text.indexOf('#')] = 0xea;
   expect(people(readFile(text))).toEqual([
@@ -149,7 +149,7 @@ it.each([
   ['J.R. Tolkien', 'J.R. Tolkien'],
   // Unrecognised words become a row to fix, which the instructor can leave out.
   ['Distributed systems 8', 'Distributed systems 8'],
-])('takes nobody for a heading who comes first and has no address: %s', (first, name) => {
+])('does not mistake a first person without an address for a heading: %s', (first, name) => {
   for (const [separator, comma] of [',', ';', '\t'].flatMap((mark) => [[mark, mark] as const, [mark, ''] as const])) {
     const text = `${first}${comma}\nAda Lovelace${separator}ada@example.test\nGrace${separator}grace@example.test`;
     expect(people(readText(text))).toEqual([`1 ${name} <>`, `2 ${ada}`, '3 Grace <grace@example.test>']);
@@ -161,7 +161,7 @@ it.each([
   ['Ann Lee;;E-mail', 'Ann Lee'],
   ['Ann Lee;;Participant', 'Ann Lee'],
   ['Ad;;Student', 'Ad'],
-])('takes nobody for a heading because of what is noted about them: %s', (noted, name) => {
+])('does not mistake a person for a heading because of a note about them: %s', (noted, name) => {
   const [ada, grace] = ['Ada Lovelace;ada@example.test;Red', 'Grace Hopper;grace@example.test;Blue'];
   for (const list of [
     [noted, ada, grace],
@@ -212,7 +212,7 @@ it.each([
   'ada@example.test grace@example.test',
   'E-mail\nada@example.test; grace@example.test',
   'ada@example.test <ada@example.test>, grace@example.test<mailto:grace@example.test>',
-])('leaves names open where there are only addresses: %j', (text) => {
+])('leaves names empty if there are only addresses: %j', (text) => {
   expect(people(readText(text))).toEqual(['1  <ada@example.test>', '2  <grace@example.test>']);
 });
 

@@ -26,6 +26,10 @@ export function readFile(bytes: Uint8Array, encoding?: LegacyEncoding): Read {
   return binary === null ? readText(text, guessed) : refused(binary);
 }
 
+/**
+ * Refuses a list that is empty, too long or has no email addresses. `guessed` is the encoding assumed for a file, if
+ * any.
+ */
 export function readText(given: string, guessed: LegacyEncoding | null = null): Read {
   const text = given
     .replaceAll(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
