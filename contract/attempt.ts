@@ -1,4 +1,11 @@
-/** What site and worker must agree on about the time of an attempt. */
+/** What the site, its pages and the worker must agree on about an attempt: its modes, its ends and its timing. */
+
+export const modes = ['practice', 'timed', 'from-memory'] as const;
+export type Mode = (typeof modes)[number];
+
+/** The learner submitted the attempt; its deadline passed, which submits the last draft; or the learner gave up. */
+export const ends = ['handed-in', 'expired', 'abandoned'] as const;
+export type End = (typeof ends)[number];
 
 /** What is on its way at the deadline still arrives: a submission or draft this much later is in time. */
 export const graceMs = 3000;

@@ -3,6 +3,7 @@
  * /api/drafts/leisure/[kind]/[of] for what is written outside an attempt. Times are ms since 1970, of the server's clock.
  */
 import { z } from 'zod';
+import { ends } from './attempt.ts';
 import { languageSchema } from './languages.ts';
 import { sourceLimitBytes } from './request.ts';
 
@@ -90,6 +91,7 @@ export const draftSchema = z.object({
   prose: proseSchema.nullable(),
   savedAt: z.number(),
 });
+export type Draft = z.infer<typeof draftSchema>;
 
 export const draftAnswerSchema = z.discriminatedUnion('kind', [
   /** 200. `attempt`: the one it went into; null for what is written outside of one. */
@@ -99,7 +101,7 @@ export const draftAnswerSchema = z.discriminatedUnion('kind', [
   /** 410: this attempt takes no more work. `current`: the attempt of this kata that does, if there is one. All null for what is written outside of attempts. */
   z.object({
     kind: z.literal('ended'),
-    end: z.enum(['handed-in', 'expired', 'abandoned']).nullable(),
+    end: z.enum(ends).nullable(),
     endedAt: z.number().nullable(),
     current: z.uuid().nullable(),
   }),

@@ -18,3 +18,6 @@ export const newestDraftSchema = z.object({
   attempt: attemptNewsSchema,
 });
 export type NewestDraft = z.infer<typeof newestDraftSchema>;
+
+/** The newest text in each language, and the newest prose. */
+export type Work = NewestDraft['work'];

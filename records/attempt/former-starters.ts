@@ -24,5 +24,6 @@ const fingerprints = new Set([
   '7dcc82a07db1a317',
 ]);
 
+/** True only for an exact match: any edit makes the source the learner's own. */
 export const isFormerStarter = (source: string): boolean =>
   fingerprints.has(createHash('sha256').update(source).digest('hex').slice(0, 16));

@@ -1,13 +1,11 @@
 /** How an attempt's mode and end are named here, and how Prisma names them: the one place where the two meet. */
+import type { End, Mode } from '../../contract/attempt.ts';
 import type { AttemptEnd as StoredEnd, AttemptMode as StoredMode } from '../../prisma/generated/client.ts';
 
-export const modes = ['practice', 'timed', 'from-memory'] as const;
-export type Mode = (typeof modes)[number];
-
-/** Handed in by the learner; expired at its deadline, which hands in the last draft; or given up. */
-export type End = 'handed-in' | 'expired' | 'abandoned';
-
+/** Prisma's enum members cannot contain a hyphen, so it says `from_memory`. */
 export const modeOf = (stored: StoredMode): Mode => (stored === 'from_memory' ? 'from-memory' : stored);
+/** The reverse of `modeOf`, for writing and filtering rows. */
 export const storedMode = (mode: Mode): StoredMode => (mode === 'from-memory' ? 'from_memory' : mode);
 
+/** Prisma says `handed_in` for `handed-in`. */
 export const endOf = (stored: StoredEnd): End => (stored === 'handed_in' ? 'handed-in' : stored);

@@ -6,7 +6,9 @@ import type { ArrivedText } from './pasted-percent.ts';
 
 const kata = 'content/katas/logical-clocks';
 const [starter, solution, other] = (await Promise.all(
-  ['starter.ts', 'solutions/class-and-loops.ts', 'solutions/private-fields.ts'].map((file) => readFile(`${kata}/${file}`, 'utf8')), // prettier-ignore
+  ['starter.ts', 'solutions/class-and-loops.ts', 'solutions/private-fields.ts'].map((file) =>
+    readFile(`${kata}/${file}`, 'utf8'),
+  ),
 )) as [string, string, string];
 
 const pauseMs = 1500;
@@ -26,7 +28,8 @@ describe('a text is pasted', () => {
     expect(percentOf(at(starter, 30 * minuteMs), at(solution, 0))).toBeGreaterThanOrEqual(95);
   });
   it('where more was saved before than is looked at', () => {
-    const noise = Array.from({ length: 12 }, (_, round) => at(Array.from({ length: 8000 }, (_, line) => `n${(round * 8000 + line) * 7919}`).join(';'))); // prettier-ignore
+    const names = (round: number) => Array.from({ length: 8000 }, (_, line) => `n${(round * 8000 + line) * 7919}`);
+    const noise = Array.from({ length: 12 }, (_, round) => at(names(round).join(';')));
     expect(percentOf(...noise, at(solution))).toBeGreaterThanOrEqual(95);
   });
   it('to the share that is left of it, where its learner went on by hand', () => {

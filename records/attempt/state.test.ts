@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { attemptState, deadlineOf, graceMs, inTime, takesWork, usedMs } from './state.ts';
+import { graceMs } from '../../contract/attempt.ts';
+import { attemptState, deadlineOf, inTime, takesWork, usedMs } from './state.ts';
 
 const startedAt = new Date('2026-03-01T10:00:00Z');
 const deadlineAt = new Date('2026-03-01T10:20:00Z');

@@ -1,10 +1,7 @@
 /** Where an attempt stands, from its row and the time alone. */
-import { arrivedInTime } from '../../contract/attempt.ts';
+import { arrivedInTime, type End } from '../../contract/attempt.ts';
 import type { AttemptEnd as StoredEnd } from '../../prisma/generated/client.ts';
 import { endOf } from './mode.ts';
-import type { End } from './mode.ts';
-
-export { graceMs } from '../../contract/attempt.ts';
 
 export type AttemptState =
   | { kind: 'open' }
@@ -22,6 +19,7 @@ export interface AttemptTimes {
   end: StoredEnd | null;
 }
 
+/** An attempt that nobody has ended is open until its grace is over, and expiring from then on. */
 export function attemptState(row: AttemptTimes, now: Date): AttemptState {
   if (row.endedAt !== null && row.end !== null) return { kind: 'ended', end: endOf(row.end), endedAt: row.endedAt };
   return inTime(row, now) ? { kind: 'open' } : { kind: 'expiring' };

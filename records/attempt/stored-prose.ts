@@ -3,6 +3,7 @@ import { proseSchema } from '../../contract/draft.ts';
 import type { Prose } from '../../contract/draft.ts';
 import { decodeText, encodeText } from '../../contract/text/codec.ts';
 
+/** JSON escapes U+0000 and lone surrogates, so both survive. */
 export const encodeProse = (prose: Prose): Uint8Array<ArrayBuffer> => encodeText(JSON.stringify(prose));
 
 /** Null, too, for bytes that `encodeProse` never wrote. */
@@ -15,5 +16,6 @@ export function decodeProse(bytes: Uint8Array | null): Prose | null {
   }
 }
 
+/** Null equals only null, not an empty array. */
 export const sameBytes = (left: Uint8Array | null, right: Uint8Array | null): boolean =>
   left === null || right === null ? left === right : Buffer.compare(left, right) === 0;

@@ -10,6 +10,7 @@ export type AttemptSubject =
   | { kind: 'shown'; kata: string; incident: string | null; number: number; learner: string | null }
   | Exclude<Sight, { kind: 'shown' }>;
 
+/** Names an attempt for a page title, or says that it is hidden or unknown to this actor. */
 export async function selectAttemptSubject(actor: Actor, id: string): Promise<AttemptSubject> {
   const sight = await sightOfAttempt(actor, id);
   if (sight.kind !== 'shown') return sight;

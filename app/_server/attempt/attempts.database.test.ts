@@ -60,7 +60,8 @@ describe('starting', () => {
     expect(outcomes.map(({ kind }) => kind).sort()).toEqual([...Array<string>(9).fill('already-open'), 'started']);
     const [only, ...others] = await database().attempt.findMany({ where: { accountId: actor.id } });
     expect(others).toEqual([]);
-    expect(new Set(outcomes.map((outcome) => outcome.kind !== 'refused' && outcome.attempt.id))).toEqual(new Set([only!.id])); // prettier-ignore
+    const ids = outcomes.map((outcome) => outcome.kind !== 'refused' && outcome.attempt.id);
+    expect(new Set(ids)).toEqual(new Set([only!.id]));
     expect(await deadlineJobs(only!.id)).toHaveLength(1);
   });
 
@@ -147,9 +148,12 @@ it('says that the prompt has changed under an open attempt, and changes nothing 
 it('lists attempts newest first, with what came of each', async () => {
   const actor = await someActor();
   const first = await started(actor, 'timed');
-  const [early, late] = [await submitted(actor, after(startedAt, 60_000)), await submitted(actor, after(deadlineAt, graceMs + 1))]; // prettier-ignore
+  const early = await submitted(actor, after(startedAt, 60_000));
+  const late = await submitted(actor, after(deadlineAt, graceMs + 1));
   await database().submission.update({ where: { id: early.id }, data: { state: 'done', verdict: { kind: 'failed' } } });
-  expect(await listAttempts(actor, { kata, limit: 5 })).toMatchObject([{ submissions: 2, outcome: 'failed', passed: null }]); // prettier-ignore
+  expect(await listAttempts(actor, { kata, limit: 5 })).toMatchObject([
+    { submissions: 2, outcome: 'failed', passed: null },
+  ]);
   await database().submission.update({ where: { id: late.id }, data: { state: 'done', verdict: { kind: 'passed' } } });
   const other = await someAttempt(database(), actor.id, {
     kata: 'raft-election',

@@ -27,9 +27,11 @@ it('an attempt’s work is laid beside that of the learner’s other attempts of
   const common = { accountId: actor.id, kata: 'logical-clocks', language: 'typescript', source: Buffer.from('x') };
   const submission = await database().submission.create({ data: { ...common, attemptId: third.id, createdAt: at } });
 
+  const submissions = [{ id: submission.id, createdAt: at }];
+  const drafts = [{ revision: 1, savedAt: at }];
   expect(await listComparable(actor, now.id)).toEqual([
-    { id: third.id, mode: 'timed', number: 3, startedAt: third.startedAt, drafts: [], submissions: [{ id: submission.id, createdAt: at }] }, // prettier-ignore
-    { id: first.id, mode: 'practice', number: 1, startedAt: first.startedAt, drafts: [{ revision: 1, savedAt: at }], submissions: [] }, // prettier-ignore
+    { id: third.id, mode: 'timed', number: 3, startedAt: third.startedAt, drafts: [], submissions },
+    { id: first.id, mode: 'practice', number: 1, startedAt: first.startedAt, drafts, submissions: [] },
   ]);
   expect(await listComparable(stranger, now.id)).toEqual([]);
 });
@@ -47,7 +49,8 @@ it('analyses are laid beside those of the same incident, and nothing that an att
 
   const old = await someAttempt(database(), actor.id, over);
   const deadlineAt = new Date(Date.now() + 1_200_000);
-  const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', startedAt: new Date(), limitSeconds: 1200, deadlineAt }); // prettier-ignore
+  const fromMemory = { mode: 'from_memory', startedAt: new Date(), limitSeconds: 1200, deadlineAt } as const;
+  const memory = await someAttempt(database(), actor.id, fromMemory);
   for (const { id } of [old, memory]) await draftOf(id);
   expect(await listComparable(actor, memory.id)).toEqual([]);
   expect(await listComparable(actor, old.id)).toEqual([]);

@@ -1,10 +1,10 @@
 /** What else of a kata an attempt's work can be laid beside: the drafts and submissions of the learner's other attempts of it. */
+import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 
 export type ComparableAttempt = {
   id: string;

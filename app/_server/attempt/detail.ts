@@ -1,19 +1,19 @@
 /** An attempt as a page is told of it. */
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { Mode } from '../../../contract/attempt.ts';
 import type { Prose } from '../../../contract/draft.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { Draft, Prisma } from '../../../prisma/generated/client.ts';
 import { now } from '../../../records/clock.ts';
 import { contentHash } from '../../../records/attempt/content-hash.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 import { attemptState } from '../../../records/attempt/state.ts';
 import type { AttemptState } from '../../../records/attempt/state.ts';
 import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 import { selectWork } from './work.ts';
-import type { Work } from './work.ts';
 
 export type DraftDetail = {
   revision: number;
@@ -58,6 +58,7 @@ export const detailIncludes = {
 
 export type DetailedAttempt = Prisma.AttemptGetPayload<{ include: typeof detailIncludes }>;
 
+/** Everything that an attempt's page needs. Checks no policy: the caller must have done so. */
 export async function attemptDetail(row: DetailedAttempt): Promise<AttemptDetail> {
   const kata = findKata(row.kata);
   // Records outlive the catalogue, so a kata may be gone from it.
@@ -88,9 +89,11 @@ export async function attemptDetail(row: DetailedAttempt): Promise<AttemptDetail
   };
 }
 
+/** An attempt's grants in the row's order, each with the name of the person who made it. */
 export const minutesGranted = ({ grants }: Pick<DetailedAttempt, 'grants'>): MinutesGranted[] =>
   grants.map(({ minutes, grantedBy, grantedAt }) => ({ minutes, by: grantedBy.name, at: grantedAt }));
 
+/** Decodes a stored revision. Unreadable prose becomes null; an unknown language throws. */
 export const draftDetail = ({ revision, tab, language, source, prose, savedAt }: Draft): DraftDetail => ({
   revision,
   tab,

@@ -37,7 +37,9 @@ describe('a submission', () => {
     for (const kind of ['submission', 'run'] as const) {
       const actor = await someActor();
       const outcomes = await Promise.all(
-        [1, 2, 3].map(() => withClock(startedAt, () => handIn(kind, actor, { kata, language: 'typescript', source: '' }))), // prettier-ignore
+        [1, 2, 3].map(() =>
+          withClock(startedAt, () => handIn(kind, actor, { kata, language: 'typescript', source: '' })),
+        ),
       );
       const attempts = await database().attempt.findMany({ where: { accountId: actor.id } });
       expect(attempts).toMatchObject([{ mode: 'practice', number: 1, startedAt }]);
@@ -127,7 +129,10 @@ describe('ending', () => {
     const { id } = await started(actor, 'timed', startedAt, { kata: payments });
     const argument = (words: number) => ({ source: 'code', prose: { argument: 'word '.repeat(words) } });
     await saved(actor, id, after(startedAt, 1000), argument(49));
-    expect(await ended(actor, id, 'handed-in')).toMatchObject({ kind: 'refused', message: expect.stringContaining('50') }); // prettier-ignore
+    expect(await ended(actor, id, 'handed-in')).toMatchObject({
+      kind: 'refused',
+      message: expect.stringContaining('50'),
+    });
     expect(await database().submission.count({ where: { attemptId: id } })).toBe(0);
     expect((await selectOpenAttempt(actor, payments))?.id).toBe(id);
     await saved(actor, id, after(startedAt, 2000), argument(50));

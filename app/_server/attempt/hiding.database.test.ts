@@ -6,10 +6,10 @@ import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { judgingEvents } from '../event-stream/judging-events.ts';
+import { saveDraft } from '../draft/save.ts';
+import { jobEvents } from '../event-stream/job-events.ts';
 import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { saveDraft } from './drafts.ts';
 import { end } from './end.ts';
 import { attemptEvents, attemptNow, selectAttemptNews } from './events.ts';
 import { grant } from './grant.ts';
@@ -51,7 +51,12 @@ async function beginningAgain(): Promise<Past> {
   });
   const startedAt = new Date();
   const deadlineAt = new Date(Date.now() + 1_200_000);
-  const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', startedAt, limitSeconds: 1200, deadlineAt }); // prettier-ignore
+  const memory = await someAttempt(database(), actor.id, {
+    mode: 'from_memory',
+    startedAt,
+    limitSeconds: 1200,
+    deadlineAt,
+  });
   return { actor, old, submission: submission.id, run: run.id, memory };
 }
 
@@ -91,8 +96,8 @@ describe('while an attempt from memory is open', () => {
     expect(await selectAttemptNews(actor, old.id)).toBeNull();
     expect((await attemptNow(old.id)).status).toBe(404);
     expect(await streamStatus((request) => attemptEvents(old.id, request))).toBe(404);
-    expect(await streamStatus((request) => judgingEvents('submission', submission, request))).toBe(404);
-    expect(await streamStatus((request) => judgingEvents('run', run, request))).toBe(404);
+    expect(await streamStatus((request) => jobEvents('submission', submission, request))).toBe(404);
+    expect(await streamStatus((request) => jobEvents('run', run, request))).toBe(404);
   });
 
   it('its own work is there, and so is that of other katas', async () => {
@@ -107,7 +112,7 @@ describe('while an attempt from memory is open', () => {
     expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([memory.id, raft.id].sort());
     expect((await selectOpenAttempt(actor, kata))?.id).toBe(memory.id);
     expect((await attemptNow(memory.id)).status).toBe(200);
-    expect(await streamStatus((request) => judgingEvents('run', run.id, request))).toBe(200);
+    expect(await streamStatus((request) => jobEvents('run', run.id, request))).toBe(200);
   });
 
   it('it hides until it has ended, its deadline past or not: time may still be granted', async () => {
@@ -132,7 +137,7 @@ it('once it has ended, everything is there again', async () => {
   expect(await listSubmissions(actor, { attempt: old.id, limit: 9 })).toHaveLength(1);
   expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).toEqual([memory.id, old.id]);
   expect((await selectOptionalDraft(actor, old.id, 1))?.source).toBe(source.toString());
-  expect(await streamStatus((request) => judgingEvents('run', run, request))).toBe(200);
+  expect(await streamStatus((request) => jobEvents('run', run, request))).toBe(200);
 });
 
 describe('an open page is told', () => {

@@ -20,6 +20,7 @@ export type Sight =
 const idSchema = z.uuid();
 const unknown: Sight = { kind: 'unknown' };
 
+/** `id` may be any string. An attempt that is not shared with the actor counts as unknown. */
 export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
   if (!idSchema.safeParse(id).success) return unknown;
   const row = await database().attempt.findUnique({ where: { id }, select: { accountId: true, kata: true } });
@@ -28,6 +29,7 @@ export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: id });
 }
 
+/** `id` may be any string. A submission is hidden whenever its attempt is. */
 export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight> {
   if (!idSchema.safeParse(id).success) return unknown;
   const row = await database().submission.findUnique({

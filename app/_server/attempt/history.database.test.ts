@@ -41,10 +41,15 @@ const draft = (
     data: { attemptId, revision, tab: randomUUID(), language, source: Buffer.from(source), savedAt: minute(at) },
   });
 
-const submit = (actor: Actor, attemptId: string, at: number, verdict?: object) =>
-  database().submission.create({
-    data: { accountId: actor.id, kata, attemptId, language: 'typescript', source: Buffer.from('x'), createdAt: minute(at), ...(verdict && { verdict, state: 'done' as const }) }, // prettier-ignore
+function submit(actor: Actor, attemptId: string, at: number, verdict?: object) {
+  const code = { kata, language: 'typescript', source: Buffer.from('x') };
+  const judged = verdict && { verdict, state: 'done' as const };
+  return database().submission.create({
+    data: { accountId: actor.id, attemptId, ...code, createdAt: minute(at), ...judged },
   });
+}
+
+const someText = { text: Buffer.from('{}'), words: 9, complete: true };
 
 const kinds = (timeline: Timeline | null) => timeline?.events.map(({ kind }) => kind);
 
@@ -60,9 +65,14 @@ describe('the timeline of an attempt', () => {
     await submit(actor, id, 6, { kind: 'failed', violations: [{ invariant: 'a-rule' }] });
     await submit(actor, id, 25, { kind: 'passed' });
     const timeline = await selectOptionalTimeline(actor, id, { measure });
-    expect(kinds(timeline)).toEqual(['started', 'draft', 'draft', 'draft', 'hint', 'granted', 'submission', 'deadline', 'submission']); // prettier-ignore
+    const inTime = ['started', 'draft', 'draft', 'draft', 'hint', 'granted', 'submission'];
+    expect(kinds(timeline)).toEqual([...inTime, 'deadline', 'submission']);
     const drafts = timeline!.events.filter((event) => event.kind === 'draft');
-    expect(drafts.map(({ added, removed }) => [added, removed > 6])).toEqual([[4, true], [2, true], [6, false]]); // prettier-ignore
+    expect(drafts.map(({ added, removed }) => [added, removed > 6])).toEqual([
+      [4, true],
+      [2, true],
+      [6, false],
+    ]);
     expect(drafts[2]).toMatchObject({ revision: 5, removed: 4 });
     expect(timeline).toMatchObject({ submissions: 2, hintsOpened: 1, passed: { inTime: false, usedMs: 25 * 60_000 } });
   });
@@ -95,7 +105,11 @@ describe('the timeline of an attempt', () => {
 
   it('says that the end followed from what came at the same moment', () => {
     const at = minute(1);
-    const events = inOrder([{ kind: 'ended', at, end: 'handed-in' }, { kind: 'hint', at, hint: 1 }, { kind: 'deadline', at }]); // prettier-ignore
+    const events = inOrder([
+      { kind: 'ended', at, end: 'handed-in' },
+      { kind: 'hint', at, hint: 1 },
+      { kind: 'deadline', at },
+    ]);
     expect(events.map(({ kind }) => kind)).toEqual(['hint', 'deadline', 'ended']);
   });
 });
@@ -103,8 +117,9 @@ describe('the timeline of an attempt', () => {
 describe('the list of attempts', () => {
   it('goes on where the page before ended, attempts of one millisecond and writings included', async () => {
     const actor = await someActor();
-    for (let count = 0; count < 5; count++) await someAttempt(database(), actor.id, { ...timed, startedAt: minute(count < 3 ? 1 : 2) }); // prettier-ignore
-    const writing = { accountId: actor.id, kind: 'explanation', kata, text: Buffer.from('{}'), words: 9, complete: true } as const; // prettier-ignore
+    for (let count = 0; count < 5; count++)
+      await someAttempt(database(), actor.id, { ...timed, startedAt: minute(count < 3 ? 1 : 2) });
+    const writing = { accountId: actor.id, kind: 'explanation', kata, ...someText } as const;
     await database().writing.create({ data: { ...writing, createdAt: minute(3) } });
     await database().writing.create({ data: { ...writing, createdAt: minute(0) } });
     const seen: string[] = [];
@@ -140,9 +155,10 @@ describe('while an attempt from memory is open', () => {
     const actor = await someActor();
     const old = await someAttempt(database(), actor.id, timed);
     const submission = await submit(actor, old.id, 1);
-    const writing = { accountId: actor.id, kata, text: Buffer.from('{}'), words: 9, complete: true, createdAt: minute(2) }; // prettier-ignore
+    const writing = { accountId: actor.id, kata, ...someText, createdAt: minute(2) };
     await database().writing.create({ data: { ...writing, kind: 'explanation' } });
-    const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', startedAt: minute(40), limitSeconds: 1200, deadlineAt: minute(60) }); // prettier-ignore
+    const clock = { startedAt: minute(40), limitSeconds: 1200, deadlineAt: minute(60) };
+    const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', ...clock });
     const hidden = { kind: 'hidden', kata, by: memory.id };
     expect(await sightOfAttempt(actor, old.id)).toEqual(hidden);
     expect(await sightOfSubmission(actor, submission.id)).toEqual(hidden);
@@ -176,7 +192,8 @@ it('beside a submission stand the one before it and the hints that had been open
   const first = await submit(actor, id, 1);
   const second = await submit(actor, id, 5);
   const third = await submit(actor, id, 9);
-  for (const [hint, at] of [[1, 4], [2, 6]] as const) await database().hintUse.create({ data: { attemptId: id, hint, openedAt: minute(at) } }); // prettier-ignore
+  await database().hintUse.create({ data: { attemptId: id, hint: 1, openedAt: minute(4) } });
+  await database().hintUse.create({ data: { attemptId: id, hint: 2, openedAt: minute(6) } });
   const around = await selectSurroundings(actor, (await selectOptionalSubmission(actor, second.id))!);
   expect(around).toMatchObject({ previous: first.id, hintsBefore: 1, limitMs: 1_200_000 });
   expect(around.others.map((row) => row.id)).toEqual([third.id, first.id]);

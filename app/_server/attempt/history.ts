@@ -1,5 +1,6 @@
 /** What a learner has done, attempt by attempt, and each revision of its drafts. The same hiding holds here as in queries.ts. */
 import { findKata } from '../../../content/catalogue.ts';
+import type { Mode } from '../../../contract/attempt.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
@@ -11,7 +12,6 @@ import type { DraftDetail } from './detail.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
 import type { AttemptState } from '../../../records/attempt/state.ts';
 

@@ -16,7 +16,9 @@ describe('hints', () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
     await withClock(after(startedAt, 1000), () => noteHint(actor, { attempt, hint: 2 }));
-    await Promise.all([1, 2, 1].map((hint) => withClock(after(startedAt, 9000), () => noteHint(actor, { attempt, hint })))); // prettier-ignore
+    await Promise.all(
+      [1, 2, 1].map((hint) => withClock(after(startedAt, 9000), () => noteHint(actor, { attempt, hint }))),
+    );
     expect(await noteHint(actor, { attempt, hint: 1 })).toEqual({ kind: 'noted', hintsOpened: [1, 2] });
     expect(await database().hintUse.findMany({ where: { attemptId: attempt, hint: 2 } })).toMatchObject([
       { openedAt: after(startedAt, 1000) },

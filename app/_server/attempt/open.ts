@@ -1,7 +1,7 @@
 /** How an attempt comes into being: asked for, or by itself with the first work that belongs to none. */
 import type { Kata } from '../../../content/kata.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
-import { closesAt, settleMs } from '../../../contract/attempt.ts';
+import { closesAt, settleMs, type Mode } from '../../../contract/attempt.ts';
 import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
 import { tell } from '../../../records/queue.ts';
 import { findExtraMinutes } from '../extra-time/find-extra-minutes.ts';
@@ -9,7 +9,6 @@ import { enqueueDeadline } from '../submission/queue.ts';
 import { contentHash } from '../../../records/attempt/content-hash.ts';
 import { lockNewest } from './current.ts';
 import { storedMode } from '../../../records/attempt/mode.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 import { deadlineOf, takesWork } from '../../../records/attempt/state.ts';
 
 export interface Opening {

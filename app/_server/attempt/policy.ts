@@ -1,9 +1,9 @@
 /** Who may do and see what around an attempt. Plain functions of plain values; every action and query asks them. */
 import type { Kata } from '../../../content/kata.ts';
+import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 
 /** Saving, handing in and opening hints are the learner's own. */
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
@@ -16,6 +16,7 @@ export const maySeeAttempt = (
   { shared }: { shared: boolean },
 ): Decision => (shared ? allowed : mayWorkAt(actor, attempt));
 
+/** Denies a kata that is not released yet, and a written kata from memory. */
 export function mayStart(kata: Kata, mode: Mode): Decision {
   if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   if (mode === 'from-memory' && kata.languages.length === 0)
@@ -46,6 +47,7 @@ export function maySeeOldWork(
   return isOfNow ? allowed : denied('Hidden while your from-memory attempt is open.');
 }
 
+/** Hints are available in every mode except from memory. */
 export function mayOpenHint(mode: Mode): Decision {
   return mode === 'from-memory' ? denied('Hints aren’t available in a from-memory attempt.') : allowed;
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -12,10 +13,8 @@ import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeKataTexts, maySeeOldWork } from './policy.ts';
 import { takesWork } from '../../../records/attempt/state.ts';
 import { selectWork } from './work.ts';
-import type { Work } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';
-export type { Work } from './work.ts';
 
 const idSchema = z.uuid();
 

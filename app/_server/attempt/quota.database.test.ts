@@ -3,16 +3,15 @@ import { describe, expect, it } from 'vitest';
 import type { Actor } from '../account/actor.ts';
 import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
+import { saveDraft } from '../draft/save.ts';
+import { type SaveOutcome } from '../draft/store.ts';
 import { handInExplanation } from '../review/hand-in-again.ts';
-import { saveLeisureDraft } from '../review/leisure-drafts.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
-import { saveDraft } from './drafts.ts';
 import { end } from './end.ts';
 import { listDrafts, selectOptionalDraft } from './history.ts';
 import { dailyBytes, selectQuota } from './quota.ts';
-import type { SaveOutcome } from './save-outcome.ts';
 
 withServerDatabase();
 
@@ -77,7 +76,7 @@ describe('once the quota of a day is used up', () => {
     const [actor, other] = [await prolific(), await someActor()];
     const write = (who: Actor, sentence: string, base: number) =>
       withClock(after(startedAt, minute), () =>
-        saveLeisureDraft(who, { kind: 'explanation', kata }, { tab: randomUUID(), base, prose: { sentence } }),
+        saveDraft(who, { leisure: { kind: 'explanation', kata } }, { tab: randomUUID(), base, prose: { sentence } }),
       );
     expect(await write(actor, 'one', 0)).toMatchObject({ kind: 'saved' });
     expect(await write(actor, 'two', 1)).toMatchObject({ because: 'over-quota' });

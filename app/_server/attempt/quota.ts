@@ -2,8 +2,6 @@
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
-import { refused } from './save-outcome.ts';
-import type { Refused } from './save-outcome.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -60,7 +58,7 @@ export interface DraftSize {
 
 export type Admission =
   /** `newestAlone`: the quota is used up, and the draft takes the place of the one before. */
-  { kind: 'admitted'; newestAlone: boolean } | Refused;
+  { kind: 'admitted'; newestAlone: boolean } | { kind: 'refused'; message: string };
 
 /** Counts a draft that is about to be written. Once the quota is used up, the newest one is kept all the same, if not at every pause in typing. */
 export async function admitDraft(
@@ -69,10 +67,10 @@ export async function admitDraft(
 ): Promise<Admission> {
   const quota = await selectQuota(transaction, accountId, savedAt);
   if (quota.kind === 'used-up' && !isLast && (await limits.draftsOverQuota.take(accountId)).kind === 'exceeded')
-    return refused(
-      'over-quota',
-      `${exceeded} For the next ${inWords(quota.renewsInMs)}, your draft will be saved once a minute.`,
-    );
+    return {
+      kind: 'refused',
+      message: `${exceeded} For the next ${inWords(quota.renewsInMs)}, your draft will be saved once a minute.`,
+    };
   const dayAgo = new Date(savedAt.getTime() - dayMs);
   await transaction.$executeRaw`
     insert into "QuotaUse" as use ("accountId", "dayFrom", bytes) values (${accountId}::uuid, ${savedAt}, ${bytes})

@@ -1,6 +1,7 @@
 /** What happened in one attempt, in the order in which it happened. */
 import { findKata } from '../../../content/catalogue.ts';
 import { countWords } from '../../../content/prose/prose.ts';
+import type { End, Mode } from '../../../contract/attempt.ts';
 import { type Language } from '../../../contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
@@ -12,7 +13,6 @@ import type { SubmissionRow } from '../submission/queries.ts';
 import { minutesGranted } from './detail.ts';
 import { sightOfAttempt } from './history-sight.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
-import type { End, Mode } from '../../../records/attempt/mode.ts';
 import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
 import type { AttemptState } from '../../../records/attempt/state.ts';
 import { measureDrafts } from './timeline-drafts.ts';
@@ -166,6 +166,7 @@ const ranks: Record<TimelineEvent['kind'], number> = {
   ended: 7,
 };
 
+/** Sorts a copy by time. Events of the same millisecond are ordered by `ranks`. */
 export const inOrder = (events: readonly TimelineEvent[]): TimelineEvent[] =>
   [...events].sort((one, other) => one.at.getTime() - other.at.getTime() || ranks[one.kind] - ranks[other.kind]);
 

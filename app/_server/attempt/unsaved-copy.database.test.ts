@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
+import { saveDraft } from '../draft/save.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { saveDraft } from './drafts.ts';
 import { askAboutCopy } from './unsaved-copy.ts';
 
 withServerDatabase();

@@ -1,21 +1,14 @@
 /** What an editor that has nothing of its own opens with. */
 import type { Kata } from '../../../content/kata.ts';
 import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
-import type { Prose } from '../../../contract/draft.ts';
+import type { Mode } from '../../../contract/attempt.ts';
 import { type Language } from '../../../contract/languages.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 import { untouched } from '../../../records/attempt/untouched.ts';
-
-export type Work = {
-  /** The one that was written last; null where the kata is prose. */
-  language: Language | null;
-  sources: Partial<Record<Language, string>>;
-  prose: Prose | null;
-};
 
 /**
  * The newest draft or submission in each language, and the newest prose: of this attempt, and in practice of the ones before, too.
@@ -29,7 +22,8 @@ export async function selectWork(
 ): Promise<Work> {
   const mode = attempt?.mode ?? 'practice';
   // Practice goes on from all there was before it, and from nothing that came after.
-  const among = mode === 'practice' ? { accountId, kata: kata.slug, ...(attempt && { number: { lte: attempt.number } }) } : { id: attempt!.id }; // prettier-ignore
+  const upToNow = { accountId, kata: kata.slug, ...(attempt && { number: { lte: attempt.number } }) };
+  const among = attempt === null || mode === 'practice' ? upToNow : { id: attempt.id };
   const [newest, draft] = await Promise.all([
     Promise.all(kata.languages.map((language) => newestIn(language, among))),
     database().draft.findFirst({

@@ -1,5 +1,5 @@
 /** What the page of a kata's explanation shows: what was handed in before, and the text that may be written now. */
-import type { DraftAnswer, LeisureText } from '../../../contract/draft.ts';
+import type { Draft, LeisureText } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeKataTexts } from '../attempt/policy.ts';
@@ -12,14 +12,13 @@ import type { WritingDetail } from './queries.ts';
 export type ExplanationPage = {
   /** Newest first. */
   writings: WritingDetail[];
-  now:
-    | { kind: 'open'; text: LeisureText; draft: Extract<DraftAnswer, { kind: 'diverged' }>['theirs'] | null }
-    | { kind: 'closed'; message: string };
+  now: { kind: 'open'; text: LeisureText; draft: Draft | null } | { kind: 'closed'; message: string };
 };
 
 /** More than anybody needs to see of what came before. */
 const shown = 10;
 
+/** During a from-memory attempt of the kata, the page is closed and lists no writings. */
 export async function selectExplanationPage(actor: Actor, kata: string): Promise<ExplanationPage> {
   const seen = maySeeKataTexts(await listHidings(actor), kata);
   if (seen.kind === 'denied') return { writings: [], now: { kind: 'closed', message: seen.message } };

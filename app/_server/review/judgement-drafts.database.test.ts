@@ -2,16 +2,19 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
+import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { appointInstructor, joinCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
+import { answerLeisureDraft } from '../draft/read-request.ts';
+import { answerDraftSave } from '../draft/save-request.ts';
+import { saveDraft } from '../draft/save.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { handInExplanation } from './hand-in-again.ts';
 import { nextReview } from './judgement.ts';
-import { saveLeisureDraft, selectOptionalLeisureDraft } from './leisure-drafts.ts';
-import { answerLeisureDraft, answerLeisureSave } from './leisure-request.ts';
+import { selectOptionalLeisureDraft } from './leisure-drafts.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();
@@ -50,7 +53,7 @@ async function teaching(): Promise<Teaching> {
 }
 
 const save = (actor: Actor, text: LeisureText, prose: Prose, base = 0, tab: string = randomUUID()) =>
-  saveLeisureDraft(actor, text, { tab, base, prose });
+  saveDraft(actor, { leisure: text }, { tab, base, prose });
 const kept = async (actor: Actor, text: LeisureText) => (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
 const reviewOf = (writing: string): LeisureText => ({ kind: 'review', writing });
 const assessmentOf = (writing: string): LeisureText => ({ kind: 'assessment', writing });
@@ -175,8 +178,7 @@ describe('a review that is being written', () => {
 
   it('is seen by a reviewer who sits the same kata from memory: the text and its key are before them, too', async () => {
     const { instructor, writing } = await teaching();
-    const memory = { accountId: instructor.id, kata, number: 1, mode: 'from_memory', startedAt: new Date(), contentHash: '' } as const; // prettier-ignore
-    await database().attempt.create({ data: memory });
+    await someAttempt(database(), instructor.id, { kata, mode: 'from_memory', startedAt: new Date() });
     expect(await save(instructor, reviewOf(writing), begun)).toMatchObject({ kind: 'saved' });
     expect(await kept(instructor, reviewOf(writing))).toEqual(begun);
   });
@@ -236,8 +238,7 @@ describe('a self-assessment that is being made', () => {
     const learner = await someActor();
     const text = assessmentOf(await explained(learner));
     await save(learner, text, { 'mark durable': 'met' });
-    const memory = { accountId: learner.id, kata, number: 1, mode: 'from_memory', startedAt: new Date(), contentHash: '' } as const; // prettier-ignore
-    await database().attempt.create({ data: memory });
+    await someAttempt(database(), learner.id, { kata, mode: 'from_memory', startedAt: new Date() });
     expect(await kept(learner, text)).toBeNull();
     expect(await save(learner, text, {}, 1)).toMatchObject({ kind: 'refused', because: 'hidden' });
   });
@@ -250,7 +251,7 @@ it('over HTTP a review has its address, which is nobody else’s', async () => {
     const headers = { 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
     const body = JSON.stringify({ tab: randomUUID(), base: 0, prose: begun });
     const url = `http://dojo.test/api/drafts/leisure/${address.kind}/${address.of}`;
-    return (await answerLeisureSave(async () => actor, address, new Request(url, { method: 'PUT', headers, body })))
+    return (await answerDraftSave(async () => actor, address, new Request(url, { method: 'PUT', headers, body })))
       .status;
   };
   expect(await put(instructor, { kind, of })).toBe(200);

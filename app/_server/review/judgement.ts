@@ -31,6 +31,7 @@ export async function nextReview(
   return last === null ? { kind: 'review', writing } : { kind: 'review-again', review: last.id };
 }
 
+/** Whether this actor may still write the review or self-assessment. A text that is not theirs to judge is unknown. */
 export async function selectJudgementState(
   transaction: Transaction,
   actor: Actor,

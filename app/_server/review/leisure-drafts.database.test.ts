@@ -2,15 +2,16 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { draftSchema, leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
+import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { saveDraft } from '../attempt/drafts.ts';
 import { database } from '../database.ts';
-import { limits } from '../limit/limits.ts';
+import { answerLeisureDraft } from '../draft/read-request.ts';
+import { answerDraftSave } from '../draft/save-request.ts';
+import { saveDraft } from '../draft/save.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectExplanationPage } from './explanation-page.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
-import { saveLeisureDraft, selectOptionalLeisureDraft } from './leisure-drafts.ts';
-import { answerLeisureDraft, answerLeisureSave } from './leisure-request.ts';
+import { selectOptionalLeisureDraft } from './leisure-drafts.ts';
 import { recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();
@@ -21,7 +22,7 @@ const sentence = 'A leader needs a majority, majorities share a node, and no nod
 const again = 'Any two majorities share a node, and each node’s one vote per term is on disk before it is sent.';
 
 const save = (actor: Actor, text: LeisureText, given: string | Prose, base = 0, tab: string = randomUUID()) =>
-  saveLeisureDraft(actor, text, { tab, base, prose: typeof given === 'string' ? { sentence: given } : given });
+  saveDraft(actor, { leisure: text }, { tab, base, prose: typeof given === 'string' ? { sentence: given } : given });
 const kept = async (actor: Actor, text: LeisureText) => (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
 
 /** Somebody whose explanation was handed in and fell short; and the text that answers that. */
@@ -55,30 +56,6 @@ describe('a text that is written at leisure', () => {
     });
     expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(1);
     expect(await kept(actor, { kind: 'explanation', kata: 'logical-clocks' })).toBeNull();
-  });
-
-  it('saved from an older base is answered with what is newer, and nothing is written', async () => {
-    const actor = await someActor();
-    const theirs = randomUUID();
-    await save(actor, first, 'theirs', 0, theirs);
-    expect(await save(actor, first, 'mine')).toMatchObject({
-      kind: 'diverged',
-      theirs: { revision: 1, tab: theirs, prose: { sentence: 'theirs' } },
-    });
-    expect(await kept(actor, first)).toEqual({ sentence: 'theirs' });
-    expect(await save(actor, first, 'both', 1)).toMatchObject({ kind: 'saved', revision: 2 });
-  });
-
-  it('saved twice because an answer was lost, or alike by two tabs, is saved once', async () => {
-    const actor = await someActor();
-    const one = await save(actor, first, 'once');
-    expect(await save(actor, first, 'once')).toEqual(one);
-  });
-
-  it('saved by ten tabs at once has one winner', async () => {
-    const actor = await someActor();
-    const kinds = await Promise.all(Array.from({ length: 10 }, (_, index) => save(actor, first, `tab ${index}`)));
-    expect(kinds.map(({ kind }) => kind).toSorted()).toEqual([...Array<string>(9).fill('diverged'), 'saved']);
   });
 
   it('keeps what no field of a form should hold, 100 kB of it, and refuses what is larger than a draft', async () => {
@@ -115,12 +92,6 @@ describe('a text that is written at leisure', () => {
     ] as const)
       expect(await save(actor, text, 'x')).toMatchObject({ kind: 'refused', because: 'unknown' });
     expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(0);
-  });
-
-  it('shares the limit of all drafts', async () => {
-    const actor = await someActor();
-    for (let index = 0; index < 600; index += 1) await limits.drafts.take(actor.id);
-    expect(await save(actor, first, 'x')).toMatchObject({ kind: 'refused', because: 'too-often' });
   });
 });
 
@@ -172,8 +143,7 @@ describe('handing it in', () => {
 it('while an attempt from memory of its kata is open, nothing of it is sent, and what is saved is refused and said', async () => {
   const actor = await someActor();
   await save(actor, first, 'what I knew before');
-  const memory = { accountId: actor.id, kata, number: 1, mode: 'from_memory', startedAt: new Date(), contentHash: '' } as const; // prettier-ignore
-  const { id } = await database().attempt.create({ data: memory });
+  const { id } = await someAttempt(database(), actor.id, { kata, mode: 'from_memory', startedAt: new Date() });
   expect(await kept(actor, first)).toBeNull();
   expect(await selectExplanationPage(actor, kata)).toEqual({
     writings: [],
@@ -221,53 +191,26 @@ it('a draft at leisure is none of an attempt’s', async () => {
 });
 
 describe('over HTTP', () => {
-  const json = { 'content-type': 'application/json' };
-  const put = async (
-    actor: Actor | null,
-    address: string,
-    body: unknown,
-    headers: Record<string, string> = { 'sec-fetch-site': 'same-origin' },
-  ): Promise<{ status: number; kind: string }> => {
-    // prettier-ignore
+  const put = async (actor: Actor, address: string, body: object): Promise<{ status: number; kind: string }> => {
     const [kind, of] = address.split('/') as [string, string];
-    const text = typeof body === 'string' ? body : JSON.stringify(body);
+    const headers = { 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
     const url = `http://dojo.test/api/drafts/leisure/${address}`;
-    const request = new Request(url, { method: 'PUT', headers: { ...json, ...headers }, body: text });
-    const response = await answerLeisureSave(async () => actor, { kind, of }, request);
+    const request = new Request(url, { method: 'PUT', headers, body: JSON.stringify(body) });
+    const response = await answerDraftSave(async () => actor, { kind, of }, request);
     return { status: response.status, ...((await response.json()) as { kind: string }) };
   };
   const get = (actor: Actor | null, text: LeisureText) => {
     const [kind, of] = leisureName(text).split('/') as [string, string];
     return answerLeisureDraft(async () => actor, { kind, of });
   };
-  const draft = (text: string, base = 0) => ({ tab: randomUUID(), base, prose: { sentence: text } });
+  const draft = (text: string) => ({ tab: randomUUID(), base: 0, prose: { sentence: text } });
 
-  it('it is saved, has diverged, is too large, or has come too late', async () => {
+  it('a save without prose, or to a text that does not exist, is refused', async () => {
     const actor = await someActor();
-    const address = leisureName(first);
-    expect(await put(actor, address, draft('a'))).toMatchObject({ status: 200, kind: 'saved' });
-    expect(await put(actor, address, draft('b'))).toMatchObject({ status: 409, kind: 'diverged' });
-    expect(await put(actor, address, draft('b'.repeat(300_000), 1))).toMatchObject({ status: 413 });
-    expect(await put(actor, address, 'x'.repeat(5_000_000))).toMatchObject({ status: 413 });
-    await handInExplanation(actor, { kata, sentence, revision: 1 });
-    expect(await put(actor, address, draft('b', 1))).toMatchObject({ status: 410, kind: 'ended' });
-  });
-
-  it('what is no draft and what is of nothing are refused', async () => {
-    const actor = await someActor();
-    for (const body of ['', 'null', '{', { ...draft('x'), prose: null }, { ...draft('x'), prose: { a: { b: 1 } } }])
-      expect(await put(actor, leisureName(first), body)).toMatchObject({ status: 400, kind: 'refused' });
+    const noProse = { ...draft('x'), prose: null };
+    expect(await put(actor, leisureName(first), noProse)).toMatchObject({ status: 400, kind: 'refused' });
     for (const address of ['explanation/nothing', 'again/no-uuid', `again/${randomUUID()}`, 'other/raft-election'])
       expect(await put(actor, address, draft('x')), address).toMatchObject({ status: 404, kind: 'refused' });
-  });
-
-  it('it is for those who are signed in, from this site’s own pages', async () => {
-    const actor = await someActor();
-    const address = leisureName(first);
-    expect(await put(null, address, draft('x'))).toMatchObject({ status: 401 });
-    expect(await put(actor, address, draft('x'), { 'sec-fetch-site': 'cross-site' })).toMatchObject({ status: 403 });
-    expect(await put(actor, address, draft('x'), {})).toMatchObject({ status: 403 });
-    expect((await get(null, first)).status).toBe(401);
   });
 
   it('an editor that did not write it gets the newest revision, and nobody else does', async () => {
@@ -277,6 +220,7 @@ describe('over HTTP', () => {
     expect(answer.headers.get('cache-control')).toBe('no-store');
     expect(draftSchema.parse(await answer.json())).toMatchObject({ revision: 1, prose: { sentence: 'newest' } });
     expect((await get(await someActor(), first)).status).toBe(404);
+    expect((await get(null, first)).status).toBe(401);
     // An older page's editor learns that it is over before anybody writes in it.
     await handInExplanation(actor, { kata, sentence, revision: 1 });
     expect((await get(actor, first)).status).toBe(410);

@@ -1,17 +1,13 @@
 /** Drafts of what is written outside an attempt: saved as those of attempts are, one row for each text, gone once it is handed in or sent. */
 import { z } from 'zod';
-import { leisureName, leisureSaveSchema } from '../../../contract/draft.ts';
-import type { DraftAnswer, LeisureText } from '../../../contract/draft.ts';
-import type { LeisureDraft, Prisma } from '../../../prisma/generated/client.ts';
+import { leisureName } from '../../../contract/draft.ts';
+import type { Draft, LeisureText } from '../../../contract/draft.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import { decodeDraft, type StoredDraft } from '../../../records/attempt/stored-draft.ts';
 import type { Actor } from '../account/actor.ts';
-import { refusalOf } from '../attempt/drafts.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeKataTexts } from '../attempt/policy.ts';
 import type { Hiding } from '../attempt/policy.ts';
-import { admitDraft } from '../attempt/quota.ts';
-import type { SaveOutcome } from '../attempt/save-outcome.ts';
-import { decodeProse, encodeProse, sameBytes } from '../../../records/attempt/stored-prose.ts';
-import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { allowed } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
@@ -20,12 +16,11 @@ import { selectProseState } from './leisure.ts';
 import type { LeisureState } from './leisure.ts';
 
 type Transaction = Prisma.TransactionClient;
-/** As it travels. */
-type Draft = Extract<DraftAnswer, { kind: 'diverged' }>['theirs'];
 
 const keyOf = (accountId: string, text: LeisureText) => ({ accountId, text: leisureName(text) });
 
-function selectState(transaction: Transaction, actor: Actor, text: LeisureText): Promise<LeisureState> {
+/** Whether this actor may still write `text`, whichever kind it is. */
+export function selectLeisureState(transaction: Transaction, actor: Actor, text: LeisureText): Promise<LeisureState> {
   switch (text.kind) {
     case 'explanation':
     case 'again':
@@ -37,73 +32,35 @@ function selectState(transaction: Transaction, actor: Actor, text: LeisureText):
   }
 }
 
-const maySee = (hidings: readonly Hiding[], { kata }: Extract<LeisureState, { kind: 'open' }>): Decision =>
-  kata === null ? allowed : maySeeKataTexts(hidings, kata);
+/** A from-memory attempt hides the leisure texts about its kata. */
+export const maySeeLeisure = (
+  hidings: readonly Hiding[],
+  { kata }: Extract<LeisureState, { kind: 'open' }>,
+): Decision => (kata === null ? allowed : maySeeKataTexts(hidings, kata));
 
-/**
- * Saves `given`, which may be anything, as the next revision of this actor's draft of `text`, or says why not.
- * Throws only where the database does, and then nothing was saved.
- */
-export async function saveLeisureDraft(actor: Actor, text: LeisureText, given: unknown): Promise<SaveOutcome> {
-  const savedAt = now();
-  const parsed = leisureSaveSchema.safeParse(given);
-  if (!parsed.success) return { kind: 'refused', because: 'malformed', message: 'Invalid draft.' };
-  const { tab, base } = parsed.data;
-  const prose = encodeProse(parsed.data.prose);
-  const refusal = await refusalOf(actor, { prose });
-  if (refusal !== null) return refusal;
-  // Before the transaction: saves that wait for each other hold a connection each, and this takes one more.
-  const hidings = await listHidings(actor);
-  const save = async (transaction: Transaction): Promise<SaveOutcome> => {
-    // Saves take turns with each other, with handing in and with the account's removal: after those, nothing comes back.
-    const [account] = await transaction.$queryRaw<unknown[]>`
-      select from "Account" where id = ${actor.id}::uuid and "removedAt" is null for no key update`;
-    const state = await selectState(transaction, actor, text);
-    if (account === undefined || state.kind === 'unknown')
-      return { kind: 'refused', because: 'unknown', message: 'Text not found.' };
-    if (state.kind === 'ended') return { kind: 'ended', end: null, endedAt: null, current: null };
-    // What somebody else has saved would come back as the answer.
-    const seen = maySee(hidings, state);
-    if (seen.kind === 'denied') return { kind: 'refused', because: 'hidden', message: seen.message };
-    return saveRevision(transaction, { ...keyOf(actor.id, text), tab, prose, savedAt }, base);
-  };
-  return database().$transaction(save, { timeout: 10_000 });
-}
-
-async function saveRevision(
+/** The stored draft, without any policy check; null if there is none. It has neither language nor source. */
+export async function findLeisureRow(
   transaction: Transaction,
-  next: Omit<LeisureDraft, 'revision'>,
-  base: number,
-): Promise<SaveOutcome> {
-  const { accountId, text } = next;
-  const where = { accountId_text: { accountId, text } };
-  const last = await transaction.leisureDraft.findUnique({ where });
-  // The same save again, because its answer was lost, or two that agree.
-  if (last !== null && sameBytes(last.prose, next.prose)) return saved(last);
-  if (last !== null && last.revision !== base) return { kind: 'diverged', attempt: null, theirs: travelling(last) };
-  const { savedAt } = next;
-  const admission = await admitDraft(transaction, { accountId, bytes: next.prose.byteLength, savedAt });
-  if (admission.kind === 'refused') return admission;
-  const row = { ...next, revision: (last?.revision ?? 0) + 1 };
-  await transaction.leisureDraft.upsert({ where, create: row, update: row });
-  return saved(row);
+  accountId: string,
+  text: LeisureText,
+): Promise<StoredDraft | null> {
+  const row = await transaction.leisureDraft.findUnique({ where: { accountId_text: keyOf(accountId, text) } });
+  return row && { ...row, language: null, source: new Uint8Array() };
 }
 
-const saved = ({ revision, savedAt }: Pick<LeisureDraft, 'revision' | 'savedAt'>): SaveOutcome => ({
-  kind: 'saved',
-  attempt: null,
-  revision,
-  savedAt: savedAt.getTime(),
-});
-
-const travelling = ({ revision, tab, prose, savedAt }: LeisureDraft): Draft => ({
-  revision,
-  tab,
-  language: null,
-  source: '',
-  prose: decodeProse(prose),
-  savedAt: savedAt.getTime(),
-});
+/** Replaces the stored draft: a leisure text keeps no history. Throws if `draft` has no prose. */
+export async function putLeisureRow(
+  transaction: Transaction,
+  accountId: string,
+  text: LeisureText,
+  draft: StoredDraft,
+): Promise<void> {
+  const { revision, tab, prose, savedAt } = draft;
+  if (prose === null) throw new TypeError('A leisure draft must hold prose.');
+  const key = keyOf(accountId, text);
+  const row = { ...key, revision, tab, prose, savedAt };
+  await transaction.leisureDraft.upsert({ where: { accountId_text: key }, create: row, update: row });
+}
 
 export type LeisureDraftNow =
   | { kind: 'saved'; draft: Draft }
@@ -114,11 +71,12 @@ export type LeisureDraftNow =
 
 /** What this actor has saved of a text, for an editor whose page may be older than that. */
 export async function selectLeisureDraft(actor: Actor, text: LeisureText): Promise<LeisureDraftNow> {
-  const state = await selectState(database(), actor, text);
+  const state = await selectLeisureState(database(), actor, text);
   if (state.kind === 'ended') return { kind: 'ended' };
-  if (state.kind === 'unknown' || maySee(await listHidings(actor), state).kind === 'denied') return { kind: 'nothing' };
-  const row = await database().leisureDraft.findUnique({ where: { accountId_text: keyOf(actor.id, text) } });
-  return row === null ? { kind: 'nothing' } : { kind: 'saved', draft: travelling(row) };
+  if (state.kind === 'unknown' || maySeeLeisure(await listHidings(actor), state).kind === 'denied')
+    return { kind: 'nothing' };
+  const row = await findLeisureRow(database(), actor.id, text);
+  return row === null ? { kind: 'nothing' } : { kind: 'saved', draft: decodeDraft(row) };
 }
 
 /** What this actor has saved of a text; null where there is nothing, or nothing that they may see now. */

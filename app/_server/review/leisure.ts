@@ -19,6 +19,7 @@ export type About = {
   attemptId: string | null;
 };
 
+/** An explanation belongs to a learner and a kata, never to an attempt or an incident. */
 export const explanationOf = (accountId: string, kata: string): About => ({
   accountId,
   kind: 'explanation',
@@ -56,6 +57,7 @@ export type LeisureState =
 
 export type ProseText = Extract<LeisureText, { kind: 'explanation' | 'again' }>;
 
+/** Open only if `text` is the writer's next version: the first one, or the answer to the latest return. */
 export async function selectProseState(
   transaction: Transaction,
   accountId: string,

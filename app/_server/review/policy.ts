@@ -11,7 +11,7 @@ export type Standpoint = {
   /** The one who asks instructs one of those. */
   instructs: boolean;
   /** The writer has an attempt open at what the text is about: the key would help there. */
-  sitting: boolean;
+  attemptOpen: boolean;
 };
 
 /**
@@ -35,6 +35,7 @@ export function maySeeWriting(
   return writing.accountId === actor.id || instructs || shared ? allowed : denied('Written work not found.');
 }
 
+/** Only the writer's instructors may review, never their own work and never an incomplete text. */
 export function mayReview(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
@@ -73,10 +74,10 @@ export function maySelfAssess(
 export function maySeeKey(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
-  { writerInCohort, sitting, ...reading }: Standpoint & { shared: boolean },
+  { writerInCohort, attemptOpen, ...reading }: Standpoint & { shared: boolean },
 ): Decision {
   if (writing.accountId !== actor.id) return maySeeWriting(actor, writing, reading);
-  if (sitting) return denied('The key is hidden while your attempt is open.');
+  if (attemptOpen) return denied('The key is hidden while your attempt is open.');
   if (writing.state.kind === 'accepted') return allowed;
   if (writing.state.kind !== 'incomplete' && !writerInCohort) return allowed;
   return denied('You’ll see the key once your work is accepted.');

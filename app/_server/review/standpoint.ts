@@ -22,9 +22,9 @@ const inOpenCohort = { cohort: { archivedAt: null } };
 /** Of the one who asks to the writer of a text. `from`: a transaction, where one is under way. */
 export async function standpointOf(actor: Actor, writing: Judged, from: Source = database()): Promise<Standpoint> {
   const cohorts = await listCohortsOf(writing, from);
-  const sitting = await isSitting(writing, from);
+  const attemptOpen = await isAttemptOpen(writing, from);
   const instructs = actor.id !== writing.accountId && (await instructsIn(actor, cohorts, from));
-  return { writerInCohort: cohorts.length > 0, instructs, sitting };
+  return { writerInCohort: cohorts.length > 0, instructs, attemptOpen };
 }
 
 /** Whether this actor instructs somebody now, whatever they handed in. */
@@ -72,5 +72,5 @@ const instructsIn = async (actor: Actor, cohorts: readonly { cohortId: string }[
   })) > 0;
 
 /** An explanation is written at leisure, and its key helps no attempt. Open until the row says otherwise, as in hiding.ts. */
-const isSitting = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>
+const isAttemptOpen = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>
   kind !== 'explanation' && (await from.attempt.count({ where: { accountId, kata, incident, endedAt: null } })) > 0;

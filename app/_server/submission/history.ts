@@ -44,7 +44,9 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
       from (select "addedAt", "earlierVerdict" as verdict from "Regrade" where "submissionId" = ${id}::uuid and "addedAt" is not null) as earlier`,
   ]);
   const others = rows.filter((row) => row.id !== id);
-  const earlier = others.find((row) => row.createdAt < createdAt || (row.createdAt.getTime() === createdAt.getTime() && row.id < id)); // prettier-ignore
+  const earlier = others.find(
+    (row) => row.createdAt < createdAt || (row.createdAt.getTime() === createdAt.getTime() && row.id < id),
+  );
   const { startedAt, deadlineAt } = attempt;
   return {
     others,

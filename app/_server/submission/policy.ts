@@ -9,6 +9,7 @@ import type { Decision } from '../../../records/decision.ts';
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
   shared || owned.accountId === actor.id ? allowed : denied('Submission not found.');
 
+/** Denies a kata that is not released yet, and a language that the kata does not offer. */
 export function mayHandIn(kata: Kata, language: Language): Decision {
   if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   return kata.languages.includes(language) ? allowed : denied(`“${kata.title}” doesn’t support this language.`);

@@ -1,5 +1,6 @@
 /** What pages ask about submissions. What one may not see is as unknown as what does not exist. */
 import { z } from 'zod';
+import type { Mode } from '../../../contract/attempt.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
 import type { SubmissionState } from '../../../contract/progress.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
@@ -8,7 +9,6 @@ import type { HandedInBy } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
-import type { Mode } from '../../../records/attempt/mode.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
 import { inTime, usedMs } from '../../../records/attempt/state.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';

@@ -5,7 +5,7 @@ import type { Attempt } from '../../../prisma/generated/client.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { judgingEvents } from '../event-stream/judging-events.ts';
+import { jobEvents } from '../event-stream/job-events.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalSubmissionName } from './name.ts';
 import { selectOptionalSubmission } from './queries.ts';
@@ -62,7 +62,7 @@ it('sends neither unshown rules nor earlier work to a page or a stream until a f
   const counts = { broken: 1, 'not-reached': 0, held: 1 };
   expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: [{ id: 'shown' }] }, ruleNotes: { counts } });
   expect(await stateOf(actor, passed)).toMatchObject({ verdict: { rules: [] }, ruleNotes: { kind: 'withheld' } });
-  const stream = await (await judgingEvents('submission', failed, new Request('http://127.0.0.1/'))).text();
+  const stream = await (await jobEvents('submission', failed, new Request('http://127.0.0.1/'))).text();
   expect(stream).toContain('Title of shown');
   expect(stream).not.toContain('secret');
   expect(await selectOptionalSubmissionName(actor, earlier)).toBeNull();

@@ -21,6 +21,7 @@ async function placeOf(database: PrismaClient, { id }: { id: string }): Promise<
   return { kind: 'queued', ahead: place!.ahead, ...(place!.overBudget ? { overBudget: true } : {}) };
 }
 
+/** Hides nothing: pages use `shownState`. An unreadable verdict is logged and reported as an internal error. */
 export async function submissionState(database: PrismaClient, row: Submission): Promise<SubmissionState> {
   switch (row.state) {
     case 'queued':
@@ -36,6 +37,7 @@ export async function submissionState(database: PrismaClient, row: Submission): 
   }
 }
 
+/** A run reports no progress. An unreadable report is logged and reported as an internal error. */
 export async function runState(database: PrismaClient, row: Run): Promise<RunState> {
   switch (row.state) {
     case 'queued':

@@ -1,12 +1,12 @@
 import { currentActor } from '../../../_server/account/session.ts';
-import { answerDraftSave } from '../../../_server/attempt/draft-request.ts';
-import { answerDraftText } from '../../../_server/attempt/draft-text.ts';
+import { answerDraftSave } from '../../../_server/draft/save-request.ts';
+import { answerDraftText } from '../../../_server/draft/read-request.ts';
 
 export const dynamic = 'force-dynamic';
 
 /** A route and not a server action: actions wait for each other, end with a deployment, and cannot outlive their page. */
 export async function PUT(request: Request, { params }: { params: Promise<{ attempt: string }> }): Promise<Response> {
-  return answerDraftSave(currentActor, (await params).attempt, request);
+  return answerDraftSave(currentActor, await params, request);
 }
 
 /** The newest draft and how its attempt stands, for an editor that opens; or a revision with its text. */

@@ -1,6 +1,7 @@
 import { currentActor } from '../../../../../_server/account/session.ts';
-import { answerLeisureDraft, answerLeisureSave } from '../../../../../_server/review/leisure-request.ts';
-import type { LeisureAddress } from '../../../../../_server/review/leisure-request.ts';
+import type { LeisureAddress } from '../../../../../_server/draft/address.ts';
+import { answerLeisureDraft } from '../../../../../_server/draft/read-request.ts';
+import { answerDraftSave } from '../../../../../_server/draft/save-request.ts';
 
 export const dynamic = 'force-dynamic';
 
@@ -10,7 +11,7 @@ interface LeisureRoute {
 
 /** A route for the same reasons as that of attempts' drafts. */
 export async function PUT(request: Request, { params }: LeisureRoute): Promise<Response> {
-  return answerLeisureSave(currentActor, await params, request);
+  return answerDraftSave(currentActor, await params, request);
 }
 
 /** The newest revision with its text, for the editor that did not write it. */

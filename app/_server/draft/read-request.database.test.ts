@@ -6,8 +6,8 @@ import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../account/actor.ts';
-import { answerDraftText } from './draft-text.ts';
-import { saveDraft } from './drafts.ts';
+import { answerDraftText } from './read-request.ts';
+import { saveDraft } from './save.ts';
 
 withServerDatabase();
 

@@ -15,8 +15,8 @@ import { eventStream } from './event-stream.ts';
 import { lastEventId, plain } from './stream-request.ts';
 import { siteNews } from './site-news.ts';
 
-type Work = Parameters<typeof maySeeOldWork>[1];
-type Found<State> = { accountId: string; work: Work; state: State };
+type Hideable = Parameters<typeof maySeeOldWork>[1];
+type Found<State> = { accountId: string; work: Hideable; state: State };
 
 const readers = {
   async submission(id: string, hidings: readonly Hiding[]): Promise<Found<SubmissionState> | null> {
@@ -40,7 +40,7 @@ const readers = {
 const placeIntervalMs = (ahead: number): number => Math.max(1000, ahead * 250);
 
 /** Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 signed out; 404 where there is none that the actor may see. */
-export async function judgingEvents(kind: JudgingJob['kind'], id: string, request: Request): Promise<Response> {
+export async function jobEvents(kind: JudgingJob['kind'], id: string, request: Request): Promise<Response> {
   const actor = await currentActor();
   if (actor === null) return plain(401, 'Sign in first.');
   const sessionHolds = await watchSession();

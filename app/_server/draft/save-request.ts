@@ -1,19 +1,14 @@
-/** A save as HTTP has it: what a draft is answered, from 200 to 503. */
-import { z } from 'zod';
+/** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
 import type { DraftAnswer } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { boundedBody } from '../bounded-body.ts';
 import { isSameOrigin } from '../same-origin.ts';
-import { saveDraft } from './drafts.ts';
-import type { DraftTarget } from './drafts.ts';
-import type { SaveOutcome } from './save-outcome.ts';
+import { targetOf, type DraftAddress } from './address.ts';
+import { saveDraft } from './save.ts';
+import type { SaveOutcome } from './store.ts';
 
 /** JSON may take six bytes to say one, and a draft holds source and prose. */
 const bodyLimitBytes = 4 * 1024 * 1024;
-
-/** Instead of an attempt's id where there is none yet: `{ kata, … }` opens one for practice. */
-const practice = 'practice';
-const kataSchema = z.object({ kata: z.string().max(100) });
 
 const statuses = {
   malformed: 400,
@@ -37,24 +32,11 @@ function answer(status: number, body: DraftAnswer, headers: Record<string, strin
 const refused = (status: number, message: string, headers?: Record<string, string>): Response =>
   answer(status, { kind: 'refused', message }, headers);
 
-/** PUT /api/drafts/[attempt]: saves the draft in the body, a `DraftSave`. Every answer is a `DraftAnswer`. */
+/** Saves the request's body at `address`. Never rejects: every answer is a `DraftAnswer`, and our own failures are 503. */
 export async function answerDraftSave(
   who: () => Promise<Actor | null>,
-  attempt: string,
+  address: DraftAddress,
   request: Request,
-): Promise<Response> {
-  return answerSave(who, request, async (actor, given) => {
-    const target = targetOf(attempt, given);
-    if (target === null) return { kind: 'refused', because: 'unknown', message: 'Attempt not found.' };
-    return saveDraft(actor, target, given);
-  });
-}
-
-/** What every save is asked, whatever its draft is of. `save` is given the body, which may be anything. */
-export async function answerSave(
-  who: () => Promise<Actor | null>,
-  request: Request,
-  save: (actor: Actor, given: unknown) => Promise<SaveOutcome>,
 ): Promise<Response> {
   if (!isSameOrigin(request)) return refused(403, 'Drafts can only be saved from this site.');
   if (!request.headers.get('content-type')?.startsWith('application/json'))
@@ -64,7 +46,9 @@ export async function answerSave(
     if (actor === null) return refused(401, 'You’re signed out. Sign in from another tab, then continue here.');
     const body = await boundedBody(request, bodyLimitBytes);
     if (body === null) return refused(413, 'This draft is too large to save. It’s kept only in this browser.');
-    return answerOf(await save(actor, parseJson(body)));
+    const given = parseJson(body);
+    const target = targetOf(address, given);
+    return answerOf('because' in target ? target : await saveDraft(actor, target, given));
   } catch (error) {
     // Ours, whatever it is; a transaction that failed has saved nothing. The page keeps the draft and comes again.
     console.error(`drafts: ${error instanceof Error ? error.message : String(error)}`);
@@ -80,11 +64,6 @@ function parseJson(body: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-function targetOf(attempt: string, given: unknown): DraftTarget | null {
-  if (attempt === practice) return kataSchema.safeParse(given).data ?? null;
-  return z.uuid().safeParse(attempt).success ? { attempt: attempt.toLowerCase() } : null;
 }
 
 function answerOf(outcome: SaveOutcome): Response {

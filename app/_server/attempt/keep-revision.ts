@@ -1,0 +1,72 @@
+/** Adds a revision to an attempt's history, beside the previous one or in its place. */
+import { findKata } from '../../../content/catalogue.ts';
+import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import { decodeText } from '../../../contract/text/codec.ts';
+import type { Attempt, Draft, Prisma } from '../../../prisma/generated/client.ts';
+import { sizeOf, type NewDraft } from '../../../records/attempt/stored-draft.ts';
+import { tell } from '../../../records/queue.ts';
+import { keptPerMinute, mergedUnsavedMs, replaces, type Surroundings } from './merging.ts';
+import { modeOf } from '../../../records/attempt/mode.ts';
+import { mayHaveArrivedAtOnce } from '../../../records/attempt/pasted-percent.ts';
+import { untouched } from '../../../records/attempt/untouched.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+/**
+ * Writes `next` and notifies the attempt's pages. The caller holds the attempt's row lock and passes the two highest revisions, newest first. With `newestAlone`, `next` replaces the last revision unless a deadline lies between them.
+ */
+export async function keepRevision(
+  transaction: Transaction,
+  attempt: Attempt,
+  [last, before]: readonly Draft[],
+  next: NewDraft & { revision: number },
+  newestAlone: boolean,
+): Promise<void> {
+  const row = { ...next, attemptId: attempt.id };
+  const merged = last && (await mergeInto(transaction, attempt, last, before, next, newestAlone));
+  // Or else the whole text would travel back.
+  const select = { revision: true };
+  if (last && merged)
+    await transaction.draft.update({
+      where: { attemptId_revision: { attemptId: attempt.id, revision: last.revision } },
+      data: { ...row, ...merged },
+      select,
+    });
+  else await transaction.draft.create({ data: row, select });
+  await tell(transaction, { kind: 'attempt', id: attempt.id });
+}
+
+/** What changes in `next` where it takes the place of `last`; null where both are kept. */
+async function mergeInto(
+  transaction: Transaction,
+  attempt: Attempt,
+  last: Draft,
+  before: Draft | undefined,
+  next: NewDraft,
+  newestAlone: boolean,
+): Promise<Pick<NewDraft, 'unsavedMs'> | null> {
+  const [times] = await transaction.$queryRaw<Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>[]>`
+    select (select max("createdAt") from "Submission" where "attemptId" = ${attempt.id}::uuid) as "lastSubmissionAt",
+      (select "savedAt" from "Draft" where "attemptId" = ${attempt.id}::uuid
+        order by revision desc offset ${keptPerMinute - 1} limit 1) as "fullSince"`;
+  const [older, newer] = [decodeText(last.source), decodeText(next.source)];
+  const oldest = before ? decodeText(before.source) : await textAtStart(attempt, last.language);
+  const saved = { ...next, bytes: sizeOf(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
+  const atOnce = mayHaveArrivedAtOnce(oldest, { ...last, text: older });
+  const replaced = { ...last, bytes: sizeOf(last), atOnce, unsavedMs: last.unsavedMs ?? 0 };
+  const surroundings = {
+    since: before?.savedAt ?? attempt.startedAt,
+    lastSubmissionAt: times!.lastSubmissionAt,
+    deadlineAt: attempt.deadlineAt,
+    fullSince: newestAlone ? next.savedAt : times!.fullSince,
+  };
+  return replaces(saved, replaced, surroundings) ? { unsavedMs: mergedUnsavedMs(saved, replaced) } : null;
+}
+
+/** What the first draft is compared with. */
+async function textAtStart({ kata, mode }: Attempt, language: string | null): Promise<string> {
+  // Records outlive the catalogue, so a kata may be gone from it.
+  if (findKata(kata) === undefined) return '';
+  const texts: Partial<Record<string, string>> = untouched(modeOf(mode), await readKataTexts(kata));
+  return texts[language ?? ''] ?? '';
+}

@@ -1,0 +1,77 @@
+/** Stores an attempt's draft as a history of revisions, under a lock on the attempt's row. */
+import { findKata } from '../../../content/catalogue.ts';
+import { draftSaveSchema } from '../../../contract/draft.ts';
+import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
+import { endOf } from '../../../records/attempt/mode.ts';
+import { takesWork } from '../../../records/attempt/state.ts';
+import { lockAttempt, lockNewest } from '../attempt/current.ts';
+import { keepRevision } from '../attempt/keep-revision.ts';
+import { openAttempt } from '../attempt/open.ts';
+import { mayStart } from '../attempt/policy.ts';
+import { refused, type DraftStore, type Ended, type Lock, type LockedDraft } from './store.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+/** An attempt's id, or a kata's slug. The first save to a kata opens a practice attempt. */
+export type AttemptTarget = { attempt: string } | { kata: string };
+
+/** Refuses another learner's attempt as unknown. An expired attempt accepts overtime saves until a newer one begins. */
+export const attemptStore = (target: AttemptTarget): DraftStore => ({
+  schema: draftSaveSchema,
+  prepare: async ({ id }) => ('attempt' in target ? lockById(id, target.attempt) : lockPractice(id, target.kata)),
+});
+
+function lockById(accountId: string, id: string): Lock {
+  return async (transaction) => {
+    const attempt = await lockAttempt(transaction, accountId, id);
+    return attempt === null ? refused('unknown', 'Attempt not found.') : readDraft(transaction, attempt);
+  };
+}
+
+function lockPractice(accountId: string, slug: string): Lock {
+  return async (transaction, savedAt) => {
+    const kata = findKata(slug);
+    if (kata === undefined) return refused('unknown', 'Kata not found.');
+    const decision = mayStart(kata, 'practice');
+    if (decision.kind === 'denied') return refused('not-open', decision.message);
+    const newest = await lockNewest(transaction, accountId, kata.slug);
+    // An attempt with a clock was started elsewhere. Text written outside it must not become its draft.
+    if (newest !== null && newest.endedAt === null && newest.mode !== 'practice')
+      return { kind: 'ended', end: null, endedAt: null, current: newest.id };
+    if (newest !== null && takesWork(newest)) return readDraft(transaction, newest);
+    const opening = { accountId, kata, mode: 'practice', incident: null, at: savedAt } as const;
+    return readDraft(transaction, await openAttempt(transaction, opening, (newest?.number ?? 0) + 1));
+  };
+}
+
+/** The caller must have read `attempt` after locking its row. */
+async function readDraft(transaction: Transaction, attempt: Attempt): Promise<LockedDraft | Ended> {
+  if (attempt.endedAt !== null) {
+    const { accountId, kata } = attempt;
+    const newest = await transaction.attempt.findFirstOrThrow({
+      where: { accountId, kata },
+      orderBy: { number: 'desc' },
+    });
+    if (newest.id !== attempt.id || !takesWork(attempt)) return ended(attempt, newest);
+  }
+  const latest = await transaction.draft.findMany({
+    where: { attemptId: attempt.id },
+    orderBy: { revision: 'desc' },
+    take: 2,
+  });
+  return {
+    kind: 'locked',
+    attempt: attempt.id,
+    deadlineAt: attempt.deadlineAt,
+    last: latest[0] ?? null,
+    write: (next, newestAlone) => keepRevision(transaction, attempt, latest, next, newestAlone),
+  };
+}
+
+/** `newest` is the same learner's newest attempt of the same kata. */
+const ended = (attempt: Attempt, newest: Attempt): Ended => ({
+  kind: 'ended',
+  end: attempt.end && endOf(attempt.end),
+  endedAt: attempt.endedAt?.getTime() ?? null,
+  current: newest.id !== attempt.id && takesWork(newest) ? newest.id : null,
+});

@@ -1,0 +1,40 @@
+/** The interface between saving a draft and storing it. A store locks, reads and writes; save.ts decides. */
+import type { z } from 'zod';
+import type { DraftAnswer, draftSaveSchema } from '../../../contract/draft.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { NewDraft, StoredDraft } from '../../../records/attempt/stored-draft.ts';
+import type { Actor } from '../account/actor.ts';
+
+/** The place where one draft lives: an attempt, or a leisure text. */
+export interface DraftStore {
+  /** Parses the body of a save. */
+  schema: z.ZodType<z.output<typeof draftSaveSchema>>;
+  /**
+   * Runs before the save's transaction, and makes any query that needs its own connection. Saves that wait for a lock hold one connection each, so asking for a second one inside the transaction could drain the pool.
+   */
+  prepare(actor: Actor): Promise<Lock>;
+}
+
+/** Makes other saves of the draft wait until `transaction` ends, or says why the draft accepts no save at `savedAt`. */
+export type Lock = (transaction: Prisma.TransactionClient, savedAt: Date) => Promise<LockedDraft | Ended | Refused>;
+
+/** A draft as read under its lock. Valid until the transaction ends. */
+export interface LockedDraft {
+  kind: 'locked';
+  /** Null for a leisure draft. */
+  attempt: string | null;
+  /** Null if there is no clock. */
+  deadlineAt: Date | null;
+  /** The highest revision; null before the first. */
+  last: StoredDraft | null;
+  /** Stores the next revision. With `newestAlone` the account is over its quota, so the history must not grow. */
+  write(next: NewDraft & { revision: number }, newestAlone: boolean): Promise<void>;
+}
+
+type Reason = 'malformed' | 'unknown' | 'not-open' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';
+export type Refused = { kind: 'refused'; because: Reason; message: string };
+export type Ended = Extract<DraftAnswer, { kind: 'ended' }>;
+export type SaveOutcome = Exclude<DraftAnswer, { kind: 'refused' }> | Refused;
+
+/** `because` picks the HTTP status; the learner reads `message`. */
+export const refused = (because: Reason, message: string): Refused => ({ kind: 'refused', because, message });
