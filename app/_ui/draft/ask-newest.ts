@@ -3,9 +3,9 @@ import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { draftSchema } from '../../../contract/draft.ts';
 import { type Language } from '../../../contract/languages.ts';
 import { newestDraftSchema } from '../../../contract/newest-draft.ts';
-import type { ServerDraft } from './local-copy.ts';
+import type { ServerDraft } from './draft-sync.ts';
 import type { Work } from './open-draft.ts';
-import { otherDraft } from './save-draft.ts';
+import { draftFor, languageFor } from './prose-language.ts';
 
 export type Newest =
   /** `attempt`: how it stands, where the draft is of one. */
@@ -18,7 +18,7 @@ export type Newest =
   | { kind: 'unanswered' };
 
 /** Asks at a draft's address. Never rejects: no answer within `patienceMs` is an answer, too. `language`: of the editor, where the draft names none. */
-export async function askNewest(address: string, language: Language, patienceMs: number): Promise<Newest> {
+export async function askNewest(address: string, language: Language | null, patienceMs: number): Promise<Newest> {
   try {
     const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) });
     return readNewest(response.status, await response.json().catch(() => null), language);
@@ -28,7 +28,7 @@ export async function askNewest(address: string, language: Language, patienceMs:
 }
 
 /** What the server's answer means: that of an attempt comes with the work in every language, any other is a draft alone. */
-export function readNewest(status: number, body: unknown, language: Language): Newest {
+export function readNewest(status: number, body: unknown, language: Language | null): Newest {
   if (status === 410) return { kind: 'ended' };
   // Signed out, or not to be seen: the same question again helps nothing.
   if (status >= 400 && status < 500 && status !== 429) return { kind: 'nothing', attempt: null };
@@ -38,15 +38,15 @@ export function readNewest(status: number, body: unknown, language: Language): N
     if (draft === null) return { kind: 'nothing', attempt };
     return {
       kind: 'known',
-      draft: otherDraft(draft, language),
-      work: { ...work, language: work.language ?? language },
+      draft: draftFor(language, draft),
+      work: { ...work, language: languageFor(language, work.language) },
       attempt,
     };
   }
   const alone = draftSchema.safeParse(body).data;
   if (!alone) return { kind: 'unanswered' };
   const work = { language, sources: {}, prose: alone.prose };
-  return { kind: 'known', draft: otherDraft(alone, language), work, attempt: null };
+  return { kind: 'known', draft: draftFor(language, alone), work, attempt: null };
 }
 
 /**

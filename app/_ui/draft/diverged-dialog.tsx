@@ -6,12 +6,12 @@ import { Button } from '../button.tsx';
 import { compareLines } from '../editor/line-difference.ts';
 import { Modal } from '../shell/modal.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
-import type { DraftContent, OtherDraft } from './draft-sync.ts';
+import type { DraftContent, ServerDraft } from './draft-sync.ts';
 import { MergeView } from './merge-view.tsx';
 import { RefusalText } from '../attempt/refusal-text.tsx';
 
 interface DivergedDialogProps {
-  theirs: OtherDraft;
+  theirs: ServerDraft;
   mine: DraftContent;
   pasteOff: boolean;
   /** Keeps this text over theirs. */

@@ -11,7 +11,7 @@ import {
   type DraftEvent,
   type DraftSync,
   type Known,
-  type OtherDraft,
+  type ServerDraft,
 } from './draft-sync.ts';
 import { sameContent } from './local-copy.ts';
 import type { SaveAnswer } from './save-draft.ts';
@@ -55,7 +55,7 @@ export interface DraftKeeper {
   /** After two have changed it: what the editor holds now is saved over `base`, a revision of the server's. */
   settle(base: Known): void;
   /** While two are compared, there is a third. */
-  diverged(theirs: OtherDraft): void;
+  diverged(theirs: ServerDraft): void;
   /** The editor was given a newer revision of the server's. */
   followed(revision: number, savedAt: number): void;
   /** The server takes no more of it. */
@@ -104,7 +104,7 @@ export function createDraftKeeper(initial: DraftSync, ports: KeeperPorts): Draft
   }
 
   /** Where the two that diverge are one. */
-  function settleOwn(theirs: OtherDraft & { tab: string }): void {
+  function settleOwn(theirs: ServerDraft): void {
     // The answer to an earlier save of ours was lost: what the server has is what was here then, and this goes on from it.
     if (ports.tabs.includes(theirs.tab))
       return dispatch({ kind: 'settled', base: knownOf(theirs), saved: false, at: ports.now() });

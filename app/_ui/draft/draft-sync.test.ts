@@ -18,6 +18,7 @@ const saved = (revision: number, at: number): DraftEvent => ({ kind: 'saved', re
 const failed = (at: number): DraftEvent => ({ kind: 'failed', trouble: { kind: 'unreachable' }, at });
 const theirs = {
   revision: 5,
+  tab: 'another',
   content: { language: 'typescript', source: 'theirs', prose: null },
   savedAt: 950,
 } as const;

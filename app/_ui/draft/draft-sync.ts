@@ -2,29 +2,23 @@
  * Where a draft stands between the editor and the server. Pure: what happens goes in, what the page shows and when to save next comes out.
  * One save is on its way at a time; nothing that was typed meanwhile is taken for saved. Times are of one monotonic clock, in ms.
  */
-import type { Prose } from '../../../contract/draft.ts';
-import { type Language } from '../../../contract/languages.ts';
+import type { Draft } from '../../../contract/draft.ts';
 
-/** What a draft holds. `prose`: what the kata wants beside the code, in its own shape. */
-export interface DraftContent {
-  language: Language;
-  source: string;
-  prose: Prose | null;
-}
+/** The text of one revision. `prose` is what the kata wants beside the code or instead of it, in the kata's own shape. */
+export type DraftContent = Pick<Draft, 'language' | 'source' | 'prose'>;
 
-/** A revision that somebody else has saved: another tab, or another machine. */
-export interface OtherDraft {
-  revision: number;
-  content: DraftContent;
-  /** The server's time of day. */
-  savedAt: number;
-}
-
-/** What the server has of it, as far as this page knows. 0: nothing. */
+/** The newest revision that this page has seen on the server; 0 before the first. */
 export interface Known {
   revision: number;
-  /** The server's time of day; null where there is no revision. */
+  /** By the server's wall clock; null if there is no revision. */
   savedAt: number | null;
+}
+
+/** A revision that the server holds. `tab` names the editor that saved it. */
+export interface ServerDraft extends Known {
+  savedAt: number;
+  tab: string;
+  content: DraftContent;
 }
 
 /** What the server has not: since when, and when it changed last. */
@@ -48,7 +42,7 @@ export type DraftSync =
   /** Kept in this browser, and tried again. */
   | { kind: 'offline'; known: Known; unsaved: Unsaved; trouble: Trouble; tries: number; retryAt: number }
   /** Two have changed it. Nothing is sent until somebody has said what is to be kept. */
-  | { kind: 'diverged'; known: Known; unsaved: Unsaved; theirs: OtherDraft }
+  | { kind: 'diverged'; known: Known; unsaved: Unsaved; theirs: ServerDraft }
   /** Kept in this browser alone until it is smaller. */
   | { kind: 'too-large'; known: Known; message: string }
   /** The attempt takes no more drafts. */
@@ -59,7 +53,7 @@ export type DraftEvent =
   | { kind: 'sent'; at: number }
   /** `more`: something was left unsaved beside what was sent. */
   | { kind: 'saved'; revision: number; savedAt: number; more?: boolean; at: number }
-  | { kind: 'diverged'; theirs: OtherDraft }
+  | { kind: 'diverged'; theirs: ServerDraft }
   | { kind: 'too-large'; message: string }
   | { kind: 'ended' }
   | { kind: 'failed'; trouble: Trouble; at: number }

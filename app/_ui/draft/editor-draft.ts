@@ -9,7 +9,7 @@ import { canTellWhoLives, live } from './living-tabs.ts';
 import { keepCopy, type CopyOwner } from './local-copy.ts';
 import type { Work } from './open-draft.ts';
 import { draftAddress, saveDraft } from './save-draft.ts';
-import { afterSave, nextUnsaved, type Writing } from './unsaved-languages.ts';
+import { afterSave, nextUnsaved, type EditorWork } from './unsaved-languages.ts';
 
 export interface EditorDraft {
   tab: string;
@@ -28,9 +28,9 @@ interface EditorDraftSettings {
   heirOf: string | null;
   sync: DraftSync;
   /** All that is written, at any time. */
-  writing: { current: Writing };
+  writing: { current: EditorWork };
   /** The language that the editor shows. */
-  shown: { current: Language };
+  shown: { current: Language | null };
   /** Puts what was saved elsewhere into the editor. */
   take(theirs: DraftContent, beside: Work['sources']): void;
   /** Asks the server for the newest draft, with patience. */

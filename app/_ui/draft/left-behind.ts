@@ -3,6 +3,7 @@
  * of it is deleted unless the server has the same text, somebody asks for it, or it lives on in another attempt.
  */
 import { dropCopy, keepCopy, readCopies, unsavedTexts, type DraftStorage, type LocalCopy } from './local-copy.ts';
+import { sourcesOf } from './unsaved-languages.ts';
 
 export interface LeftCopy {
   attempt: string;
@@ -62,7 +63,7 @@ export function dropLeft({ storage, account }: Shelf, { attempt, copy }: LeftCop
 export function handOver(shelf: Shelf, left: LeftCopy, { attempt, tab, wallNow }: NewPlace): boolean {
   const { language, prose, beside } = left.copy;
   // What was saved in another language is older than what the server has of it.
-  const sources = Object.fromEntries(unsavedTexts(left.copy).map((text) => [text.language, text.source]));
+  const sources = unsavedTexts(left.copy).reduce((all, text) => ({ ...all, ...sourcesOf(text) }), {});
   const copy = { tab, base: 0, unsaved: true, changedAt: wallNow, language, sources, prose, beside };
   if (!keepCopy(shelf.storage, { account: shelf.account, attempt }, copy)) return false;
   dropLeft(shelf, left);

@@ -57,7 +57,7 @@ export function LeftDialog({ left, name, onClose }: { left: Left; name: string; 
             key={shown}
             options={{
               ...texts[shown],
-              language: shown === 'code' ? content.language : 'markdown',
+              language: (shown === 'code' ? content.language : null) ?? 'markdown',
               editable: false,
             }}
           />

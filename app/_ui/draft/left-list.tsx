@@ -2,6 +2,7 @@
 /** "Kept in this browser": text of attempts that are over, which the server never got. Read, taken along, or discarded after a question. */
 import { Check } from 'lucide-react';
 import { useState } from 'react';
+import type { Mode } from '../../../contract/attempt.ts';
 import { Button } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import { Moment } from '../moment.tsx';
@@ -9,7 +10,6 @@ import { DiscardDialog } from '../attempt/discard-dialog.tsx';
 import { LeftDialog } from './left-dialog.tsx';
 import { differenceOf, extentOf } from './left-words.ts';
 import { attemptName } from '../attempt/mode-words.ts';
-import type { Mode } from '../attempt/page-attempt.ts';
 import { isSame, type Left, type LeftBehind } from './use-left-behind.ts';
 
 interface LeftListProps {

@@ -3,11 +3,9 @@ import { countWords } from '../../../content/prose/prose.ts';
 import type { Prose } from '../../../contract/draft.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { compareLines } from '../editor/line-difference.ts';
+import type { DraftContent } from './draft-sync.ts';
 
-interface Text {
-  source: string;
-  prose: Prose | null;
-}
+type Text = Omit<DraftContent, 'language'>;
 
 /** "42 lines of code, 51 words": what holds nothing is not said. */
 export function extentOf({ source, prose }: Text): string {

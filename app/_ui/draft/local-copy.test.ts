@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ServerDraft } from './draft-sync.ts';
 import {
   dropCopy,
   keepCopy,
@@ -10,7 +11,6 @@ import {
   sweepCopies,
   type DraftStorage,
   type LocalCopy,
-  type ServerDraft,
 } from './local-copy.ts';
 import { FakeStorage } from './testing/fake-storage.ts';
 

@@ -5,7 +5,8 @@
 import { z } from 'zod';
 import { leisureName, proseSchema, sameProse, type LeisureText } from '../../../contract/draft.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
-import type { DraftContent, OtherDraft } from './draft-sync.ts';
+import type { DraftContent, ServerDraft } from './draft-sync.ts';
+import { contentIn } from './unsaved-languages.ts';
 
 const copySchema = z.object({
   /** Of the editor that wrote it. */
@@ -18,14 +19,15 @@ const copySchema = z.object({
   changedAt: z.number(),
   /** For how long there had been something unsaved then. */
   unsavedMs: z.number().nonnegative().optional(),
-  language: languageSchema,
+  /** Null for prose. */
+  language: languageSchema.nullable(),
   /** In every language that was written in; only that of `language` is the draft. */
   sources: z.partialRecord(languageSchema, z.string()),
   prose: proseSchema.nullable(),
   /** Languages beside its own whose text the server did not have either: written in, and left for another while that was unsaved. */
   beside: z.array(languageSchema).default([]),
   /** The language that the editor showed. */
-  shown: languageSchema.optional(),
+  shown: languageSchema.nullish(),
 });
 export type LocalCopy = z.infer<typeof copySchema>;
 
@@ -97,31 +99,17 @@ function tryTo<Value>(read: () => Value): Value | undefined {
   }
 }
 
-export const contentOf = (copy: LocalCopy): DraftContent => ({
-  language: copy.language,
-  source: copy.sources[copy.language] ?? '',
-  prose: copy.prose,
-});
-
 /** Every text of a copy that the server did not have: the draft's own, and what was left unsaved beside it. */
 export const unsavedTexts = (copy: LocalCopy): DraftContent[] =>
-  [copy.language, ...copy.beside].map((language) => ({
-    ...contentOf(copy),
-    language,
-    source: copy.sources[language] ?? '',
-  }));
+  [copy.language, ...copy.beside].map((language) => contentIn(copy, language));
 
 /** Whether nothing is lost with a copy where there is this work. */
 export const isHeldBy = (copy: LocalCopy, work: DraftContent | null): boolean =>
-  work !== null && copy.beside.length === 0 && sameContent(contentOf(copy), work);
+  work !== null && copy.beside.length === 0 && sameContent(contentIn(copy), work);
 
 /** Whether two drafts hold the same work. */
 export const sameContent = (a: DraftContent, b: DraftContent): boolean =>
   a.language === b.language && a.source === b.source && sameProse(a.prose, b.prose);
-
-export interface ServerDraft extends OtherDraft {
-  tab: string;
-}
 
 export type Recovered =
   /** Work goes on from what the server has, or from nothing. */
@@ -129,7 +117,7 @@ export type Recovered =
   /** This browser has more than the server: it is shown, and saved. `copy` may be a dead tab's. */
   | { kind: 'copy'; copy: LocalCopy }
   /** Both have changed since they were one. */
-  | { kind: 'both'; copy: LocalCopy; theirs: OtherDraft };
+  | { kind: 'both'; copy: LocalCopy; theirs: ServerDraft };
 
 /** What to show when a page opens: the newest of what the server and this browser's dead tabs have. `copies` newest first. */
 export function recover(server: ServerDraft | null, copies: readonly LocalCopy[]): Recovered {

@@ -56,7 +56,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
           <DiffEditor
             options={{
               ...texts[part],
-              language: part === 'code' ? mine.language : 'markdown',
+              language: (part === 'code' ? mine.language : null) ?? 'markdown',
               editable: true,
               pasteOff,
               onChange: (right) => {

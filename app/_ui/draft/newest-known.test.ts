@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
-import type { LocalCopy, ServerDraft } from './local-copy.ts';
+import type { ServerDraft } from './draft-sync.ts';
+import type { LocalCopy } from './local-copy.ts';
 import { newestHere, savedNow, type SavedWork } from './newest-known.ts';
 
 const draft = (revision: number, source: string): ServerDraft => ({

@@ -3,9 +3,11 @@
  * first time. Pure; what this browser has beyond it and the server has not is the business of open-draft.ts.
  */
 import type { Newest } from './ask-newest.ts';
-import type { LocalCopy, ServerDraft } from './local-copy.ts';
-import { contentOf } from './local-copy.ts';
+import type { ServerDraft } from './draft-sync.ts';
+import type { LocalCopy } from './local-copy.ts';
 import type { Work } from './open-draft.ts';
+import { copyFor } from './prose-language.ts';
+import { contentIn } from './unsaved-languages.ts';
 
 export interface SavedWork {
   /** The newest revision. */
@@ -31,10 +33,11 @@ export function newestHere(page: SavedWork, copies: readonly LocalCopy[]): Saved
   const known = page.server?.revision ?? 0;
   const [latest] = copies.filter(({ unsaved, base }) => !unsaved && base > known).sort((a, b) => b.base - a.base);
   if (latest === undefined) return page;
-  const { tab, base: revision, changedAt, language, sources, prose } = latest;
+  const copy = copyFor(page.work.language, latest);
+  const { tab, base: revision, changedAt, language, sources, prose } = copy;
   return {
     // It was noted when the answer came: this browser's clock stands in for the server's.
-    server: { revision, tab, savedAt: changedAt, content: contentOf(latest) },
+    server: { revision, tab, savedAt: changedAt, content: contentIn(copy) },
     work: { language, sources: { ...page.work.sources, ...sources }, prose: prose ?? page.work.prose },
   };
 }

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import { keepCopy, readCopies, type LocalCopy, type ServerDraft } from './local-copy.ts';
+import { describe, expect, test } from 'vitest';
+import type { ServerDraft } from './draft-sync.ts';
+import { keepCopy, readCopies, type LocalCopy } from './local-copy.ts';
 import { openDraft, type Opening } from './open-draft.ts';
 import { FakeStorage } from './testing/fake-storage.ts';
 
@@ -118,10 +119,39 @@ test('a draft that an older version of the site left in this browser still opens
   ] as const) {
     const storage = new FakeStorage();
     storage.setItem(key, JSON.stringify(old));
-    const work = { language: 'typescript' as const, sources: {}, prose: null };
+    const language = 'attempt' in owner ? ('typescript' as const) : null;
+    const work = { language, sources: {}, prose: null };
     const opening = { storage, owner, tab: 'new', living: new Set<string>(), server: null, work, now: 50, wallNow: 9 };
-    expect(openDraft(opening)).toMatchObject({ sources: old.sources, prose: old.prose, recovered: true });
+    expect(openDraft(opening)).toMatchObject({ language, sources: old.sources, prose: old.prose, recovered: true });
   }
+});
+
+describe.each([
+  ['that an older version labelled TypeScript', { sources: { typescript: '' }, shown: 'typescript' as const }],
+  ['without a language', { language: null, sources: {}, shown: null }],
+])('a copy of prose %s', (_name, label) => {
+  const prose = { sentence: 'typed before the crash' };
+  const openOver = (revision: number, sentence: string) =>
+    open([copy({ ...label, prose })], {
+      server: { ...server(revision, '', 'another'), content: { language: null, source: '', prose: { sentence } } },
+      work: { language: null, sources: {}, prose: { sentence } },
+    });
+
+  test('opens unsaved, and is kept without a language from then on', () => {
+    const { opened, left } = openOver(3, 'saved');
+    expect(opened).toMatchObject({ language: null, shown: null, prose, sync: { kind: 'dirty' } });
+    expect(left).toMatchObject([{ tab: 'new', language: null, prose, unsaved: true }]);
+  });
+
+  test('is no conflict if the server already has its text', () => {
+    const { opened, left } = openOver(4, prose.sentence);
+    expect(opened).toMatchObject({ recovered: false, sync: { kind: 'clean' } });
+    expect(left.map(({ tab }) => tab)).toEqual(['new']);
+  });
+
+  test('is offered for merging if the server has moved on', () => {
+    expect(openOver(4, 'written elsewhere').opened).toMatchObject({ prose, sync: { kind: 'diverged' } });
+  });
 });
 
 test('the language that was looked at last is shown, unless the work has gone on since', () => {

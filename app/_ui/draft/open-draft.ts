@@ -1,7 +1,6 @@
 /** What an editor opens with: the server's work, or what this browser has more of. Reads the browser's copies and tidies them up. */
-import type { Prose } from '../../../contract/draft.ts';
 import { type Language } from '../../../contract/languages.ts';
-import type { DraftSync } from './draft-sync.ts';
+import type { DraftSync, ServerDraft } from './draft-sync.ts';
 import {
   dropCopy,
   isHeldBy,
@@ -13,21 +12,14 @@ import {
   type CopyOwner,
   type DraftStorage,
   type LocalCopy,
-  type ServerDraft,
 } from './local-copy.ts';
+import { type SavedWork } from './newest-known.ts';
+import { copyFor } from './prose-language.ts';
+import { contentIn, sourcesOf, type EditorWork } from './unsaved-languages.ts';
 
-/** What the server has: the newest work in each language. */
-export interface Work {
-  language: Language;
-  sources: Partial<Record<Language, string>>;
-  prose: Prose | null;
-}
-
-export interface OpenedDraft extends Work {
-  /** Languages beside the draft's own whose text is unsaved. */
-  beside: readonly Language[];
+export interface OpenedDraft extends EditorWork {
   /** The language to show: that of the draft, or the one that was looked at last. */
-  shown: Language;
+  shown: Language | null;
   sync: DraftSync;
   /** Whether the editor shows what only this browser had. */
   recovered: boolean;
@@ -35,16 +27,13 @@ export interface OpenedDraft extends Work {
   heirOf: string | null;
 }
 
-export interface Opening {
+export interface Opening extends SavedWork {
   storage: DraftStorage;
   owner: CopyOwner;
   /** The editor's own new name. */
   tab: string;
   /** Other editors that are open: what they have is theirs. */
   living: ReadonlySet<string>;
-  /** The newest revision that the server has. */
-  server: ServerDraft | null;
-  work: Work;
   /** The server has not said that this is the newest: a copy may go on from a later revision. */
   stale?: boolean;
   /** Monotonic, and the time of day; ms. */
@@ -58,7 +47,9 @@ const keptMs = 24 * 3600_000;
 export function openDraft(opening: Opening): OpenedDraft {
   const { storage, owner, tab, living, server, work, stale = false, now, wallNow } = opening;
   sweepCopies(storage, owner, wallNow - keptMs);
-  const copies = readCopies(storage, owner).filter((copy) => !living.has(copy.tab));
+  const copies = readCopies(storage, owner)
+    .filter((copy) => !living.has(copy.tab))
+    .map((copy) => copyFor(work.language, copy));
   const recovered = recover(server, copies);
   const known = { revision: server?.revision ?? 0, savedAt: server?.savedAt ?? null };
   const unsavedMs = recovered.kind === 'server' ? 0 : (recovered.copy.unsavedMs ?? 0);
@@ -74,7 +65,7 @@ export function openDraft(opening: Opening): OpenedDraft {
     switch (recovered.kind) {
       case 'server': {
         const beside = otherSources(copies.filter(({ base }) => base >= known.revision));
-        const sources = { ...work.sources, ...beside, [work.language]: work.sources[work.language] ?? '' };
+        const sources = { ...work.sources, ...beside, ...sourcesOf(contentIn(work)) };
         const sync = { kind: 'clean', known } as const;
         const shown = lookedAt(copies, known.revision, work.language) ?? work.language;
         return { ...work, sources, beside: [], shown, sync, recovered: false, heirOf: null };
@@ -114,14 +105,13 @@ export function openDraft(opening: Opening): OpenedDraft {
  * The language that this browser showed last, of this very revision. The server holds every copy here, so one marked unsaved was saved as
  * its page closed. Before the first revision, a link that asks for another language than before wins.
  */
-function lookedAt(copies: readonly LocalCopy[], revision: number, asked: Language): Language | undefined {
+function lookedAt(copies: readonly LocalCopy[], revision: number, asked: Language | null): Language | null {
   const last = copies.find(({ base, unsaved }) => base === revision || unsaved);
-  return revision === 0 && last?.language !== asked ? undefined : last?.shown;
+  return revision === 0 && last?.language !== asked ? null : (last?.shown ?? null);
 }
 
 /** Whether nothing is lost with a copy: the editor or the server has all that it had. */
 function isHeld(copy: LocalCopy, opened: OpenedDraft, server: ServerDraft | null): boolean {
   if (!copy.unsaved || copy.tab === opened.heirOf) return true;
-  const shown = { language: opened.language, source: opened.sources[opened.language] ?? '', prose: opened.prose };
-  return isHeldBy(copy, shown) || isHeldBy(copy, server?.content ?? null);
+  return isHeldBy(copy, contentIn(opened)) || isHeldBy(copy, server?.content ?? null);
 }

@@ -22,6 +22,13 @@ test('what somebody else saved comes along with the refusal', () => {
   });
 });
 
+test('a prose editor ignores the language that an older page saved with its prose', () => {
+  const theirs = { revision: 2, tab: attempt, language: 'typescript', source: '', prose: { text: 'x' }, savedAt };
+  expect(readAnswer(409, { kind: 'diverged', attempt, theirs }, null)).toMatchObject({
+    theirs: { content: { language: null, prose: { text: 'x' } } },
+  });
+});
+
 test('the server’s own words say what was refused, and what is too large is no passing trouble', () => {
   expect(read(401, { kind: 'refused', message: 'You’re signed out.' })).toEqual({
     kind: 'failed',

@@ -1,17 +1,11 @@
 /** One save of a draft over the network: a request, and its answer as what it means for the editor. */
-import type { z } from 'zod';
-import {
-  draftAnswerSchema,
-  leisureName,
-  sourceTooLarge,
-  type DraftSave,
-  type draftSchema,
-} from '../../../contract/draft.ts';
+import { draftAnswerSchema, leisureName, sourceTooLarge, type DraftSave } from '../../../contract/draft.ts';
 import { type Language } from '../../../contract/languages.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
 import { byteLength } from '../../../contract/text/codec.ts';
-import type { DraftContent, OtherDraft, Trouble } from './draft-sync.ts';
+import type { DraftContent, ServerDraft, Trouble } from './draft-sync.ts';
 import type { CopyOwner } from './local-copy.ts';
+import { draftFor } from './prose-language.ts';
 
 /** Browsers refuse more than 64 KiB that outlives its page; a part of that is the request's own. */
 const keepaliveBytes = 60_000;
@@ -29,7 +23,7 @@ export type SaveAnswer =
   /** Times are of the server's clock, in ms. */
   | { kind: 'saved'; revision: number; savedAt: number }
   /** `theirs` may be this very tab's: of a save whose answer was lost. */
-  | { kind: 'diverged'; theirs: OtherDraft & { tab: string } }
+  | { kind: 'diverged'; theirs: ServerDraft }
   | { kind: 'too-large'; message: string }
   | { kind: 'ended' }
   | { kind: 'failed'; trouble: Trouble };
@@ -62,7 +56,7 @@ export async function saveDraft(address: string, { tab, base, content, unsavedMs
 }
 
 /** What the server's answer means. Anything that is none of the known answers is trouble that may pass. */
-export function readAnswer(status: number, body: unknown, language: Language): SaveAnswer {
+export function readAnswer(status: number, body: unknown, language: Language | null): SaveAnswer {
   const parsed = draftAnswerSchema.safeParse(body);
   if (!parsed.success) return unreachable;
   const answer = parsed.data;
@@ -72,18 +66,10 @@ export function readAnswer(status: number, body: unknown, language: Language): S
     case 'ended':
       return { kind: 'ended' };
     case 'diverged':
-      return { kind: 'diverged', theirs: otherDraft(answer.theirs, language) };
+      return { kind: 'diverged', theirs: draftFor(language, answer.theirs) };
     case 'refused':
       return status === 413
         ? { kind: 'too-large', message: answer.message }
         : { kind: 'failed', trouble: { kind: 'refused', message: answer.message } };
   }
 }
-
-/** A draft as it travels, as the editor takes it. `language`: of an editor that has one, where the draft says none. */
-export const otherDraft = (draft: z.infer<typeof draftSchema>, language: Language): OtherDraft & { tab: string } => ({
-  revision: draft.revision,
-  tab: draft.tab,
-  savedAt: draft.savedAt,
-  content: { language: draft.language ?? language, source: draft.source, prose: draft.prose },
-});

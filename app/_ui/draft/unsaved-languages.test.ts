@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { afterSave, nextUnsaved, unsavedIn, writeIn, type Writing } from './unsaved-languages.ts';
+import { afterSave, nextUnsaved, unsavedIn, writeIn, type EditorWork } from './unsaved-languages.ts';
 
-const begun: Writing = {
+const begun: EditorWork = {
   language: 'typescript',
   sources: { typescript: 'ts', javascript: 'js' },
   prose: null,
   beside: [],
 };
-const typed = (writing: Writing, language: 'typescript' | 'javascript', source: string, unsaved = true) =>
+const typed = (writing: EditorWork, language: 'typescript' | 'javascript', source: string, unsaved = true) =>
   writeIn(writing, { language, source }, unsaved);
-const sources = (writing: Writing) => unsavedIn(writing).map(({ source }) => source);
+const sources = (writing: EditorWork) => unsavedIn(writing).map(({ source }) => source);
 
 test('what is unsaved in one language is not forgotten by writing in another', () => {
   const both = typed(typed(begun, 'typescript', 'ts 2', false), 'javascript', 'js 2');

@@ -8,20 +8,19 @@ import { type Language } from '../../../contract/languages.ts';
 import { askBeforeOpening, askNewest, type Newest } from './ask-newest.ts';
 import { copyStorage, livingAfterRestore } from './copy-storage.ts';
 import type { Kept } from './draft-keeper.ts';
-import { isUnsaved, syncDraft, unsavedFor, type DraftContent, type Known } from './draft-sync.ts';
+import { isUnsaved, syncDraft, unsavedFor, type DraftContent, type Known, type ServerDraft } from './draft-sync.ts';
 import { after, startEditorDraft, type EditorDraft } from './editor-draft.ts';
 import { livingTabs, newTabName } from './living-tabs.ts';
-import { dropCopy, readCopies, type CopyOwner, type ServerDraft } from './local-copy.ts';
-import { newestHere, savedNow } from './newest-known.ts';
+import { dropCopy, readCopies, type CopyOwner } from './local-copy.ts';
+import { newestHere, savedNow, type SavedWork } from './newest-known.ts';
 import { openDraft, type OpenedDraft, type Work } from './open-draft.ts';
 import { draftAddress, saveDraft } from './save-draft.ts';
-import { contentIn, unsavedIn, writeIn, type Writing } from './unsaved-languages.ts';
+import { contentIn, sourcesOf, unsavedIn, writeIn, type EditorWork } from './unsaved-languages.ts';
+import { watchPage } from './watch-page.ts';
 
-export interface DraftSettings {
+/** `server` and `work` are those that the page was rendered with. The server may have newer ones by now. */
+export interface DraftSettings extends SavedWork {
   owner: CopyOwner;
-  /** The newest revision and the work that the page was made with. There may be newer ones by now. */
-  server: ServerDraft | null;
-  work: Work;
   /** Puts a draft of somebody else's into the editor; `beside`: what is newer in other languages. */
   show(content: DraftContent, beside: Work['sources']): void;
   /** How the attempt stands, as the server says it with the newest draft: before anything can be written, if it answers in time. */
@@ -43,7 +42,7 @@ export function useDraft(settings: DraftSettings) {
   /** The page was out of sight with all that it had, and there may be something newer. */
   const [checking, setChecking] = useState(false);
   /** All that is written, in every language; `language` is the one that was written in last. */
-  const content = useRef<Writing>({ ...work, beside: [] });
+  const content = useRef<EditorWork>({ ...work, beside: [] });
   /** The language that the editor shows. */
   const shown = useRef(work.language);
   /** The newest revision that was told of before the editor was there; 0: none. */
@@ -58,16 +57,16 @@ export function useDraft(settings: DraftSettings) {
     isHere.current = true;
     return () => void (isHere.current = false);
   }, []);
-  const read = (): DraftContent => contentIn(content.current, content.current.language);
+  const read = (): DraftContent => contentIn(content.current);
 
   /** Puts what was saved elsewhere into the editor, as the editor's own content. */
   const take = useCallback((theirs: DraftContent, beside: Work['sources'] = {}) => {
     const { sources, prose } = content.current;
-    const { language, source } = theirs;
+    const { language } = theirs;
     content.current = {
       beside: content.current.beside,
       language,
-      sources: { ...sources, ...beside, [language]: source },
+      sources: { ...sources, ...beside, ...sourcesOf(theirs) },
       prose: theirs.prose ?? prose,
     };
     shown.current = language;
@@ -88,7 +87,7 @@ export function useDraft(settings: DraftSettings) {
     const here = newestHere(page, readCopies(storage, owner));
     if (here !== page) {
       setUnopened(cleanAt(here.server));
-      latest.current.show(contentIn(here.work, here.work.language), here.work.sources);
+      latest.current.show(contentIn(here.work), here.work.sources);
     }
     const { newest, living } = await askBeforeOpening(ask(openingMs), livingAfterRestore(), livingTabs);
     if (!isHere.current) return null;
@@ -108,36 +107,18 @@ export function useDraft(settings: DraftSettings) {
 
   useEffect(() => {
     if (!opened) return;
-    const { keeper, follower, close } = opened;
-    if (toldEarly.current > 0) void follower.follow(toldEarly.current);
-    const leave = () => void keeper.flush();
-    const come = () => {
-      keeper.tryNow();
-      follower.tryNow();
-    };
-    const onVisibility = () => (document.visibilityState === 'hidden' ? leave() : come());
-    // The browser shows the page as it was left, ready to be written in: not before it has what was saved since.
-    const onShow = ({ persisted }: PageTransitionEvent) => {
-      if (!persisted) return;
+    if (toldEarly.current > 0) void opened.follower.follow(toldEarly.current);
+    // The browser restored the page as it was left. Lock the editor until it has what was saved since.
+    const onRestored = () => {
       flushSync(() => setChecking(true));
       const waited = new Promise<void>((resolve) => void after(openingMs, resolve));
-      void Promise.race([follower.follow(Infinity), waited]).then(() => setChecking(false));
+      void Promise.race([opened.follower.follow(Infinity), waited]).then(() => setChecking(false));
     };
-    window.addEventListener('blur', leave);
-    window.addEventListener('pagehide', leave);
-    window.addEventListener('pageshow', onShow);
-    window.addEventListener('online', come);
-    window.addEventListener('focus', come);
-    document.addEventListener('visibilitychange', onVisibility);
+    const unwatch = watchPage(opened, onRestored);
     return () => {
-      window.removeEventListener('blur', leave);
-      window.removeEventListener('pagehide', leave);
-      window.removeEventListener('pageshow', onShow);
-      window.removeEventListener('online', come);
-      window.removeEventListener('focus', come);
-      document.removeEventListener('visibilitychange', onVisibility);
-      leave();
-      close();
+      unwatch();
+      void opened.keeper.flush();
+      opened.close();
     };
   }, [opened]);
 

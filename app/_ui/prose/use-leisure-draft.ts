@@ -2,7 +2,8 @@
 /** The draft of what is written outside an attempt, prose or a judgement: it follows what is saved elsewhere, and is given away saved. */
 import { useEffect, useRef, useState } from 'react';
 import type { LeisureText, Prose } from '../../../contract/draft.ts';
-import { savedElsewhere, type ServerDraft } from '../draft/local-copy.ts';
+import type { ServerDraft } from '../draft/draft-sync.ts';
+import { savedElsewhere } from '../draft/local-copy.ts';
 import { useProseDraft } from './use-prose-draft.ts';
 
 export interface LeisureDraftSettings {

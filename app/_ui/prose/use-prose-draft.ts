@@ -3,8 +3,8 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { Prose } from '../../../contract/draft.ts';
-import type { DraftContent } from '../draft/draft-sync.ts';
-import type { CopyOwner, ServerDraft } from '../draft/local-copy.ts';
+import type { DraftContent, ServerDraft } from '../draft/draft-sync.ts';
+import type { CopyOwner } from '../draft/local-copy.ts';
 import { useDraft } from '../draft/use-draft.ts';
 
 export interface ProseDraftSettings {
@@ -27,8 +27,7 @@ export function useProseDraft({ owner, server, prose: begin, idle = false, onAtt
     current.current = next;
     setProse(next);
   };
-  // A draft names a language whatever it is of; prose is in none.
-  const work = { language: 'typescript', sources: {}, prose: begin } as const;
+  const work = { language: null, sources: {}, prose: begin };
   const show = (content: DraftContent) => put(content.prose ?? {});
   const draft = useDraft({ owner, server, work, show, onAttempt });
 

@@ -6,7 +6,7 @@ import { findExplanationTask } from '../../../../content/prose/explanations.ts';
 import { leisureName } from '../../../../contract/draft.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectExplanationPage } from '../../../_server/review/explanation-page.ts';
-import { otherDraft } from '../../../_ui/draft/save-draft.ts';
+import { proseDraft } from '../../../_ui/draft/prose-language.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Earlier } from './_explain/earlier.tsx';
 import { SentenceForm } from './_explain/sentence-form.tsx';
@@ -40,7 +40,7 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
               account={actor.id}
               kata={slug}
               text={now.text}
-              draft={now.draft && otherDraft(now.draft, 'typescript')}
+              draft={proseDraft(now.draft)}
             />
           ) : (
             writings[0]?.may.selfAssess !== true && <p className="note mt-6">{now.message}</p>

@@ -4,9 +4,9 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { lineLimitOf } from '../../../../content/source/line-limit.ts';
 import type { AttemptNews } from '../../../../contract/attempt-events.ts';
 import type { Prose } from '../../../../contract/draft.ts';
-import { type Language } from '../../../../contract/languages.ts';
-import type { DraftContent } from '../../../_ui/draft/draft-sync.ts';
-import type { CopyOwner, ServerDraft } from '../../../_ui/draft/local-copy.ts';
+import { languages, type Language } from '../../../../contract/languages.ts';
+import type { DraftContent, ServerDraft } from '../../../_ui/draft/draft-sync.ts';
+import type { CopyOwner } from '../../../_ui/draft/local-copy.ts';
 import type { Work } from '../../../_ui/draft/open-draft.ts';
 import { useDraft } from '../../../_ui/draft/use-draft.ts';
 import { standInContract } from '../../../_ui/editor/contract.ts';
@@ -35,7 +35,9 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   const editor = useRef<EditorHandle | null>(null);
   /** The same as `editor.current`, for effects that must run once it is there. */
   const [mounted, setMounted] = useState<EditorHandle | null>(null);
-  const [language, setLanguage] = useState(work.language);
+  // The draft of a kata with code always has a language; only the types allow for prose.
+  const first = work.language ?? kata.languages[0]!;
+  const [language, setLanguage] = useState(first);
   const [sources, setSources] = useState(work.sources);
   const [prose, setProse] = useState(work.prose);
   const [cursor, setCursor] = useState<Cursor>({ line: 1, column: 1 });
@@ -51,10 +53,11 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   const show = (content: DraftContent, beside: Work['sources']) => {
     given.current = true;
     try {
-      setLanguage(content.language);
-      editor.current?.show(content.language);
+      const shown = content.language ?? first;
+      setLanguage(shown);
+      editor.current?.show(shown);
       for (const of of kata.languages) {
-        const source = of === content.language ? content.source : beside[of];
+        const source = of === shown ? content.source : beside[of];
         if (source !== undefined && editor.current?.source(of) !== source) editor.current?.take(of, source);
       }
       if (content.prose) setProse(content.prose);
@@ -72,15 +75,17 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   const editorOptions = async (settings: EditorSettings): Promise<EditorOptions | null> => {
     const opened = await draft.open();
     if (!opened) return null;
+    const shown = opened.shown ?? first;
+    const all = everySource(opened.sources);
     setSources(opened.sources);
-    setLanguage(opened.shown);
+    setLanguage(shown);
     setProse(opened.prose);
     setRecovered(opened.recovered);
     return {
-      contract: { slug: kata.slug, api: api || standInContract(kata.slug, opened.sources.typescript ?? '') },
+      contract: { slug: kata.slug, api: api || standInFor(kata.slug, all) },
       languages: kata.languages,
-      language: opened.shown,
-      sources: { typescript: opened.sources.typescript ?? '', javascript: opened.sources.javascript ?? '' },
+      language: shown,
+      sources: all,
       pasteOff,
       counted: lineLimitOf(kata.slug)?.function ?? null,
       settings,
@@ -143,6 +148,13 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
     refusePaste: () => setPasteRefused(true),
   };
 }
+
+const everySource = (sources: Work['sources']) =>
+  Object.fromEntries(languages.map((language) => [language, sources[language] ?? ''])) as Record<Language, string>;
+
+/** Stands in for a hidden contract, going by the first source that imports types from it. */
+const standInFor = (slug: string, sources: Record<Language, string>): string =>
+  languages.map((language) => standInContract(slug, sources[language])).find((contract) => contract !== '') ?? '';
 
 /** The argument in a draft's prose; empty where there is none. */
 export function argumentOf(prose: Prose | null): string {

@@ -7,7 +7,7 @@ import { submitSelfAssessment } from '../../../_server/review/actions.ts';
 import { selectOptionalLeisureDraft } from '../../../_server/review/leisure-drafts.ts';
 import { selectOptionalWriting, type WritingDetail } from '../../../_server/review/queries.ts';
 import { selectNextStep } from '../../../_server/standing/progress.ts';
-import { otherDraft } from '../../../_ui/draft/save-draft.ts';
+import { proseDraft } from '../../../_ui/draft/prose-language.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
@@ -38,7 +38,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
         key={`${writing.id} ${writing.reviews.length}`}
         account={actor.id}
         writing={writing}
-        draft={draft && otherDraft(draft, 'typescript')}
+        draft={proseDraft(draft)}
         name={writingName(writing)}
         quoted={quoted}
         onAssess={submitSelfAssessment}

@@ -7,7 +7,7 @@ import { listEarlierVersions } from '../../../_server/review/earlier.ts';
 import { selectUnsentReview } from '../../../_server/review/judgement-page.ts';
 import { listWaiting, selectOptionalWriting } from '../../../_server/review/queries.ts';
 import { requireTeacher } from '../../../_server/review/teaching.ts';
-import { otherDraft } from '../../../_ui/draft/save-draft.ts';
+import { proseDraft } from '../../../_ui/draft/prose-language.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
@@ -43,7 +43,7 @@ export default async function ReviewPage({ params }: ReviewPageProps) {
       <ReviewDesk
         key={`${writing.id} ${writing.reviews.length}`}
         account={actor.id}
-        unsent={{ text: unsent, draft: draft && otherDraft(draft, 'typescript') }}
+        unsent={{ text: unsent, draft: proseDraft(draft) }}
         waiting={waiting.map((each) => ({
           id: each.id,
           writer: each.writer,

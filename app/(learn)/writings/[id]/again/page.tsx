@@ -5,7 +5,7 @@ import { requireActor } from '../../../../_server/account/session.ts';
 import { isStored } from '../../../../_server/publication/queries.ts';
 import { selectOptionalLeisureDraft } from '../../../../_server/review/leisure-drafts.ts';
 import { selectOptionalWriting } from '../../../../_server/review/queries.ts';
-import { otherDraft } from '../../../../_ui/draft/save-draft.ts';
+import { proseDraft } from '../../../../_ui/draft/prose-language.ts';
 import { writingName } from '../../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
@@ -38,7 +38,7 @@ export default async function RevisePage({ params }: RevisePageProps) {
         account={actor.id}
         writing={writing}
         name={writingName(writing)}
-        draft={draft && otherDraft(draft, 'typescript')}
+        draft={proseDraft(draft)}
         stored={stored}
       />
     </div>

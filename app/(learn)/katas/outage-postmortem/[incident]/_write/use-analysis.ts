@@ -3,7 +3,8 @@
 import { useMemo } from 'react';
 import type { Analysis } from '../../../../../../content/katas/outage-postmortem/structure.ts';
 import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
-import type { CopyOwner, ServerDraft } from '../../../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
+import type { CopyOwner } from '../../../../../_ui/draft/local-copy.ts';
 import type { Work } from '../../../../../_ui/draft/open-draft.ts';
 import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
 import { useProseDraft } from '../../../../../_ui/prose/use-prose-draft.ts';
