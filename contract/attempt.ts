@@ -7,18 +7,23 @@ export type Mode = (typeof modes)[number];
 export const ends = ['handed-in', 'expired', 'abandoned'] as const;
 export type End = (typeof ends)[number];
 
-/** What is on its way at the deadline still arrives: a submission or draft this much later is in time. */
+/** Allows for requests in flight at the deadline: a submission or draft up to this much later is in time. */
 export const graceMs = 3000;
 
-/** The last moment that is in time; null where there is no clock. */
+/** The last moment that is in time; null if there is no clock. */
 export const closesAt = (deadlineAt: Date | null): Date | null =>
   deadlineAt === null ? null : new Date(deadlineAt.getTime() + graceMs);
 
-/** Whether what arrived at `at` arrived in time; the last millisecond of the grace is. Always where there is no clock. */
+/**
+ * Whether work that arrived at `at` is in time. The grace's last millisecond counts. Always true if there is no clock.
+ */
 export function arrivedInTime(deadlineAt: Date | null, at: Date): boolean {
   const closes = closesAt(deadlineAt);
   return closes === null || at <= closes;
 }
 
-/** After an attempt has closed, until the job looks: what arrived in time is written by then, however long it waited for its lock. */
+/**
+ * How long the deadline job waits after an attempt closes, so that timely work is written first even if it had to wait
+ * for its lock.
+ */
 export const settleMs = 1000;

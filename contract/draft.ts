@@ -1,23 +1,26 @@
 /**
- * How an editor's work travels to the server and what it is answered, as JSON: PUT /api/drafts/[attempt], and PUT
- * /api/drafts/leisure/[kind]/[of] for what is written outside an attempt. Times are ms since 1970, of the server's clock.
+ * The JSON requests and answers of PUT /api/drafts/[attempt], and of PUT /api/drafts/leisure/[kind]/[of] for texts
+ * outside an attempt. Times are ms since 1970, by the server's clock.
  */
 import { z } from 'zod';
 import { ends } from './attempt.ts';
 import { languageSchema } from './languages.ts';
 import { sourceLimitBytes } from './request.ts';
 
-/** What is kept of prose, in bytes of UTF-8. Older drafts may hold as much source, too. */
+/** The limit for prose, in bytes of UTF-8. Older drafts may hold this much source, too. */
 export const draftLimitBytes = 256 * 1024;
 
-/** Of source, a draft takes what can be handed in. The editor keeps the rest, and says so at once. */
+/** A draft's source has the same limit as a submission. The editor keeps a larger one locally, and says so at once. */
 export const sourceTooLarge = `This draft is over the ${sourceLimitBytes / 1024} KiB limit, so it can’t be submitted and is saved only in this browser.`;
 
-/** What the kata wants beside its code or instead of it, in the kata's own shape: flat, and what each field must be is said where it is handed in. */
+/**
+ * The prose that a kata wants beside its code or instead of it: a flat object in the kata's own shape. Fields are
+ * validated on submission.
+ */
 export const proseSchema = z.record(z.string().max(40), z.union([z.string(), z.null(), z.array(z.string()).max(50)]));
 export type Prose = z.infer<typeof proseSchema>;
 
-/** Whether both say the same: in any order, and with what is empty left out, as `{}` and nothing are the same prose. */
+/** Compares prose, ignoring field order and empty fields. `{}` equals null. */
 export const sameProse = (a: Prose | null, b: Prose | null): boolean => proseKey(a) === proseKey(b);
 
 const proseKey = (prose: Prose | null): string =>
@@ -29,7 +32,7 @@ const proseKey = (prose: Prose | null): string =>
 
 const dayMs = 24 * 60 * 60_000;
 
-/** For how long there has been something unsaved in the editor, in ms: what was typed meanwhile did not arrive at once. */
+/** How long the editor has held unsaved changes, in ms. Text typed during that time does not count as pasted. */
 export const unsavedMsSchema = z
   .number()
   .nonnegative()
@@ -37,11 +40,11 @@ export const unsavedMsSchema = z
   .default(0);
 
 export const draftSaveSchema = z.object({
-  /** Names the editor: the same for as long as its page is open. */
+  /** Identifies the editor for as long as its page is open. */
   tab: z.uuid(),
   /** The revision that this tab has last seen; 0 before the first. */
   base: z.number().int().min(0).max(1_000_000_000),
-  /** Null where the kata is prose. */
+  /** Null for prose, although pages from earlier versions send a language. */
   language: languageSchema.nullable(),
   source: z.string(),
   prose: proseSchema.nullish(),
@@ -49,10 +52,10 @@ export const draftSaveSchema = z.object({
 });
 export type DraftSave = z.input<typeof draftSaveSchema>;
 
-/** What is written outside an attempt is prose alone. */
+/** A leisure draft holds only prose. */
 export const leisureSaveSchema = draftSaveSchema.pick({ tab: true, base: true }).extend({ prose: proseSchema });
 
-/** What is written outside an attempt: a text that is a writing once it is handed in, or a judgement that is a review once it is sent. */
+/** A text written outside an attempt. Once submitted, it becomes a writing or a review. */
 export const leisureTextSchema = z.discriminatedUnion('kind', [
   /** The first explanation of a kata. */
   z.object({ kind: z.literal('explanation'), kata: z.string().max(100) }),
@@ -60,14 +63,17 @@ export const leisureTextSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('again'), writing: z.uuid() }),
   /** A reviewer's first review of a writing. */
   z.object({ kind: z.literal('review'), writing: z.uuid() }),
-  /** What a reviewer thinks of it after that review of theirs. */
+  /** The same reviewer's next review, after `review`. */
   z.object({ kind: z.literal('review-again'), review: z.uuid() }),
-  /** The marks of its writer, where nobody else reviews it. */
+  /** The writer's own marks, if nobody else reviews the writing. */
   z.object({ kind: z.literal('assessment'), writing: z.uuid() }),
 ]);
 export type LeisureText = z.infer<typeof leisureTextSchema>;
 
-/** Names it among the texts of whoever writes it: `explanation/raft-election`, or `again/` and the id of what was returned. Fit for an address. */
+/**
+ * A URL-safe name that is unique among its writer's texts: `explanation/raft-election`, or `again/` and the returned
+ * writing's id.
+ */
 export const leisureName = (text: LeisureText): string => `${text.kind}/${encodeURIComponent(subjectOf(text))}`;
 
 function subjectOf(text: LeisureText): string {
@@ -94,18 +100,21 @@ export const draftSchema = z.object({
 export type Draft = z.infer<typeof draftSchema>;
 
 export const draftAnswerSchema = z.discriminatedUnion('kind', [
-  /** 200. `attempt`: the one it went into; null for what is written outside of one. */
+  /** 200. `attempt` is the attempt that received the draft; null for a leisure draft. */
   z.object({ kind: z.literal('saved'), attempt: z.uuid().nullable(), revision: z.number().int(), savedAt: z.number() }),
-  /** 409: somebody else has saved since. Nothing was written. */
+  /** 409: another editor has saved since. Nothing was written. */
   z.object({ kind: z.literal('diverged'), attempt: z.uuid().nullable(), theirs: draftSchema }),
-  /** 410: this attempt takes no more work. `current`: the attempt of this kata that does, if there is one. All null for what is written outside of attempts. */
+  /**
+   * 410: this attempt accepts no more work. `current` is the kata's attempt that does, if any. All fields are null for
+   * a leisure draft.
+   */
   z.object({
     kind: z.literal('ended'),
     end: z.enum(ends).nullable(),
     endedAt: z.number().nullable(),
     current: z.uuid().nullable(),
   }),
-  /** 400, 401, 403, 404, 413, 415: sending the same again helps nothing. 429 and 503: it does, after `Retry-After`. */
+  /** 400, 401, 403, 404, 413 and 415: retrying will not help. 429 and 503: retry after `Retry-After`. */
   z.object({ kind: z.literal('refused'), message: z.string() }),
 ]);
 export type DraftAnswer = z.infer<typeof draftAnswerSchema>;

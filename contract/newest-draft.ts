@@ -1,4 +1,4 @@
-/** GET /api/drafts/[attempt] without a revision: what an editor opens with now, however old its page is. */
+/** GET /api/drafts/[attempt] without a revision: the current content for an editor, however old its page is. */
 import { z } from 'zod';
 import { attemptNewsSchema } from './attempt-events.ts';
 import { draftSchema, proseSchema } from './draft.ts';
@@ -7,14 +7,14 @@ import { languageSchema } from './languages.ts';
 export const newestDraftSchema = z.object({
   /** The newest revision; null before the first. */
   draft: draftSchema.nullable(),
-  /** The newest text in each language, also where it was handed in after the draft was saved. */
+  /** The newest text in each language, including one submitted after the draft was saved. */
   work: z.object({
-    /** The one that was written last; null where the kata is prose. */
+    /** The language last written in; null for prose. */
     language: languageSchema.nullable(),
     sources: z.partialRecord(languageSchema, z.string()),
     prose: proseSchema.nullable(),
   }),
-  /** How the attempt stands, as its event stream would say. */
+  /** The attempt's state, as its event stream would report it. */
   attempt: attemptNewsSchema,
 });
 export type NewestDraft = z.infer<typeof newestDraftSchema>;

@@ -1,4 +1,4 @@
-/** Which texts a learner was given: so that a page can say that they have changed since. */
+/** Fingerprints the texts that a learner was given, so that a page can say if they have changed since. */
 import { createHash } from 'node:crypto';
 import type { KataTexts } from '../../content/kata-files/read-kata.ts';
 

@@ -1,10 +1,12 @@
 /**
- * Starters and from-memory signatures that earlier versions shipped. An attempt that began before an upgrade may still hold one as its
- * draft, and must not submit it as the learner's work.
+ * Starters and from-memory signatures that earlier versions shipped. An attempt that began before an upgrade may still
+ * hold one as its draft, and must not submit it as the learner's work.
  */
 import { createHash } from 'node:crypto';
 
-/** The first 16 digits of each file's SHA-256. When you change a starter, add what `sha256sum` printed for it before. */
+/**
+ * The first 16 digits of each file's SHA-256. When you change a starter, add what `sha256sum` printed for it before.
+ */
 const fingerprints = new Set([
   // logical-clocks
   '41f0ec2d6d703584',

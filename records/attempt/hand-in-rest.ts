@@ -1,6 +1,6 @@
 /**
- * Handing in what was saved and not yet handed in, as an attempt ends: asked for by the site when a learner ends it and by a worker
- * when time does. Nothing of Next may be imported here.
+ * Submits saved but unsubmitted work when an attempt ends. The site calls this if the learner ends the attempt, and a
+ * worker if time runs out.
  */
 import { findKata } from '../../content/catalogue.ts';
 import { leftToHandIn } from '../../content/attempt/left-to-hand-in.ts';
@@ -22,25 +22,28 @@ type Transaction = Prisma.TransactionClient;
 
 export interface Ending {
   by: 'learner' | 'deadline';
-  /** What the records say about when it was handed in. */
+  /** The submission time to record. */
   at: Date;
-  /** The last moment that is in time: what was saved or handed in later plays no part in this. */
+  /** The last moment that is in time. Later drafts and submissions are ignored. */
   upTo: Date;
   /** Puts the job into the queue as part of the transaction. */
   enqueue(transaction: Transaction, job: JudgingJob): Promise<void>;
 }
 
 export type HandedInRest =
-  /** Ids of what was handed in now, null where nothing was left. `refused`: prose that cannot even be kept as it is; the draft has it. */
+  /**
+   * The ids of the new submission and writing, each null if nothing was left. `refused` says why the prose could not be
+   * stored even unfinished; the draft still holds it.
+   */
   | { kind: 'handed-in'; submission: string | null; writing: string | null; refused: string | null }
-  /** The learner's prose does not hold yet: nothing at all was handed in. */
+  /** The learner's prose is not complete yet, so nothing was submitted. */
   | { kind: 'incomplete'; message: string };
 
-/** Call it with the attempt's row locked in `transaction`. A kata that is in the catalogue no more has nobody to hand in to. */
+/** Call it with the attempt's row locked in `transaction`. Submits nothing if the kata has left the catalogue. */
 export async function handInRest(transaction: Transaction, attempt: Attempt, ending: Ending): Promise<HandedInRest> {
   const kata = findKata(attempt.kata);
   const left = kata ? await whatIsLeft(transaction, attempt, kata, ending.upTo) : { code: null, prose: null };
-  // Prose first, as it can be refused, and then nothing has been written.
+  // Prose goes first: if it is refused, nothing has been written yet.
   const written = left.prose === null ? null : await handInProse(transaction, attempt, left.prose, ending);
   if (ending.by === 'learner') {
     if (written?.kind === 'incomplete') return { kind: 'incomplete', message: written.lacks.join(' ') };
@@ -89,7 +92,7 @@ function handInProse(
   { kind, prose }: NonNullable<LeftToHandIn['prose']>,
   { by, at }: Ending,
 ) {
-  // An analysis is of the incident that was chosen at the start, whatever a draft says.
+  // An analysis is about the incident chosen at the start, even if the draft names another.
   const text = kind === 'analysis' ? { ...prose, incident } : prose;
   return handInWriting(transaction, { accountId, kind, kata, incident, attemptId: id, by, prose: text, at });
 }
@@ -101,7 +104,7 @@ async function handInCode(
   { by, at, enqueue }: Ending,
 ): Promise<string> {
   const { id: attemptId, accountId, kata } = attempt;
-  // It is a draft, and came with that one.
+  // This text is a draft, so it arrived when that draft did.
   const pastedPercent = await measureArrival(transaction, attempt, { text: source, unsavedMs: null });
   const work = { language, source: encodeText(source), pastedPercent };
   const { id } = await transaction.submission.create({

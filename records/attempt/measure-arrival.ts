@@ -1,4 +1,6 @@
-/** Measures how much of a source arrived at once, from the records of its attempt. A worker asks, too: nothing of Next may be imported here. */
+/**
+ * Measures how much of a source arrived at once, from its attempt's records. Both the site and the worker call this.
+ */
 import { readKataTexts } from '../../content/kata-files/read-kata.ts';
 import { sourceLimitBytes } from '../../contract/request.ts';
 import { decodeText } from '../../contract/text/codec.ts';
@@ -8,10 +10,10 @@ import type { ArrivedText } from './pasted-percent.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-/** Of practice that goes on for weeks, what was saved last is enough. An hour leaves about 120 drafts. */
+/** Practice may go on for weeks, and its latest texts are enough. An hour leaves about 120 drafts. */
 const textsMax = 300;
 
-/** In percent, for `Submission.pastedPercent`. `handedIn`: what becomes a submission of `attempt` now. */
+/** Returns a percentage for `Submission.pastedPercent`. `handedIn` is the text about to be submitted in `attempt`. */
 export async function measureArrival(
   transaction: Transaction,
   attempt: Attempt,
@@ -32,8 +34,8 @@ interface Row {
 const textOf = ({ source, unsavedMs }: Row): ArrivedText => ({ text: decodeText(source), unsavedMs });
 
 /**
- * Drafts first, then submissions: a page saves what it hands in as a draft, so a submission that still has something new is one that no
- * editor wrote, or one whose draft was lost.
+ * Drafts first, then submissions. A page saves a draft of everything it submits, so a submission with new text either
+ * came from no editor or lost its draft.
  */
 async function readTexts(transaction: Transaction, { id }: Attempt): Promise<ArrivedText[]> {
   const rows = await transaction.$queryRaw<Row[]>`
@@ -49,7 +51,7 @@ async function readTexts(transaction: Transaction, { id }: Attempt): Promise<Arr
   return rows.map(textOf);
 }
 
-/** Practice goes on from the newest work in each language, whichever attempt it is of. */
+/** Practice continues from the newest work in each language, from any earlier attempt. */
 async function readEarlierWork(transaction: Transaction, { accountId, kata, number }: Attempt): Promise<ArrivedText[]> {
   const rows = await transaction.$queryRaw<Row[]>`
     with earlier as (

@@ -1,4 +1,4 @@
-/** How an attempt's mode and end are named here, and how Prisma names them: the one place where the two meet. */
+/** Converts an attempt's mode and end between our names and Prisma's. */
 import type { End, Mode } from '../../contract/attempt.ts';
 import type { AttemptEnd as StoredEnd, AttemptMode as StoredMode } from '../../prisma/generated/client.ts';
 

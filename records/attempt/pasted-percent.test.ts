@@ -14,50 +14,50 @@ const [starter, solution, other] = (await Promise.all(
 const pauseMs = 1500;
 const minuteMs = 60_000;
 const at = (text: string, unsavedMs: number | null = pauseMs): ArrivedText => ({ text, unsavedMs });
-/** Somebody who types 40 characters in every four seconds, which is saved each time. */
+/** Simulates typing 40 characters every four seconds, with a save each time. */
 const typed = (text: string, onto = ''): ArrivedText[] =>
   Array.from({ length: Math.ceil(text.length / 40) }, (_, index) => at(text.slice(0, 40 * (index + 1)) + onto, 4000));
 const percentOf = (...texts: ArrivedText[]): number => pastedPercentOf(texts.at(-1)!.text, [starter], texts);
 
 describe('a text is pasted', () => {
-  it('where all of it arrives over the starter, whether or not the starter is in it', () => {
+  it('if all of it arrives over the starter, whether or not the starter is in it', () => {
     expect(percentOf(at(starter), at(solution))).toBeGreaterThanOrEqual(95);
     expect(percentOf(at(solution))).toBeGreaterThanOrEqual(95);
   });
-  it('also after half an hour of reading, and where it is handed in before any draft was saved', () => {
+  it('also after half an hour of reading, and if it is handed in before any draft was saved', () => {
     expect(percentOf(at(starter, 30 * minuteMs), at(solution, 0))).toBeGreaterThanOrEqual(95);
   });
-  it('where more was saved before than is looked at', () => {
+  it('if more was saved before than is looked at', () => {
     const names = (round: number) => Array.from({ length: 8000 }, (_, line) => `n${(round * 8000 + line) * 7919}`);
     const noise = Array.from({ length: 12 }, (_, round) => at(names(round).join(';')));
     expect(percentOf(...noise, at(solution))).toBeGreaterThanOrEqual(95);
   });
-  it('to the share that is left of it, where its learner went on by hand', () => {
+  it('in proportion to what remains of it, if the learner continued by hand', () => {
     const half = solution.slice(0, solution.length / 2);
     const texts = [at(half), ...typed(solution.slice(half.length)).map((one) => at(half + one.text, 4000))];
     const percent = percentOf(...texts);
     expect(percent).toBeGreaterThan(35);
     expect(percent).toBeLessThan(65);
   });
-  it('where it takes the place of a solution of their own', () => {
+  it('if it takes the place of a solution of their own', () => {
     expect(percentOf(...typed(other), at(solution))).toBeGreaterThan(50);
   });
 });
 
 describe('a text is typed', () => {
-  it('where it came letter by letter', () => {
+  it('if it came letter by letter', () => {
     expect(percentOf(at(starter), ...typed(solution))).toBe(0);
   });
-  it('where ten minutes without a connection end in one save', () => {
+  it('if ten minutes without a connection end in one save', () => {
     expect(percentOf(at(starter), at(solution, 10 * minuteMs))).toBe(0);
   });
-  it('where it had been there before: undone, reset, restored, moved or formatted', () => {
+  it('if it had been there before: undone, reset, restored, moved or formatted', () => {
     const [head, tail] = [solution.slice(0, 1500), solution.slice(1500)];
     const formatted = solution.replaceAll('  ', '\t').replaceAll('{\n', '{ \n\n');
     for (const again of [solution, tail + head, formatted])
       expect(percentOf(...typed(solution), at(starter), at(''), at(again))).toBe(0);
   });
-  it('where the editor’s formatter changes its quotes, semicolons and parentheses', async () => {
+  it('if the editor’s formatter changes its quotes, semicolons and parentheses', async () => {
     const ownStyle = solution
       .replaceAll(';\n', '\n')
       .replaceAll("'", '"')
@@ -66,10 +66,10 @@ describe('a text is typed', () => {
     if (formatted.kind !== 'formatted') throw new Error(formatted.kind);
     expect(percentOf(...typed(ownStyle), at(formatted.source, 0))).toBe(0);
   });
-  it('where a variable is renamed throughout', () => {
+  it('if a variable is renamed throughout', () => {
     expect(percentOf(...typed(solution), at(solution.replaceAll(/\bclock\b/g, 'lamportClock')))).toBe(0);
   });
-  it('where it was a draft before anybody kept how drafts arrive', () => {
+  it('if its draft predates the recording of unsaved time', () => {
     expect(percentOf(at(solution, null))).toBe(0);
   });
 });
@@ -83,12 +83,12 @@ it('a helper of a few lines counts for little', () => {
   expect(percentOf(...typed(solution), at(solution + helper))).toBeLessThan(15);
 });
 
-it('nothing was pasted of a starter that nobody touched, or of nothing', () => {
+it('an untouched starter and an empty source count as not pasted', () => {
   expect(percentOf(at(starter))).toBe(0);
   expect(percentOf(at(''))).toBe(0);
 });
 
-it('a save that holds a paste is told from one of typing, without the history', () => {
+it('a paste is distinguished from typing without reading the history', () => {
   expect(mayHaveArrivedAtOnce(starter, at(starter + solution))).toBe(true);
   expect(mayHaveArrivedAtOnce(starter, at(`${starter}const clock = 0;`))).toBe(false);
   expect(mayHaveArrivedAtOnce(starter, at(starter + solution, 10 * minuteMs))).toBe(false);

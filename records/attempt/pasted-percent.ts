@@ -1,37 +1,44 @@
 /**
- * How much of a source arrived at once. Pure: every text that was saved on the way to it is compared with all that was there before, and
- * what is new of it with what anybody can type in the time that it took.
+ * Estimates how much of a source arrived at once. Pure. It compares each saved text with all earlier ones, and the new
+ * part with how much a person could type in that time.
  */
 
-/** A text on the way, in the order in which they arrived. */
+/** One saved text on the way to the source. Lists of them are in order of arrival. */
 export interface ArrivedText {
   text: string;
-  /** For how long its editor had been written in since the save before; null where nobody knows, and then it was typed. */
+  /** How long its editor had held unsaved changes. Null if unknown, in which case the text counts as typed. */
   unsavedMs: number | null;
 }
 
-/** Faster than anybody types, white space and punctuation apart, with names completed by the editor. */
+/** Faster than anyone types, even with autocompletion. White space and punctuation do not count. */
 const typedPerSecond = 15;
-/** What comes at once from an editor itself: an import, a renamed variable, a few lines of a helper. */
+/** Editors insert this much at once by themselves: an import, a renamed variable, a few lines of a helper. */
 const alwaysTyped = 200;
-/** Where as many characters in a row agree, it is the same text: longer than a name, shorter than most lines. */
+/** A match of this many consecutive characters counts as the same text: longer than a name, shorter than most lines. */
 const gramLength = 24;
-/** Of all that changed, so many characters are looked at, the latest: a long sitting changes less, and a program that saves for ever must not hold up the site. */
+/**
+ * Only this many changed characters are examined, latest first. A long attempt changes fewer, and a script that saves
+ * for ever must not stall the site.
+ */
 const changedMax = 150_000;
-/** Enough of a change's neighbours to recognise them, white space included. */
+/** Enough context around a change to recognise its neighbours, white space included. */
 const aroundLength = 200;
 
 const isFasterThanTyping = (characters: number, unsavedMs: number | null): boolean =>
   unsavedMs !== null && characters > alwaysTyped + (typedPerSecond * unsavedMs) / 1000;
 
-/** Whether `arrived` differs from the text before it by more than anybody types. Text that was moved counts here: it costs no look at the history. */
+/**
+ * Whether `arrived` differs from the previous text by more than anyone could type. Moved text counts here, which saves
+ * reading the history.
+ */
 export function mayHaveArrivedAtOnce(before: string, { text, unsavedMs }: ArrivedText): boolean {
   return isFasterThanTyping(changedPart(before, text).length, unsavedMs);
 }
 
 /**
- * The largest piece of `source` that arrived at once, in percent of what was written: of all of it but the starter, which is `given`. Text
- * that was there before is no arrival: undo, a moved function, a restored draft, another language. `texts` ends with `source` itself.
+ * The largest piece of `source` that arrived at once, as a percentage of everything but the starter, which is in
+ * `given`. Text seen before does not count: an undo, a moved function, a restored draft, another language. `texts` ends
+ * with `source` itself.
  */
 export function pastedPercentOf(source: string, given: readonly string[], texts: readonly ArrivedText[]): number {
   const starter = new Set<string>();
@@ -60,10 +67,16 @@ function latestChanges(texts: readonly ArrivedText[]): { changed: string; unsave
   return changes.slice(from + 1);
 }
 
-/** Without what formatting adds, removes or swaps: white space, quotes, semicolons, commas, parentheses and the bars of unions. */
+/**
+ * Strips the characters that formatting adds, removes or swaps: white space, quotes, semicolons, commas, parentheses
+ * and the bars of unions.
+ */
 const bare = (text: string): string => text.replaceAll(/[\s'";,()|]+/g, '');
 
-/** Bare, the part of `after` in which all that differs from `before` lies, with so many characters `around` it. */
+/**
+ * The part of `after` that contains all differences from `before`, plus `around` characters of context, stripped by
+ * `bare`.
+ */
 function changedPart(before: string, after: string, around = 0): string {
   const shorter = Math.min(before.length, after.length);
   let from = 0;
@@ -84,7 +97,7 @@ function gramsOf(texts: readonly string[]): Set<string> {
   return grams;
 }
 
-/** What is left of `text` without all that is in `grams`. */
+/** The runs of `text` that remain after removing everything in `grams`. */
 function runsWithout(grams: ReadonlySet<string>, text: string): string[] {
   const runs: string[] = [];
   let from = 0;

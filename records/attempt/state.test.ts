@@ -24,7 +24,7 @@ describe('work is in time', () => {
     expect(attemptState(open, after(ms)).kind).toBe(expected ? 'open' : 'expiring');
   });
 
-  it('always where there is no clock', () => {
+  it('always if there is no clock', () => {
     const practice = { ...open, deadlineAt: null };
     expect(inTime(practice, after(1e12))).toBe(true);
     expect(attemptState(practice, after(1e12))).toEqual({ kind: 'open' });
@@ -36,7 +36,7 @@ it('an attempt that has ended stays as it ended, however late it is', () => {
   expect(attemptState(row, after(1e9))).toEqual({ kind: 'ended', end: 'handed-in', endedAt: deadlineAt });
 });
 
-it('what came within the grace has used the whole time, overtime counts on, and no clock runs backwards', () => {
+it('work within the grace has used the whole time, overtime keeps counting, and no clock runs backwards', () => {
   expect(usedMs(open, after(-1000))).toBe(1_199_000);
   expect(usedMs(open, after(graceMs))).toBe(1_200_000);
   expect(usedMs(open, after(graceMs + 1))).toBe(1_203_001);

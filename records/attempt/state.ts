@@ -1,16 +1,16 @@
-/** Where an attempt stands, from its row and the time alone. */
+/** Derives an attempt's state from its row and the time alone. */
 import { arrivedInTime, type End } from '../../contract/attempt.ts';
 import type { AttemptEnd as StoredEnd } from '../../prisma/generated/client.ts';
 import { endOf } from './mode.ts';
 
 export type AttemptState =
   | { kind: 'open' }
-  /** Deadline and grace are past, and a worker is about to hand in the last draft. */
+  /** The deadline and its grace have passed, and a worker is about to submit the last draft. */
   | { kind: 'expiring' }
-  /** Expired ones end at their deadline, whenever the worker came by. */
+  /** An expired attempt ends at its deadline, no matter when the worker got to it. */
   | { kind: 'ended'; end: End; endedAt: Date };
 
-/** What of a row decides where it stands. */
+/** The columns that decide an attempt's state. */
 export interface AttemptTimes {
   startedAt: Date;
   /** Null in practice. */
@@ -25,7 +25,7 @@ export function attemptState(row: AttemptTimes, now: Date): AttemptState {
   return inTime(row, now) ? { kind: 'open' } : { kind: 'expiring' };
 }
 
-/** Null where there is no limit. `minutesGranted`: of every grant. */
+/** Null if there is no limit. `minutesGranted` has one entry per grant. */
 export function deadlineOf(
   startedAt: Date,
   limitSeconds: number | null,
@@ -36,20 +36,29 @@ export function deadlineOf(
   return new Date(startedAt.getTime() + seconds * 1000);
 }
 
-/** Whether what arrived at `at` counts as within the limit: by the deadline plus the grace, to the millisecond. */
+/** Whether work that arrived at `at` is within the limit: the deadline plus the grace, to the millisecond. */
 export const inTime = ({ deadlineAt }: { deadlineAt: Date | null }, at: Date): boolean => arrivedInTime(deadlineAt, at);
 
-/** Milliseconds from the start to `at`. What came within the grace has used the whole time and no more; overtime counts on. */
+/**
+ * Milliseconds from the start to `at`. Work within the grace counts as using exactly the whole time; overtime keeps
+ * counting.
+ */
 export function usedMs(attempt: { startedAt: Date; deadlineAt: Date | null }, at: Date): number {
   const { startedAt, deadlineAt } = attempt;
   const until = deadlineAt !== null && at > deadlineAt && inTime(attempt, at) ? deadlineAt : at;
   return Math.max(0, until.getTime() - startedAt.getTime());
 }
 
-/** Practice stays open until the next attempt begins: only what was worked on lately is being worked on. */
+/**
+ * Practice stays open until the next attempt begins, so it counts as active only if the learner worked on it this
+ * recently.
+ */
 const practiceMsMax = 2 * 3_600_000;
 
-/** Whether somebody is at work on an attempt that nobody has ended. `workedAt`: when its draft was last saved; null before that. */
+/**
+ * Whether the learner is working on an attempt that has not ended. `workedAt` is the last save, or null before the
+ * first.
+ */
 export function isAtWork(
   row: Pick<AttemptTimes, 'startedAt' | 'deadlineAt' | 'endedAt'>,
   workedAt: Date | null,
@@ -59,5 +68,5 @@ export function isAtWork(
   return row.deadlineAt !== null || now.getTime() - (workedAt ?? row.startedAt).getTime() <= practiceMsMax;
 }
 
-/** Whether work may still go into an attempt that is the newest of its kata: open, or run out and worked on in overtime. */
+/** Whether a kata's newest attempt still accepts work: it is open, or expired and in overtime. */
 export const takesWork = (row: AttemptTimes): boolean => row.endedAt === null || row.end === 'expired';

@@ -6,7 +6,7 @@ import { decodeText, encodeText } from '../../contract/text/codec.ts';
 /** JSON escapes U+0000 and lone surrogates, so both survive. */
 export const encodeProse = (prose: Prose): Uint8Array<ArrayBuffer> => encodeText(JSON.stringify(prose));
 
-/** Null, too, for bytes that `encodeProse` never wrote. */
+/** Also returns null for bytes that `encodeProse` did not write. */
 export function decodeProse(bytes: Uint8Array | null): Prose | null {
   if (bytes === null) return null;
   try {

@@ -2,6 +2,6 @@ import type { KataTexts } from '../../content/kata-files/read-kata.ts';
 import type { Mode } from '../../contract/attempt.ts';
 import { type Language } from '../../contract/languages.ts';
 
-/** What an editor begins with where nobody has written anything: from memory the signatures alone, else the starter. */
+/** An editor's text before anyone has typed: only the signatures from memory, and the starter otherwise. */
 export const untouched = (mode: Mode, texts: KataTexts): Partial<Record<Language, string>> =>
   mode === 'from-memory' ? texts.signatures : texts.starters;

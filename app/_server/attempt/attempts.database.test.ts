@@ -40,7 +40,7 @@ describe('starting', () => {
     expect(await deadlineJobs(attempt.id)).toEqual([]);
   });
 
-  it('leaves no attempt where its job cannot be written', async () => {
+  it('leaves no attempt if its job cannot be written', async () => {
     const actor = await someActor();
     await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
     try {
@@ -118,7 +118,7 @@ describe('the editor opens', () => {
     expect((await started(actor, 'practice', after(startedAt, 5000))).work).toEqual(work);
   });
 
-  it('with what was handed in where that is newer than the draft, and each language with its own', async () => {
+  it('with a submission if it is newer than the draft, separately for each language', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await saved(actor, id, after(startedAt, 1000), { source: 'draft', prose: { argument: 'because' } });
@@ -145,7 +145,7 @@ it('says that the prompt has changed under an open attempt, and changes nothing 
   expect((await submitted(actor, startedAt)).attempt).toBe(attempt.id);
 });
 
-it('lists attempts newest first, with what came of each', async () => {
+it('lists attempts newest first, with their outcomes', async () => {
   const actor = await someActor();
   const first = await started(actor, 'timed');
   const early = await submitted(actor, after(startedAt, 60_000));

@@ -18,7 +18,7 @@ async function draftOf(attemptId: string): Promise<void> {
 it('an attempt’s work is laid beside that of the learner’s other attempts of the kata, and of nothing else', async () => {
   const [actor, stranger] = [await someActor(), await someActor()];
   const first = await someAttempt(database(), actor.id, over);
-  await someAttempt(database(), actor.id, over); // In which nothing was done.
+  await someAttempt(database(), actor.id, over); // An attempt with no work in it.
   const third = await someAttempt(database(), actor.id, { ...over, mode: 'timed' });
   const now = await someAttempt(database(), actor.id);
   const raft = await someAttempt(database(), actor.id, { ...over, kata: 'raft-election' });

@@ -1,4 +1,7 @@
-/** What else of a kata an attempt's work can be laid beside: the drafts and submissions of the learner's other attempts of it. */
+/**
+ * Lists what an attempt's work can be compared with: drafts and submissions from the learner's other attempts of the
+ * kata.
+ */
 import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -16,11 +19,14 @@ export type ComparableAttempt = {
   submissions: { id: string; createdAt: Date }[];
 };
 
-/** More than that makes a list in which nobody finds anything; an address may name what is older. */
+/** A longer list would be hard to search. A URL can still name older work. */
 const attemptsMax = 20;
 const worksMax = 40;
 
-/** Of the same kata, and of the same incident where it has incidents; newest first, and none in which nothing was done. */
+/**
+ * The other attempts of the same kata and, if it has incidents, the same incident. Newest first, without empty
+ * attempts.
+ */
 export async function listComparable(actor: Actor, attempt: string): Promise<ComparableAttempt[]> {
   const sight = await sightOfAttempt(actor, attempt);
   if (sight.kind !== 'shown') return [];

@@ -1,11 +1,12 @@
-/** Which attempt work goes into, decided while nobody else can change the answer. */
+/** Finds and locks the attempt that receives new work. */
 import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
 
 type Transaction = Prisma.TransactionClient;
 
 /**
- * Makes everybody who opens an attempt of this learner and kata wait until `transaction` has ended. An advisory lock, because
- * there is no row to lock before the first attempt; the index `Attempt_open_key` would refuse the second, as an error.
+ * Blocks other transactions from opening an attempt for this learner and kata until `transaction` ends. The lock is
+ * advisory because there is no row to lock before the first attempt; without it, the index `Attempt_open_key` would
+ * reject the second opener with an error.
  */
 async function takeTurn(transaction: Transaction, accountId: string, kata: string): Promise<void> {
   const turn = `attempts of ${kata} by ${accountId}`;
@@ -13,8 +14,9 @@ async function takeTurn(transaction: Transaction, accountId: string, kata: strin
 }
 
 /**
- * The learner's newest attempt of this kata, null before the first. Its row is locked, so that no worker ends it meanwhile.
- * The lock waits for whoever ends it, and the row is read after that by a statement of its own, which sees what was done.
+ * Locks and returns the learner's newest attempt of this kata, so that no worker ends it meanwhile; null before the
+ * first. The lock waits for any transaction that is ending the attempt. A separate statement then reads the row, and so
+ * sees that transaction's changes.
  */
 export async function lockNewest(transaction: Transaction, accountId: string, kata: string): Promise<Attempt | null> {
   await takeTurn(transaction, accountId, kata);
@@ -24,7 +26,7 @@ export async function lockNewest(transaction: Transaction, accountId: string, ka
   return found === undefined ? null : transaction.attempt.findUniqueOrThrow({ where: { id: found.id } });
 }
 
-/** An attempt of this learner, its row locked; null where they have none of this id. */
+/** Locks and returns one of this learner's attempts; null if they have none with this id. */
 export async function lockAttempt(transaction: Transaction, accountId: string, id: string): Promise<Attempt | null> {
   const [found] = await transaction.$queryRaw<{ id: string }[]>`
     select id from "Attempt" where id = ${id}::uuid and "accountId" = ${accountId}::uuid for update`;

@@ -1,4 +1,4 @@
-/** An attempt as a page is told of it. */
+/** An attempt as its page receives it. */
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { Mode } from '../../../contract/attempt.ts';
@@ -25,7 +25,7 @@ export type DraftDetail = {
   savedAt: Date;
 };
 
-export type MinutesGranted = { minutes: number; /** The name of who granted them. */ by: string; at: Date };
+export type MinutesGranted = { minutes: number; /** The granter's name. */ by: string; at: Date };
 
 export type AttemptDetail = {
   id: string;
@@ -39,11 +39,11 @@ export type AttemptDetail = {
   limitSeconds: number | null;
   minutesGranted: MinutesGranted[];
   state: AttemptState;
-  /** Prompt, contract or starters are not those that this attempt began with. */
+  /** The prompt, contract or starters have changed since this attempt began. */
   contentChanged: boolean;
   /** The newest revision; null before the first. */
   draft: DraftDetail | null;
-  /** What an editor opens with: newer than `draft` where something was handed in since. */
+  /** The editor's initial content. Newer than `draft` if the learner has submitted since. */
   work: Work;
   /** Numbers of hints, ascending. */
   hintsOpened: number[];
@@ -77,7 +77,7 @@ export async function attemptDetail(row: DetailedAttempt): Promise<AttemptDetail
     limitSeconds,
     minutesGranted: minutesGranted(row),
     state: attemptState(row, serverNow),
-    // Empty: it began before anybody wrote it down.
+    // An empty hash means that the attempt began before hashes were recorded.
     contentChanged: texts !== undefined && row.contentHash !== '' && row.contentHash !== contentHash(texts),
     draft: row.drafts[0] === undefined ? null : draftDetail(row.drafts[0]),
     work:

@@ -47,7 +47,7 @@ describe('a submission', () => {
     }
   });
 
-  it('goes on in an attempt that ran out, and into none with a clock that its page has not heard of', async () => {
+  it('continues in an expired attempt, but never enters a timed one that its page does not know', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await database().attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
@@ -113,7 +113,7 @@ describe('ending', () => {
     expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe('a draft');
   });
 
-  it('is the deadline’s business once that is past, and nobody else’s ever', async () => {
+  it('is left to the deadline once that has passed, and is never open to other people', async () => {
     const [actor, other] = [await someActor(), await someActor(true)];
     const { id } = await started(actor, 'timed');
     expect(await ended(other, id, 'handed-in')).toMatchObject({ kind: 'refused' });

@@ -1,4 +1,4 @@
-/** What an open page is told of its attempt, while it happens and when it asks: time granted, the end, a draft that another tab saved. */
+/** News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. */
 import { z } from 'zod';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { currentActor, watchSession } from '../account/session.ts';
@@ -14,7 +14,7 @@ import { selectNewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
 import { attemptState, takesWork } from '../../../records/attempt/state.ts';
 
-/** Null where there is none that the actor may see now. */
+/** Null if the actor may not see such an attempt now. */
 export async function selectAttemptNews(actor: Actor, id: string): Promise<AttemptNews | null> {
   const row = await selectNewsRow(id);
   if (row === null) return null;
@@ -43,7 +43,7 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
 
 const known = (id: string): string | null => (z.uuid().safeParse(id).success ? id.toLowerCase() : null);
 
-/** Answers GET /api/attempts/:id/events. 401 signed out; 404 where there is none that the actor may see. */
+/** Answers GET /api/attempts/:id/events. 401 if signed out; 404 if the actor may see no such attempt. */
 export async function attemptEvents(given: string, request: Request): Promise<Response> {
   const actor = await currentActor();
   if (actor === null) return plain(401, 'Sign in first.');
@@ -53,7 +53,7 @@ export async function attemptEvents(given: string, request: Request): Promise<Re
   return eventStream<AttemptNews>({
     account: actor.id,
     read: async () => ((await sessionHolds()) ? selectAttemptNews(actor, id) : null),
-    // What has run out goes on in overtime, and may be followed by another attempt: only these two are the end of it.
+    // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',
     concern: (piece) => (piece === null || piece.id === id ? 'now' : 'no'),
     subscribe: (listener) => siteNews().subscribe(listener),
@@ -62,7 +62,9 @@ export async function attemptEvents(given: string, request: Request): Promise<Re
   });
 }
 
-/** Answers GET /api/attempts/:id with an AttemptNews and `serverNow`, by which a page that slept sets its clock. */
+/**
+ * Answers GET /api/attempts/:id with an AttemptNews and `serverNow`, which a page uses to set its clock after sleeping.
+ */
 export async function attemptNow(given: string): Promise<Response> {
   const actor = await currentActor();
   if (actor === null) return plain(401, 'Sign in first.');

@@ -50,7 +50,7 @@ describe('extra minutes', () => {
     expect(await database().grant.count({ where: { attemptId: attempt } })).toBe(0);
   });
 
-  it('are not granted where there is no clock, or no longer', async () => {
+  it('are not granted if there is no clock, or no longer', async () => {
     const [actor, operator] = [await someActor(), await someActor(true)];
     const practice = await started(actor, 'practice');
     const timed = await started(actor, 'timed');

@@ -1,4 +1,4 @@
-/** What an open attempt from memory hides, asked of every query that returns texts or old work. */
+/** Checks that every query for texts or old work respects an open from-memory attempt. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
@@ -33,11 +33,11 @@ interface Past {
   old: Attempt;
   submission: string;
   run: string;
-  /** From memory, open. */
+  /** The open from-memory attempt. */
   memory: Attempt;
 }
 
-/** Somebody who has handed something in before, and has begun again from memory. */
+/** A learner with an earlier submission who has started again from memory. */
 async function beginningAgain(): Promise<Past> {
   const actor = await someActor();
   session.actor = actor;
@@ -122,7 +122,7 @@ describe('while an attempt from memory is open', () => {
     expect((await selectKataTexts(past.actor, kata)).kind).toBe('hidden');
   });
 
-  it('an editor that opens with it finds nothing of before', async () => {
+  it('an editor that opens during it finds no earlier work', async () => {
     const { actor } = await beginningAgain();
     expect(JSON.stringify(await selectOpenAttempt(actor, kata))).not.toContain('remembered');
   });
@@ -178,7 +178,7 @@ describe('an open page is told', () => {
     expect(await next()).toBe('end');
   });
 
-  it('nothing of somebody else’s attempt, nor while signed out, nor of an id that is none', async () => {
+  it('nothing about another learner’s attempt or an invalid id, and nothing while signed out', async () => {
     const { memory } = await beginningAgain();
     session.actor = await someActor(true);
     expect(await streamStatus((request) => attemptEvents(memory.id, request))).toBe(404);
@@ -189,7 +189,7 @@ describe('an open page is told', () => {
     expect((await attemptNow(memory.id)).status).toBe(401);
   });
 
-  it('what time it is, by which its clock is set', async () => {
+  it('the server’s time, to set its clock', async () => {
     const { memory } = await beginningAgain();
     const before = Date.now();
     const { serverNow } = (await (await attemptNow(memory.id)).json()) as { serverNow: number };

@@ -1,10 +1,13 @@
-/** What an open attempt from memory hides, as every query that returns old work asks first. */
+/** What an open from-memory attempt hides. Every query that returns old work checks this first. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import type { Hiding } from './policy.ts';
 
-/** Open until its row says otherwise, so that time granted at the last moment finds nothing revealed. */
+/**
+ * An attempt counts as open until its row says otherwise, so nothing has been revealed if time is granted at the last
+ * moment.
+ */
 export async function listHidings(actor: Actor): Promise<Hiding[]> {
   const rows = await database().attempt.findMany({
     where: { accountId: actor.id, mode: 'from_memory', endedAt: null },

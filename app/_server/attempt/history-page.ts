@@ -1,4 +1,7 @@
-/** A page of a learner's history: attempts and writings, newest first. Pages go on from where the last one ended, so that nothing is shown twice or left out when something is added meanwhile. */
+/**
+ * A page of a learner's history: attempts and writings, newest first. Each page continues from a cursor, so new entries
+ * cause neither repeats nor gaps.
+ */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { listWritings } from '../review/queries.ts';
@@ -12,21 +15,21 @@ import type { Hiding } from './policy.ts';
 
 export type HistoryEntry =
   | { kind: 'attempt'; at: Date; attempt: AttemptRow }
-  /** `toAssess`: it waits for its writer, because no instructor will review it. */
+  /** `toAssess`: the writer must assess it, because no instructor will review it. */
   | { kind: 'writing'; at: Date; writing: WritingRow; toAssess: boolean };
 
 export type HistoryPage = {
   entries: HistoryEntry[];
   /** Where the next page begins; null on the last one. */
   next: string | null;
-  /** Slugs of katas whose older work is hidden now, because an attempt from memory is open. */
+  /** Slugs of the katas whose older work is hidden by an open from-memory attempt. */
   hidden: string[];
 };
 
-/** Attempts on a page; writings stand among them. */
+/** Attempts per page. Writings are interleaved with them. */
 const pageAttempts = 40;
 
-/** Reads what a link carries: `<ms since 1970>.<id>`. Anything else is no cursor. */
+/** Parses a link's cursor, `<ms since 1970>.<id>`, and rejects anything else. */
 const cursorSchema = z
   .string()
   .regex(/^\d{1,15}\.[0-9a-f-]{36}$/)
@@ -38,7 +41,7 @@ const cursorSchema = z
 
 const cursorOf = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
 
-/** `after`: the `next` of the page before, and anything else is the first page. `attempts`: at most so many. */
+/** `after` is the previous page's `next`; any other value gives the first page. `attempts` limits the page's size. */
 export async function listHistory(
   actor: Actor,
   { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
@@ -72,10 +75,12 @@ async function writingEntry(actor: Actor, writing: WritingRow): Promise<HistoryE
   return { kind: 'writing', at: writing.createdAt, writing, toAssess };
 }
 
-/** What was written about a kata gives it away as much as what was programmed. */
+/** Prose about a kata gives away as much as code does. */
 const isSeen = (hidings: readonly Hiding[], { kata, attemptId, createdAt }: WritingRow): boolean =>
   maySeeOldWork(hidings, attemptId === null ? { kata, createdAt } : { kata, attempt: attemptId }).kind === 'allowed';
 
-/** Each moment belongs to one page: from its last attempt on, and before the last attempt of the page before. */
+/**
+ * Each moment belongs to exactly one page: at or after its last attempt, and before the previous page's last attempt.
+ */
 const isWithin = (at: Date, before: AttemptCursor | undefined, last: AttemptCursor | null): boolean =>
   (before === undefined || at < before.startedAt) && (last === null || at >= last.startedAt);

@@ -1,6 +1,6 @@
 /**
- * Whether a page about old work may be shown: to a learner it makes a difference whether something does not exist or is hidden
- * for the time being. Somebody else's work exists only for those with whom they share it.
+ * Decides whether a page about old work may be shown. It tells missing work from temporarily hidden work, because the
+ * difference matters to a learner. Another person's work counts as missing unless they share it.
  */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
@@ -11,9 +11,9 @@ import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
 
 export type Sight =
-  /** `owner`: the id of the account whose work it is. */
+  /** `owner`: the id of the account that owns the work. */
   | { kind: 'shown'; kata: string; attempt: string; owner: string }
-  /** `by`: the attempt from memory that hides it. */
+  /** `by`: the from-memory attempt that hides it. */
   | { kind: 'hidden'; kata: string; by: string }
   | { kind: 'unknown' };
 
@@ -41,7 +41,7 @@ export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: row.attemptId });
 }
 
-/** An open attempt from memory hides other work of its kata from the viewer, their own or a learner's. */
+/** The viewer's open from-memory attempt hides all other work on its kata, whether their own or a learner's. */
 async function sightOf(
   actor: Actor,
   { kata, attempt, accountId: owner }: { kata: string; attempt: string; accountId: string },

@@ -1,4 +1,4 @@
-/** History as its pages ask for it: nobody else's, nothing hidden, nothing twice. */
+/** The history queries return only the actor's own work, nothing hidden, and nothing twice. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
@@ -18,7 +18,7 @@ withServerDatabase();
 const kata = 'logical-clocks';
 const begin = Date.now() - 7_200_000;
 const minute = (count: number) => new Date(begin + count * 60_000);
-/** Characters instead of lines: what is measured is the caller's. */
+/** Counts characters instead of lines: the caller chooses the measure. */
 const measure = (before: string, after: string) => ({ added: after.length, removed: before.length });
 
 const timed = {
@@ -77,7 +77,7 @@ describe('the timeline of an attempt', () => {
     expect(timeline).toMatchObject({ submissions: 2, hintsOpened: 1, passed: { inTime: false, usedMs: 25 * 60_000 } });
   });
 
-  it('goes on page by page, each moment on one of them', async () => {
+  it('is paged, with each moment on exactly one page', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, { ...timed, mode: 'practice', deadlineAt: null });
     for (const revision of [1, 2, 3, 4, 5]) await draft(id, revision, revision, 'x'.repeat(revision));
@@ -89,7 +89,7 @@ describe('the timeline of an attempt', () => {
     expect(first?.earlier).toBeNull();
     expect(kinds(first)).toEqual(['started', 'draft']);
     expect(kinds(middle)).toEqual(['draft', 'submission', 'draft']);
-    // The first of a page is compared with the one that is not on it.
+    // A page's first draft is compared with its predecessor, which is not on the page.
     expect(middle!.events[0]).toMatchObject({ revision: 2, added: 2, removed: 1 });
   });
 
@@ -103,7 +103,7 @@ describe('the timeline of an attempt', () => {
     expect(timeline!.events[1]).toMatchObject({ removed: 'remembered'.length });
   });
 
-  it('says that the end followed from what came at the same moment', () => {
+  it('puts the end after other events of the same moment', () => {
     const at = minute(1);
     const events = inOrder([
       { kind: 'ended', at, end: 'handed-in' },
@@ -115,7 +115,7 @@ describe('the timeline of an attempt', () => {
 });
 
 describe('the list of attempts', () => {
-  it('goes on where the page before ended, attempts of one millisecond and writings included', async () => {
+  it('continues from the previous page, even across writings and attempts of the same millisecond', async () => {
     const actor = await someActor();
     for (let count = 0; count < 5; count++)
       await someAttempt(database(), actor.id, { ...timed, startedAt: minute(count < 3 ? 1 : 2) });
@@ -133,14 +133,14 @@ describe('the list of attempts', () => {
     expect(new Set(seen).size).toBe(7);
   });
 
-  it('begins at the top for what is no place in it', async () => {
+  it('starts at the top if the cursor is invalid', async () => {
     const actor = await someActor();
     await someAttempt(database(), actor.id, timed);
     for (const after of ['', '9'.repeat(400), '12.x', `1.${'-'.repeat(36)}`])
       expect((await listHistory(actor, { after })).entries).toHaveLength(1);
   });
 
-  it('tells what an attempt was written in, by its last draft or submission', async () => {
+  it('takes an attempt’s language from its last draft or submission', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, timed);
     await submit(actor, id, 1);

@@ -1,4 +1,4 @@
-/** What a learner has done, attempt by attempt, and each revision of its drafts. The same hiding holds here as in queries.ts. */
+/** A learner's attempts, and the revisions of each attempt's draft. Hides the same work as queries.ts. */
 import { findKata } from '../../../content/catalogue.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
@@ -25,17 +25,20 @@ export type AttemptRow = {
   deadlineAt: Date | null;
   limitSeconds: number | null;
   state: AttemptState;
-  /** What it was last written in; null before the first draft, and where the kata is prose. */
+  /** The language last written in; null before the first draft, and for a prose kata. */
   language: Language | null;
   hintsOpened: number;
   submissions: number;
-  /** Whether one of them is the last draft, which the deadline handed in. */
+  /** Whether one of them is the last draft, submitted at the deadline. */
   draftHandedIn: boolean;
-  /** The argument that was handed in with it, where the kata has one. Unfinished, it was taken by the deadline and is not reviewed. */
+  /**
+   * The argument submitted with the attempt, if the kata has one. An unfinished one was submitted at the deadline and
+   * is not reviewed.
+   */
   argument: 'complete' | 'unfinished' | null;
-  /** Of the best submission: a pass, else the last one that was judged; null where there is none. */
+  /** The best submission's outcome: a pass, or else the last one judged. Null if there is none. */
   outcome: Verdict['kind'] | null;
-  /** The first pass; null where there is none. `usedMs`: from the start to it. */
+  /** The first pass, if any. `usedMs` counts from the attempt's start. */
   passed: { submission: string; at: Date; usedMs: number; inTime: boolean; pastedPercent: number | null } | null;
 };
 
@@ -49,10 +52,13 @@ interface Outcome {
   last: Verdict['kind'] | null;
 }
 
-/** The attempt after which a list goes on. */
+/** A list continues after this attempt. */
 export type AttemptCursor = { startedAt: Date; id: string };
 
-/** This actor's attempts, newest first; `limit` at most, of one kata where it is named, and only those after `before`. Reads no source and no trace. */
+/**
+ * Up to `limit` of this actor's attempts, newest first, optionally of one kata and continuing from `before`. Reads no
+ * source and no trace.
+ */
 export async function listAttempts(
   actor: Actor,
   { kata, before, limit }: { kata?: string; before?: AttemptCursor; limit: number },
@@ -94,7 +100,7 @@ export async function listAttempts(
   });
 }
 
-/** The analysis desk saves its drafts with a language, like any editor, but an analysis has none. */
+/** Earlier versions saved analyses with a language, but an analysis has none. */
 const isProse = (kata: string): boolean => findKata(kata)?.languages.length === 0;
 
 async function outcomesOf(attempts: string[]): Promise<Map<string, Outcome>> {
@@ -136,10 +142,10 @@ export type DraftRow = {
   tab: string;
   language: Language | null;
   savedAt: Date;
-  /** Of the source, in UTF-8. */ bytes: number;
+  /** The source's size in UTF-8. */ bytes: number;
 };
 
-/** Every revision that was kept of an attempt's draft, oldest first; none where this actor may not see the attempt now. */
+/** Every kept revision of an attempt's draft, oldest first. Empty if this actor may not see the attempt now. */
 export async function listDrafts(actor: Actor, attempt: string): Promise<DraftRow[]> {
   if (!(await isSeen(actor, attempt))) return [];
   const rows = await database().$queryRaw<(Omit<DraftRow, 'language'> & { language: string | null })[]>`
@@ -148,7 +154,7 @@ export async function listDrafts(actor: Actor, attempt: string): Promise<DraftRo
   return rows.map((row) => ({ ...row, language: languageSchema.nullable().parse(row.language) }));
 }
 
-/** One revision; null where there is none that this actor may see now. */
+/** One revision; null if it does not exist or this actor may not see it now. */
 export async function selectOptionalDraft(
   actor: Actor,
   attempt: string,

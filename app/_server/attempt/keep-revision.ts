@@ -13,7 +13,8 @@ import { untouched } from '../../../records/attempt/untouched.ts';
 type Transaction = Prisma.TransactionClient;
 
 /**
- * Writes `next` and notifies the attempt's pages. The caller holds the attempt's row lock and passes the two highest revisions, newest first. With `newestAlone`, `next` replaces the last revision unless a deadline lies between them.
+ * Writes `next` and notifies the attempt's pages. The caller holds the attempt's row lock and passes the two highest
+ * revisions, newest first. With `newestAlone`, `next` replaces the last revision unless a deadline lies between them.
  */
 export async function keepRevision(
   transaction: Transaction,
@@ -24,7 +25,7 @@ export async function keepRevision(
 ): Promise<void> {
   const row = { ...next, attemptId: attempt.id };
   const merged = last && (await mergeInto(transaction, attempt, last, before, next, newestAlone));
-  // Or else the whole text would travel back.
+  // Without this, the database would send the whole text back.
   const select = { revision: true };
   if (last && merged)
     await transaction.draft.update({
@@ -36,7 +37,7 @@ export async function keepRevision(
   await tell(transaction, { kind: 'attempt', id: attempt.id });
 }
 
-/** What changes in `next` where it takes the place of `last`; null where both are kept. */
+/** The fields of `next` that change if it replaces `last`; null if both are kept. */
 async function mergeInto(
   transaction: Transaction,
   attempt: Attempt,
@@ -63,7 +64,7 @@ async function mergeInto(
   return replaces(saved, replaced, surroundings) ? { unsavedMs: mergedUnsavedMs(saved, replaced) } : null;
 }
 
-/** What the first draft is compared with. */
+/** The text that the first draft is compared with. */
 async function textAtStart({ kata, mode }: Attempt, language: string | null): Promise<string> {
   // Records outlive the catalogue, so a kata may be gone from it.
   if (findKata(kata) === undefined) return '';

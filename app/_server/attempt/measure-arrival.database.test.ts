@@ -55,7 +55,7 @@ it('typing is typing: in many saves that are merged, and in one after ten minute
   expect(await percentOf(await submitted(offline, at(620), { source: solution, unsavedMs: 600_000 }))).toBe(0);
 });
 
-it('practice goes on from earlier work, and a clock begins anew', async () => {
+it('practice continues from earlier work, and a timed attempt starts afresh', async () => {
   const actor = await someActor();
   await submitted(actor, at(0), { source: solution, unsavedMs: 600_000 });
   await database().attempt.updateMany({ where: { accountId: actor.id }, data: { endedAt: at(1), end: 'handed_in' } });
@@ -64,7 +64,7 @@ it('practice goes on from earlier work, and a clock begins anew', async () => {
   expect(await percentOf(await submitted(actor, at(180), { source: solution }))).toBeGreaterThan(90);
 });
 
-it('the end of an attempt hands in a draft with what is known of it', async () => {
+it('ending an attempt submits its draft with that draft’s paste measurement', async () => {
   const actor = await someActor();
   const { id } = await started(actor, 'timed');
   await saved(actor, id, at(60), { source: solution, unsavedMs: 1000 });

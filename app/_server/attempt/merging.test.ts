@@ -15,25 +15,25 @@ const saved = (seconds: number, over: Partial<Saved> = {}): Saved => ({
 const surroundings: Surroundings = { since: at(0), lastSubmissionAt: null, deadlineAt: null, fullSince: null };
 
 describe('a revision takes the place of the one before', () => {
-  it('where the same tab typed on within half a minute', () => {
+  it('if the same tab typed on within half a minute', () => {
     expect(replaces(saved(12), saved(10), surroundings)).toBe(true);
     expect(replaces(saved(39.999), saved(10), surroundings)).toBe(true);
   });
 });
 
-describe('where the minute has all the revisions that it may keep', () => {
+describe('if the minute has all the revisions that it may keep', () => {
   const full: Surroundings = { ...surroundings, fullSince: at(5) };
 
-  it('the newest takes the place of the one before, whatever the tab, the language, the size and the way it came', () => {
+  it('the newest replaces the previous one, regardless of tab, language, size and pasting', () => {
     const over = [{ tab: 'b' }, { language: 'javascript' }, { bytes: 1 }, { atOnce: true }];
     for (const one of over) expect(replaces(saved(12, one), saved(10), full)).toBe(true);
     expect(replaces(saved(64.999, { tab: 'b' }), saved(10), full)).toBe(true);
     expect(replaces(saved(65, { tab: 'b' }), saved(10), full)).toBe(false);
   });
-  it('what the deadline hands in stays all the same', () => {
+  it('the draft that the deadline submits is still kept', () => {
     expect(replaces(saved(11.001), saved(11), { ...full, deadlineAt: at(8) })).toBe(false);
   });
-  it('a paste is still told from typing', () => {
+  it('a paste can still be distinguished from typing', () => {
     const [paste, typed] = [saved(10, { atOnce: true, unsavedMs: 800 }), saved(12, { unsavedMs: 50_000 })];
     expect(mergedUnsavedMs(typed, paste)).toBe(800);
     expect(mergedUnsavedMs(paste, typed)).toBe(800);
@@ -42,31 +42,31 @@ describe('where the minute has all the revisions that it may keep', () => {
 });
 
 describe('both are kept', () => {
-  it('where half a minute lies between', () => {
+  it('if they are half a minute apart', () => {
     expect(replaces(saved(40), saved(10), surroundings)).toBe(false);
   });
-  it('where another tab wrote', () => {
+  it('if another tab wrote', () => {
     expect(replaces(saved(12, { tab: 'b' }), saved(10), surroundings)).toBe(false);
   });
-  it('where it is another language', () => {
+  it('if the language changed', () => {
     expect(replaces(saved(12, { language: 'javascript' }), saved(10), surroundings)).toBe(false);
   });
-  it('where the older one was handed in, or something was since', () => {
+  it('if there was a submission since the older one', () => {
     expect(replaces(saved(12), saved(10), { ...surroundings, lastSubmissionAt: at(10) })).toBe(false);
     expect(replaces(saved(12), saved(10), { ...surroundings, lastSubmissionAt: at(11) })).toBe(false);
     expect(replaces(saved(12), saved(10), { ...surroundings, lastSubmissionAt: at(9) })).toBe(true);
   });
-  it('where the older one was in time and the newer is not: it is what the deadline hands in', () => {
+  it('if only the older one was in time, because the deadline submits it', () => {
     const deadlineAt = at(8);
     expect(replaces(saved(11.001), saved(11), { ...surroundings, deadlineAt })).toBe(false);
     expect(replaces(saved(11), saved(9), { ...surroundings, deadlineAt })).toBe(true);
     expect(replaces(saved(14), saved(12), { ...surroundings, deadlineAt })).toBe(true);
   });
-  it('where either arrived at once, so that a paste stands by itself', () => {
+  it('if either arrived at once, so that a paste stands by itself', () => {
     expect(replaces(saved(12, { atOnce: true }), saved(10), surroundings)).toBe(false);
     expect(replaces(saved(12), saved(10, { atOnce: true }), surroundings)).toBe(false);
   });
-  it('where most of the text is gone', () => {
+  it('if most of the text is gone', () => {
     expect(replaces(saved(12, { bytes: 499 }), saved(10), surroundings)).toBe(false);
     expect(replaces(saved(12, { bytes: 500 }), saved(10), surroundings)).toBe(true);
   });

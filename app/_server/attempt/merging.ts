@@ -1,40 +1,43 @@
-/** Which revisions of a draft are kept. All of them would be one per pause in typing; those that are kept make the attempt's timeline. */
+/**
+ * Decides which revisions of a draft to keep. Editors save at every pause in typing; only the kept revisions form the
+ * attempt's timeline.
+ */
 import { arrivedInTime } from '../../../contract/attempt.ts';
 
-/** What of a revision decides; `bytes` of its source. */
+/** The facts about a revision that merging depends on. `bytes` is its size. */
 export interface Saved {
   tab: string;
   language: string | null;
   bytes: number;
   savedAt: Date;
-  /** It holds more that is new than anybody types in its time: a paste. */
+  /** It adds more text than anyone could type in that time: a paste. */
   atOnce: boolean;
   unsavedMs: number;
 }
 
 export interface Surroundings {
-  /** When the revision before the older one was saved, else when the attempt began. */
+  /** When the revision before the older one was saved, or else when the attempt began. */
   since: Date;
-  /** Of the attempt; null where there is none. */
+  /** The attempt's last submission; null if there is none. */
   lastSubmissionAt: Date | null;
   deadlineAt: Date | null;
-  /** When the oldest of the attempt's last `keptPerMinute` revisions was saved; null where there are fewer. */
+  /** When the oldest of the attempt's last `keptPerMinute` revisions was saved; null if there are fewer. */
   fullSince: Date | null;
 }
 
-/** A timeline has about one draft for as long a time. */
+/** A timeline has about one draft per this interval. */
 const mergeMs = 30_000;
 
 /**
- * An attempt keeps at most so many revisions of any minute, whoever saves and however: this bounds its size on the disk. People keep two a
- * minute, and a few more where they paste, change the language or write in several tabs.
+ * The most revisions that an attempt keeps in any minute, however they are saved. This bounds its size on disk. Normal
+ * typing leaves two a minute; pasting, changing language or using several tabs leaves a few more.
  */
 export const keptPerMinute = 10;
 const minuteMs = 60_000;
 
 /**
- * Whether `newer` takes the place of `older`, the revision right before it: where it was typed on from there, or the minute is full. What was
- * in time stays where its successor is not, because the deadline hands it in.
+ * Whether `newer` replaces `older`, the revision just before it. It does if the learner simply kept typing, or if the
+ * minute is full. A late revision never replaces one that was in time, because the deadline submits that one.
  */
 export function replaces(newer: Saved, older: Saved, surroundings: Surroundings): boolean {
   const { deadlineAt, fullSince } = surroundings;
@@ -44,9 +47,9 @@ export function replaces(newer: Saved, older: Saved, surroundings: Surroundings)
 }
 
 /**
- * Only what the same tab typed on within half a minute, counted from the revision that was kept before, or else steady typing would leave no
- * trace at all. And never over what would be missed: what was handed in, another language, what arrived at once, or a text most of which is
- * gone.
+ * True only if the same tab kept typing within half a minute. That time also counts from the previous kept revision, or
+ * steady typing would leave no trace. False if merging would lose something: a submitted text, another language, a
+ * paste, or a text that is now mostly deleted.
  */
 function isTypedOn(newer: Saved, older: Saved, { since, lastSubmissionAt }: Surroundings): boolean {
   const [from, to] = [older.savedAt, newer.savedAt];
@@ -57,6 +60,9 @@ function isTypedOn(newer: Saved, older: Saved, { since, lastSubmissionAt }: Surr
   return newer.bytes * 2 >= older.bytes;
 }
 
-/** For how long both together had been unsaved. A paste stays one: time spent typing before or after it does not count for it. */
+/**
+ * The unsaved time of two merged revisions. Typing time before or after a paste does not count, so a paste still looks
+ * like one.
+ */
 export const mergedUnsavedMs = (newer: Saved, older: Saved): number =>
   newer.atOnce || older.atOnce ? Math.min(newer.unsavedMs, older.unsavedMs) : newer.unsavedMs + older.unsavedMs;

@@ -1,4 +1,7 @@
-/** What an attempt's news is made from. Every save has it read, so it is one query where Prisma's relations would make four. */
+/**
+ * The data behind an attempt's news. Every save triggers a read, so this uses one query instead of the four that
+ * Prisma's relations would make.
+ */
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { database } from '../database.ts';
 import type { AttemptTimes } from '../../../records/attempt/state.ts';
@@ -6,7 +9,7 @@ import type { AttemptTimes } from '../../../records/attempt/state.ts';
 type Row = AttemptTimes & Pick<AttemptNews, 'minutesGranted'> & { accountId: string; kata: string };
 type NewestDraft = { revision: number; tab: string; savedAt: Date } | { revision: null };
 
-/** Whoever asks: the caller decides who may see it. `end` is spelt as Prisma spells it. */
+/** Checks no policy: the caller decides who may see the row. `end` uses Prisma's spelling. */
 export async function selectNewsRow(id: string): Promise<(Row & Pick<AttemptNews, 'draft'>) | null> {
   const [row] = await database().$queryRaw<(Row & NewestDraft)[]>`
     select "accountId", kata, "startedAt", "deadlineAt", "endedAt", replace("end"::text, '-', '_') as "end", draft.*,

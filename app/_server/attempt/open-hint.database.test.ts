@@ -42,7 +42,7 @@ describe('hints', () => {
     expect(uses.map(({ openedAt }) => openedAt)).toEqual([after(startedAt, 40_000), startedAt]);
   });
 
-  it('are neither noted from memory, nor for somebody else, nor where there are none', async () => {
+  it('are neither noted from memory, nor for somebody else, nor if there are none', async () => {
     const [actor, other] = [await someActor(), await someActor()];
     const { id: attempt } = await started(actor, 'from-memory');
     const theirs = await started(other, 'timed');

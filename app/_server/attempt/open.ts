@@ -1,4 +1,4 @@
-/** How an attempt comes into being: asked for, or by itself with the first work that belongs to none. */
+/** Opens an attempt, either on request or implicitly when work arrives outside one. */
 import type { Kata } from '../../../content/kata.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import { closesAt, settleMs, type Mode } from '../../../contract/attempt.ts';
@@ -16,13 +16,13 @@ export interface Opening {
   kata: Kata;
   mode: Mode;
   incident: string | null;
-  /** When it was asked for, which is when the clock starts. */
+  /** The time of the request, which is when the clock starts. */
   at: Date;
 }
 
 /**
- * Writes attempt `number` and, where it has a deadline, the job that ends it: neither is there without the other. Extra time that its
- * learner has in advance is granted with it. Call it under `lockNewest`.
+ * Creates attempt `number` and, if it has a deadline, the job that ends it, in one transaction. Also grants any extra
+ * time that the learner was given in advance. Call it under `lockNewest`.
  */
 export async function openAttempt(
   transaction: Prisma.TransactionClient,
@@ -54,8 +54,8 @@ export async function openAttempt(
 }
 
 /**
- * The attempt that work handed in at `at` goes into: the newest one if it is open or in overtime, whichever one the page believes
- * in, and else a practice attempt that begins with this work. So no work is ever outside an attempt.
+ * The attempt that receives work submitted at `at`. That is the newest one if it is open or in overtime, even if the
+ * page expects another. Otherwise this opens a practice attempt, so no work is ever outside an attempt.
  */
 export async function attemptForWork(
   transaction: Prisma.TransactionClient,

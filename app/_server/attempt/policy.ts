@@ -1,15 +1,18 @@
-/** Who may do and see what around an attempt. Plain functions of plain values; every action and query asks them. */
+/** Access rules for attempts, as pure functions. Every action and query checks them. */
 import type { Kata } from '../../../content/kata.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
 
-/** Saving, handing in and opening hints are the learner's own. */
+/** Only the attempt's learner may save, submit and open hints. */
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
   attempt.accountId === actor.id ? allowed : denied('Attempt not found.');
 
-/** One's own, and to read, those of learners who share their work with this actor: `shared`, as cohort/sharing.ts finds it. */
+/**
+ * Actors may read their own attempts, and those of learners who share their work with them. cohort/sharing.ts computes
+ * `shared`.
+ */
 export const maySeeAttempt = (
   actor: Actor,
   attempt: { accountId: string },
@@ -24,7 +27,10 @@ export function mayStart(kata: Kata, mode: Mode): Decision {
   return allowed;
 }
 
-/** An attempt from memory that is not over: while there is one, nothing of its kata is shown that could be remembered instead. */
+/**
+ * An open from-memory attempt. While it lasts, the site hides everything about its kata that the learner should be
+ * recalling.
+ */
 export interface Hiding {
   kata: string;
   attempt: string;
@@ -32,11 +38,14 @@ export interface Hiding {
   since: Date;
 }
 
-/** Prompt, hints and contract of a kata. */
+/** Covers a kata's prompt, hints and contract. */
 export const maySeeKataTexts = (hidings: readonly Hiding[], kata: string): Decision =>
   hidings.some((hiding) => hiding.kata === kata) ? denied('Hidden while your from-memory attempt is open.') : allowed;
 
-/** Attempts, drafts, submissions and runs of before. `attempt`: the one that it is or belongs to; a run belongs to the time it was made at. */
+/**
+ * Covers earlier attempts, drafts, submissions and runs. `attempt` is the work's attempt; a run has none, so its
+ * creation time decides.
+ */
 export function maySeeOldWork(
   hidings: readonly Hiding[],
   work: { kata: string } & ({ attempt: string } | { createdAt: Date }),
@@ -52,7 +61,7 @@ export function mayOpenHint(mode: Mode): Decision {
   return mode === 'from-memory' ? denied('Hints aren’t available in a from-memory attempt.') : allowed;
 }
 
-/** `instructs`: the learner, in a cohort that is open. */
+/** `instructs`: the actor instructs the learner in an open cohort. */
 export function mayGrant(
   actor: Actor,
   attempt: { accountId: string },

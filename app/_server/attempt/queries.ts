@@ -1,4 +1,7 @@
-/** What pages ask about attempts. What one may not see is as unknown as what does not exist, and so is what an attempt from memory hides. */
+/**
+ * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt, as if it did
+ * not exist.
+ */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
@@ -18,7 +21,10 @@ export type { AttemptDetail } from './detail.ts';
 
 const idSchema = z.uuid();
 
-/** The attempt that this actor's work at a kata goes into: the open one, or the newest where it has run out and is in overtime. Null: the next work begins a practice attempt. */
+/**
+ * The attempt that receives this actor's work on a kata: the open one, or the newest if it is in overtime. If null, the
+ * next work opens a practice attempt.
+ */
 export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
   const row = await database().attempt.findFirst({
     where: { accountId: actor.id, kata },
@@ -28,7 +34,7 @@ export async function selectOpenAttempt(actor: Actor, kata: string): Promise<Att
   return row !== null && takesWork(row) ? attemptDetail(row) : null;
 }
 
-/** Null where there is no attempt of this id that this actor may see now. */
+/** Null if the attempt does not exist or this actor may not see it now. */
 export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
   if (!idSchema.safeParse(id).success) return null;
   const row = await database().attempt.findUnique({ where: { id }, include: detailIncludes });
@@ -41,10 +47,10 @@ export async function selectOptionalAttempt(actor: Actor, id: string): Promise<A
 
 export type SeenTexts =
   | ({ kind: 'shown' } & KataTexts)
-  /** From memory: only what the editor begins with. */
+  /** From memory, only the editor's initial text is available. */
   | ({ kind: 'hidden'; message: string } & Pick<KataTexts, 'signatures'>);
 
-/** A kata's texts, as far as this actor may see them now. Throws for a kata that the catalogue does not have. */
+/** The texts of a kata that this actor may see now. Throws if the kata is not in the catalogue. */
 export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenTexts> {
   const [texts, hidings] = await Promise.all([readKataTexts(kata), listHidings(actor)]);
   const decision = maySeeKataTexts(hidings, kata);
@@ -53,7 +59,10 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
     : { kind: 'hidden', message: decision.message, signatures: texts.signatures };
 }
 
-/** What the editor opens with where no attempt is open: the last work of this kata, else its starter. Throws for a kata that the catalogue does not have. */
+/**
+ * The editor's initial content if no attempt is open: the last work on this kata, or else its starter. Throws if the
+ * kata is not in the catalogue.
+ */
 export async function selectPracticeWork(actor: Actor, slug: string): Promise<Work> {
   const kata = findKata(slug);
   if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);

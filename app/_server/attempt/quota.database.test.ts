@@ -19,7 +19,7 @@ const minute = 60_000;
 const hour = 60 * minute;
 const solution = { kata, language: 'typescript', source: 'export class Process {}' };
 
-/** Somebody who has written as much as there is for a day, since `startedAt`. */
+/** An account that has used up its daily quota since `startedAt`. */
 async function prolific(bytes = dailyBytes): Promise<Actor> {
   const actor = await someActor();
   await database().quotaUse.create({ data: { accountId: actor.id, dayFrom: startedAt, bytes } });
@@ -90,7 +90,7 @@ describe('once the quota of a day is used up', () => {
     expect(await write(other, 'two', 1)).toMatchObject({ kind: 'saved' });
   });
 
-  it('it goes on a day later', async () => {
+  it('the quota renews a day later', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'practice');
     const [late, next] = [after(startedAt, 24 * hour - 1), after(startedAt, 24 * hour)];
@@ -103,7 +103,7 @@ describe('once the quota of a day is used up', () => {
   });
 });
 
-it('what is saved counts in full although it takes the place of the draft before, and so does what the judge adds', async () => {
+it('a save counts in full even if it replaces the previous draft, and verdicts count too', async () => {
   const size = 40_000;
   const actor = await prolific(dailyBytes - 3 * size);
   const { id } = await started(actor, 'practice');

@@ -8,8 +8,9 @@ type Transaction = Prisma.TransactionClient;
 const mebibyte = 1024 * 1024;
 
 /**
- * Drafts, and submissions of code or prose with their verdicts, together. A long solution has 10 KB: saved every four seconds, day and night, it stays below this.
- * Every save counts in full, because PostgreSQL writes the whole draft anew even where it takes the place of the one before.
+ * Covers drafts, submitted code and prose, and verdicts. A long solution of 10 KB, saved every four seconds around the
+ * clock, stays below this. Every save counts in full, because PostgreSQL rewrites the whole draft even if it replaces
+ * the previous one.
  */
 export const dailyBytes = 256 * mebibyte;
 const dayMs = 24 * 3600 * 1000;
@@ -18,12 +19,12 @@ const exceeded = `You’ve exceeded your account’s limit of ${dailyBytes / meb
 
 export type Quota =
   | { kind: 'left' }
-  /** `renewsInMs`: at the latest. */
+  /** `renewsInMs` is an upper bound. */
   | { kind: 'used-up'; renewsInMs: number };
 
 /**
- * What is left to this account at the moment `at`. Drafts are counted as they are saved (`QuotaUse`). What was handed in and run is measured
- * where it is, because a worker adds to it what the judge found.
+ * The account's quota at time `at`. Drafts are counted as they are saved (`QuotaUse`). Submissions and runs are
+ * measured in their own tables, because a worker adds the judge's findings later.
  */
 export async function selectQuota(transaction: Transaction, accountId: string, at: Date): Promise<Quota> {
   const dayAgo = new Date(at.getTime() - dayMs);
@@ -41,7 +42,7 @@ export async function selectQuota(transaction: Transaction, accountId: string, a
   return { kind: 'used-up', renewsInMs: (use.dayFrom ?? at).getTime() + dayMs - at.getTime() };
 }
 
-/** Why nothing may be handed in or run; null where it may. What a deadline hands in is never asked. */
+/** Why the account may not submit or run anything now; null if it may. Submissions at a deadline skip this check. */
 export async function handInRefusal(transaction: Transaction, accountId: string, at: Date): Promise<string | null> {
   const quota = await selectQuota(transaction, accountId, at);
   if (quota.kind === 'left') return null;
@@ -52,15 +53,18 @@ export interface DraftSize {
   accountId: string;
   bytes: number;
   savedAt: Date;
-  /** It may be what a deadline hands in: then it is always taken. */
+  /** The deadline may submit this draft, so it is always accepted. */
   isLast?: boolean;
 }
 
 export type Admission =
-  /** `newestAlone`: the quota is used up, and the draft takes the place of the one before. */
+  /** `newestAlone`: the quota is used up, so the draft replaces the previous one. */
   { kind: 'admitted'; newestAlone: boolean } | { kind: 'refused'; message: string };
 
-/** Counts a draft that is about to be written. Once the quota is used up, the newest one is kept all the same, if not at every pause in typing. */
+/**
+ * Counts a draft that is about to be written. Once the quota is used up, the newest draft is still kept, but not at
+ * every pause in typing.
+ */
 export async function admitDraft(
   transaction: Transaction,
   { accountId, bytes, savedAt, isLast = false }: DraftSize,

@@ -11,7 +11,7 @@ function form(fields: Record<string, string>): FormData {
   return data;
 }
 
-it('a form that a page posts before it is awake starts what it says, and leads to it in the language that was asked for', async () => {
+it('a form posted before hydration starts the attempt, and leads to it in the requested language', async () => {
   const actor = await someActor();
   const fields = { kata: 'logical-clocks', mode: 'timed', language: 'javascript' };
   const path = '/katas/logical-clocks?language=javascript#begun';

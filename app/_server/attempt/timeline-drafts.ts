@@ -1,4 +1,7 @@
-/** How much each draft of an attempt changed. Sources are read a few at a time: those of a long attempt, all at once, may be tens of megabytes. */
+/**
+ * Measures how much each draft of an attempt changed. Reads a few sources at a time, because a long attempt may have
+ * tens of megabytes of them.
+ */
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
@@ -16,7 +19,10 @@ const batch = 25;
 
 type Of = Pick<Attempt, 'id' | 'accountId' | 'kata' | 'number' | 'mode'>;
 
-/** By revision. `revisions`: of this attempt, ascending. Each is compared with the one before it in its language, the first with what the editor opened with. */
+/**
+ * Returns changes by revision. `revisions` must be this attempt's, ascending. Each is compared with the previous one in
+ * its language, and the first with the editor's initial text.
+ */
 export async function measureDrafts(
   attempt: Of,
   revisions: readonly number[],
@@ -51,7 +57,7 @@ async function sourceBefore(attemptId: string, revision: number, language: strin
   return row && decodeText(row.source);
 }
 
-/** By language: practice goes on from what was there before it, the others begin anew. */
+/** The initial text per language. Practice continues from earlier work; the other modes start afresh. */
 async function openingsOf({
   id,
   accountId,

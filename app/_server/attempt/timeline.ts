@@ -1,4 +1,4 @@
-/** What happened in one attempt, in the order in which it happened. */
+/** The events of one attempt, in order. */
 import { findKata } from '../../../content/catalogue.ts';
 import { countWords } from '../../../content/prose/prose.ts';
 import type { End, Mode } from '../../../contract/attempt.ts';
@@ -25,10 +25,10 @@ export type TimelineEvent = { at: Date } & (
       kind: 'draft';
       revision: number;
       language: Language | null;
-      /** Against the draft before in the same language, else what the editor opened with. */
+      /** Compared with the previous draft in the same language, or else with the editor's initial text. */
       added: number;
       removed: number;
-      /** Of its prose; null where it has none. */
+      /** Words in its prose; null if it has none. */
       words: number | null;
     }
   /** `number`: 1, 2, 3… within the attempt. */
@@ -36,14 +36,14 @@ export type TimelineEvent = { at: Date } & (
   | { kind: 'writing'; writing: WritingRow }
   | { kind: 'hint'; hint: number }
   | { kind: 'granted'; minutes: number; by: string }
-  /** Also of an attempt that is open still: then it lies ahead. */
+  /** An open attempt has this event too, in the future. */
   | { kind: 'deadline' }
   | { kind: 'ended'; end: Exclude<End, 'expired'> }
 );
 
 export type Timeline = {
   id: string;
-  /** The id of the account whose attempt it is. */
+  /** The id of the account that owns the attempt. */
   owner: string;
   kata: string;
   incident: string | null;
@@ -54,21 +54,21 @@ export type Timeline = {
   state: AttemptState;
   hintsOpened: number;
   submissions: number;
-  /** The first pass; null where there is none. `usedMs`: from the start to it. */
+  /** The first pass, if any. `usedMs` counts from the attempt's start. */
   passed: { usedMs: number; inTime: boolean } | null;
   /** Oldest first. */
   events: TimelineEvent[];
-  /** Where there is more before the first one: the moment to ask for what was before; null where this is all from the start. */
+  /** The `before` that fetches earlier events; null if this page reaches back to the start. */
   earlier: Date | null;
 };
 
-/** Drafts on a page. Of an hour there are about 120 at most; practice may go on for weeks. */
+/** Drafts per page. An hour leaves about 120 at most, but practice may go on for weeks. */
 const pageDrafts = 200;
 const submissionsMax = 1000;
 
 /**
- * An attempt's events, of the last `drafts` drafts before `before`; null where there is no attempt of this id that this actor may see now.
- * `measure`: how the change from one source to the next is counted.
+ * An attempt's events, covering the last `drafts` drafts before `before`. Null if the attempt does not exist or this
+ * actor may not see it now. `measure` counts the change from one source to the next.
  */
 export async function selectOptionalTimeline(
   actor: Actor,
@@ -154,7 +154,7 @@ export async function selectOptionalTimeline(
   };
 }
 
-/** Of what happened at the same millisecond, what brought about the other comes first. */
+/** Within one millisecond, a cause comes before its effect. */
 const ranks: Record<TimelineEvent['kind'], number> = {
   started: 0,
   hint: 1,

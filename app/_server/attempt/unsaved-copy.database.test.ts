@@ -11,7 +11,7 @@ withServerDatabase();
 
 const argument = { argument: 'why' };
 
-/** A learner whose attempt was given up after its first draft. */
+/** A learner who gave up an attempt after its first draft. */
 async function givenUp(): Promise<{ actor: Actor; attempt: string }> {
   const actor = await someActor();
   const { id } = await someAttempt(database(), actor.id);
@@ -21,7 +21,7 @@ async function givenUp(): Promise<{ actor: Actor; attempt: string }> {
   return { actor, attempt: id };
 }
 
-it('text that arrived though its answer was lost is held, in whatever attempt of the kata it is', async () => {
+it('a text that arrived although its answer was lost is found in any attempt of the kata', async () => {
   const { actor, attempt } = await givenUp();
   expect(await askAboutCopy(actor, { attempt, source: 'saved', prose: argument })).toEqual({ kind: 'held' });
   const next = await someAttempt(database(), actor.id);
@@ -30,7 +30,7 @@ it('text that arrived though its answer was lost is held, in whatever attempt of
   expect(await askAboutCopy(actor, { attempt, source: 'handed in', prose: null })).toEqual({ kind: 'held' });
 });
 
-it('text that never arrived comes with what its attempt ended with', async () => {
+it('a text that never arrived comes with its attempt’s final draft', async () => {
   const { actor, attempt } = await givenUp();
   const last = { source: 'saved', prose: argument };
   for (const missing of [
@@ -45,7 +45,7 @@ it('text that never arrived comes with what its attempt ended with', async () =>
   });
 });
 
-it('while an attempt from memory of the kata is open it is hidden, and what is somebody else’s is refused', async () => {
+it('a copy is hidden during a from-memory attempt of its kata, and another learner’s is refused', async () => {
   const { actor, attempt } = await givenUp();
   const copy = { attempt, source: 'saved', prose: argument };
   const stranger = await someActor();

@@ -1,4 +1,7 @@
-/** What the server has of a text that a browser kept and never saw saved: the very same, or else what the attempt ended with. */
+/**
+ * Checks whether the server has a text that a browser kept but never saw saved. If not, returns the attempt's final
+ * text for comparison.
+ */
 import { z } from 'zod';
 import { draftLimitBytes, proseSchema, sameProse } from '../../../contract/draft.ts';
 import type { Prose } from '../../../contract/draft.ts';
@@ -18,14 +21,14 @@ export type UnsavedCopy = z.infer<typeof copySchema>;
 export type CopyKnown =
   /** A draft or a submission of this kata holds the same text. */
   | { kind: 'held' }
-  /** `last`: what the attempt's newest draft or submission holds; null where it has neither. */
+  /** `last`: the attempt's newest draft or submission; null if it has neither. */
   | { kind: 'missing'; last: { source: string; prose: Prose | null } | null }
-  /** An attempt from memory of this kata is open. */
+  /** A from-memory attempt of this kata is open. */
   | { kind: 'hidden' }
-  /** Signed out, or no attempt of this actor's. */
+  /** The actor is signed out, or does not own the attempt. */
   | { kind: 'refused' };
 
-/** Compares a copy with what there is of its kata. Texts are compared whatever their language is called. */
+/** Compares a copy with the actor's stored work on its kata, ignoring the language. */
 export async function askAboutCopy(actor: Actor | null, given: unknown): Promise<CopyKnown> {
   const parsed = copySchema.safeParse(given);
   if (!parsed.success || actor === null) return { kind: 'refused' };

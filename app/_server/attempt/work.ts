@@ -1,4 +1,4 @@
-/** What an editor that has nothing of its own opens with. */
+/** The initial content of an editor that has no local copy. */
 import type { Kata } from '../../../content/kata.ts';
 import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { Mode } from '../../../contract/attempt.ts';
@@ -11,8 +11,8 @@ import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 import { untouched } from '../../../records/attempt/untouched.ts';
 
 /**
- * The newest draft or submission in each language, and the newest prose: of this attempt, and in practice of the ones before, too.
- * Where there is none, the beginning. `attempt` null: practice that has not begun.
+ * The newest draft or submission in each language, and the newest prose. Looks at this attempt and, in practice, at
+ * earlier ones too; falls back on the starting text. A null `attempt` means practice that has not begun.
  */
 export async function selectWork(
   accountId: string,
@@ -21,7 +21,7 @@ export async function selectWork(
   attempt: (Pick<Attempt, 'id' | 'number'> & { mode: Mode }) | null,
 ): Promise<Work> {
   const mode = attempt?.mode ?? 'practice';
-  // Practice goes on from all there was before it, and from nothing that came after.
+  // Practice continues from all earlier attempts, and never from a later one.
   const upToNow = { accountId, kata: kata.slug, ...(attempt && { number: { lte: attempt.number } }) };
   const among = attempt === null || mode === 'practice' ? upToNow : { id: attempt.id };
   const [newest, draft] = await Promise.all([

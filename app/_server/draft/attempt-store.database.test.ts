@@ -55,7 +55,7 @@ describe('ten tabs that save at once', () => {
 });
 
 describe('a save', () => {
-  it('from a base that is not the highest answers with the whole of what is there', async () => {
+  it('from an older base is answered with the whole newer draft', async () => {
     const { actor, attempt } = await learnerWith();
     const theirs = { source: 'theirs', prose: { argument: 'why' }, tab: randomUUID() };
     await saveDraft(actor, { attempt: attempt.id }, content('', theirs));
@@ -108,7 +108,7 @@ describe('a save', () => {
     expect((await listDrafts(actor, attempt.id)).map(({ revision }) => revision)).toEqual([1, 2]);
   });
 
-  it('keeps as much source as can be handed in; what is larger leaves the draft from before', async () => {
+  it('keeps as much source as can be submitted; a larger save leaves the previous draft', async () => {
     const { actor, attempt } = await learnerWith();
     const save = (bytes: number, base: number, over = {}) =>
       saveDraft(actor, { attempt: attempt.id }, content('é'.repeat(bytes / 2), { base, ...over }));
@@ -132,7 +132,7 @@ describe('a save', () => {
     expect(draft!.prose!['argument']).toBe(source);
   });
 
-  it('finds neither somebody else’s attempt nor one that is not there', async () => {
+  it('finds neither another learner’s attempt nor a missing one', async () => {
     const [{ actor }, { attempt }] = [await learnerWith(), await learnerWith()];
     for (const id of [attempt.id, randomUUID()])
       expect(await saveDraft(actor, { attempt: id }, content('x'))).toMatchObject({
@@ -233,7 +233,7 @@ describe('over HTTP', () => {
     expect((await selectOptionalDraft(actor, attempt.id, 1))?.prose?.['argument'] ?? 'a').toBe('a');
   });
 
-  it('somebody else’s attempt, and one that there is not, are not found', async () => {
+  it('another learner’s attempt and a missing one are not found', async () => {
     const [{ actor }, { attempt }] = [await learnerWith(), await learnerWith()];
     for (const id of [attempt.id, randomUUID(), 'practice', '..', 'x'])
       expect(await put(actor, id, JSON.stringify(content('x')))).toMatchObject({ status: 404, kind: 'refused' });

@@ -33,7 +33,7 @@ it('an editor that did not write a revision gets its text, in the shape in which
   });
 });
 
-it('somebody else’s draft is as if it were not there, and so is a revision that was merged or never was', async () => {
+it('another learner’s draft is not found, and neither is a merged or missing revision', async () => {
   const { actor, attempt } = await written();
   expect((await ask(await someActor(), attempt, '1')).status).toBe(404);
   for (const revision of ['2', '0', '-1', '1.5', 'x', ''])
@@ -66,7 +66,7 @@ it('an editor that opens gets the newest work in every language, and how the att
   expect(await askNewest(await someActor(), attempt)).toBe(404);
 });
 
-it('before the first save there is no draft, and what practice goes on from', async () => {
+it('before the first save there is no draft, only the work that practice continues from', async () => {
   const actor = await someActor();
   const { id } = await someAttempt(database(), actor.id, {});
   expect(await askNewest(actor, id)).toMatchObject({ draft: null, attempt: { draft: null } });

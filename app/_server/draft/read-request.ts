@@ -13,7 +13,10 @@ import { leisureTextOf, type LeisureAddress } from './address.ts';
 
 const revisionSchema = z.coerce.number().int().positive();
 
-/** Answers with an attempt's newest draft, or with `?revision=N`. 401 if signed out; 404 if the actor may not see it now, or it was merged into a later revision. */
+/**
+ * Answers with an attempt's newest draft, or with `?revision=N`. 401 if signed out; 404 if the actor may not see it
+ * now, or it was merged into a later revision.
+ */
 export async function answerDraftText(
   currentActor: () => Promise<Actor | null>,
   attempt: string,
@@ -43,7 +46,10 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
   return { draft: detail.draft && withTimeInMs(detail.draft), work: detail.work, attempt };
 }
 
-/** Answers with a leisure draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that they may see now. */
+/**
+ * Answers with a leisure draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that they
+ * may see now.
+ */
 export async function answerLeisureDraft(who: () => Promise<Actor | null>, address: LeisureAddress): Promise<Response> {
   const actor = await who();
   if (actor === null) return plain(401, 'Sign in first.');

@@ -7,7 +7,7 @@ import { targetOf, type DraftAddress } from './address.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './store.ts';
 
-/** JSON may take six bytes to say one, and a draft holds source and prose. */
+/** JSON may escape one byte as six, and a draft holds both source and prose. */
 const bodyLimitBytes = 4 * 1024 * 1024;
 
 const statuses = {
@@ -21,7 +21,7 @@ const statuses = {
 } as const;
 
 function answer(status: number, body: DraftAnswer, headers: Record<string, string> = {}): Response {
-  // Without a length Next compresses even the hundred bytes that answer a save.
+  // Without a length, Next compresses even this answer of a hundred bytes.
   const length = String(Buffer.byteLength(JSON.stringify(body)));
   return Response.json(body, {
     status,
@@ -32,7 +32,9 @@ function answer(status: number, body: DraftAnswer, headers: Record<string, strin
 const refused = (status: number, message: string, headers?: Record<string, string>): Response =>
   answer(status, { kind: 'refused', message }, headers);
 
-/** Saves the request's body at `address`. Never rejects: every answer is a `DraftAnswer`, and our own failures are 503. */
+/**
+ * Saves the request's body at `address`. Never rejects: every answer is a `DraftAnswer`, and our own failures are 503.
+ */
 export async function answerDraftSave(
   who: () => Promise<Actor | null>,
   address: DraftAddress,
@@ -50,7 +52,7 @@ export async function answerDraftSave(
     const target = targetOf(address, given);
     return answerOf('because' in target ? target : await saveDraft(actor, target, given));
   } catch (error) {
-    // Ours, whatever it is; a transaction that failed has saved nothing. The page keeps the draft and comes again.
+    // Any error here is our fault, and a failed transaction saved nothing. The page keeps the draft and retries.
     console.error(`drafts: ${error instanceof Error ? error.message : String(error)}`);
     return refused(503, 'Couldn’t save the draft. Retrying automatically.', {
       'Retry-After': '2',

@@ -1,4 +1,7 @@
-/** Saves a draft of any kind. Each revision has one winner, no save silently overwrites another, and a repeated save counts once. */
+/**
+ * Saves a draft of any kind. Each revision has one winner, no save silently overwrites another, and a repeated save
+ * counts once.
+ */
 import { arrivedInTime } from '../../../contract/attempt.ts';
 import { draftLimitBytes, sourceTooLarge, type LeisureText } from '../../../contract/draft.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
@@ -24,7 +27,8 @@ const storeOf = (target: DraftTarget): DraftStore =>
 const proseTooLarge = 'This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it.';
 
 /**
- * Parses `given` and saves it as the next revision of the actor's draft, or says why not. Throws only if the database does, and then nothing was saved.
+ * Parses `given` and saves it as the next revision of the actor's draft, or says why not. Throws only if the database
+ * does, and then nothing was saved.
  */
 export async function saveDraft(actor: Actor, target: DraftTarget, given: unknown): Promise<SaveOutcome> {
   // Read the clock before the first await: a deadline judges a save by its arrival.

@@ -10,7 +10,8 @@ export interface DraftStore {
   /** Parses the body of a save. */
   schema: z.ZodType<z.output<typeof draftSaveSchema>>;
   /**
-   * Runs before the save's transaction, and makes any query that needs its own connection. Saves that wait for a lock hold one connection each, so asking for a second one inside the transaction could drain the pool.
+   * Runs before the save's transaction, and makes any query that needs its own connection. Saves that wait for a lock
+   * hold one connection each, so asking for a second one inside the transaction could drain the pool.
    */
   prepare(actor: Actor): Promise<Lock>;
 }

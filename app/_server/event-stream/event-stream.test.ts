@@ -9,7 +9,7 @@ type State = { kind: 'queued' | 'running' | 'done'; at?: number };
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A stream over a state that the test sets, and the text that has come out of it. */
+/** A stream over a state that the test sets, and the stream's output so far. */
 function watching(first: State | Error | null, more: Partial<Watched<State>> = {}) {
   let state: State | null | Error = first;
   let reads = 0;
@@ -52,7 +52,7 @@ function watching(first: State | Error | null, more: Partial<Watched<State>> = {
       for (const listener of listeners) listener({ kind: 'submission', id });
       await settle();
     },
-    /** The states told since the last call, and the ids under which they were told. */
+    /** The states sent since the last call, with their event ids. */
     told() {
       const events = [...text.matchAll(/event: state\nid: (\d+)\ndata: (.*)\n\n/g)];
       text = '';
@@ -72,7 +72,7 @@ describe('an event stream', () => {
     });
   });
 
-  it('tells the state at once, every change of it, and ends with the one that is done', async () => {
+  it('sends the state at once and at every change, and ends when it is done', async () => {
     const stream = watching({ kind: 'queued' });
     await stream.settle();
     expect(stream.told()).toEqual([[1, 'queued']]);
@@ -87,7 +87,7 @@ describe('an event stream', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('counts on from what the browser has seen', async () => {
+  it('continues from the last id that the browser saw', async () => {
     const stream = watching({ kind: 'done' }, { lastEventId: 41 });
     await stream.settle();
     expect(stream.told()).toEqual([[42, 'done']]);
@@ -103,7 +103,7 @@ describe('an event stream', () => {
     expect(stream.told()).toHaveLength(2);
   });
 
-  it('reads less often where its state says that there is no hurry, and still tells its own news at once', async () => {
+  it('reads less often if its state allows it, but still sends its own news at once', async () => {
     const stream = watching({ kind: 'queued', at: 9 }, { soonMs: (state) => state!.at! * 1000 });
     await stream.settle();
     await stream.become({ kind: 'queued', at: 8 }, 'another');
@@ -115,7 +115,7 @@ describe('an event stream', () => {
     expect(stream.ended()).toBe(true);
   });
 
-  it('gives way to the newest where one account holds too many, and nobody else’s does', async () => {
+  it('gives way to the newest if one account holds too many, without affecting other accounts', async () => {
     const other = watching({ kind: 'queued' }, { account: 'somebody else' });
     const own = Array.from({ length: streamsPerAccount + 2 }, () => watching({ kind: 'queued' }));
     await other.settle();
@@ -137,7 +137,7 @@ describe('an event stream', () => {
     expect(stream.told().at(-1)).toEqual([expect.any(Number), 'done']);
   });
 
-  it('shows that it lives, and finds out what it was not told', async () => {
+  it('sends heartbeats, and catches up on missed news', async () => {
     const stream = watching({ kind: 'queued' });
     await stream.settle();
     stream.listeners.clear();
@@ -174,7 +174,7 @@ describe('an event stream', () => {
     expect(stream.reads()).toBe(before);
   });
 
-  it('ends when what it watches is gone', async () => {
+  it('ends when the watched object is gone', async () => {
     const stream = watching(null);
     await stream.settle();
     expect(stream.ended()).toBe(true);

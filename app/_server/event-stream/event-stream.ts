@@ -1,26 +1,29 @@
-/** Server-sent events of one thing's state, from now until it is done. Every message is the whole state, so a missed one is never missed. */
+/**
+ * Streams one object's state as server-sent events until it is done. Every message holds the whole state, so missing
+ * one does no harm.
+ */
 import { encodeText } from '../../../contract/text/codec.ts';
 import type { Listener } from './news.ts';
 import { holdStream } from './open-streams.ts';
 
-/** What a piece of news means for what is watched: read it now, read it before long, or nothing. */
+/** How to react to a piece of news: read the state now, read it soon, or do nothing. */
 export type Concern = 'now' | 'soon' | 'no';
 
 export interface Watched<State> {
-  /** The id of who is watching. */
+  /** The watcher's account id. */
   account: string;
-  /** The state as it is now; null where there is nothing to watch any more. */
+  /** The current state; null if there is nothing to watch any more. */
   read(): Promise<State | null>;
   isDone(state: State): boolean;
-  /** `news` null: some may have been missed. `state` null: not read yet. */
+  /** `news` is null if some may have been missed. `state` is null before the first read. */
   concern(news: Parameters<Listener>[0], state: State | null): Concern;
   subscribe(listener: Listener): () => void;
-  /** Aborted when the browser has gone. */
+  /** Aborted when the browser disconnects. */
   signal: AbortSignal;
-  /** The last id that the browser has seen, where it comes back. */
+  /** The last id that a reconnecting browser has seen. */
   lastEventId?: number;
   heartbeatMs?: number;
-  /** How long `soon` is: many of them make one reading. */
+  /** The delay for `soon`. All requests within it share one read. */
   soonMs?(state: State | null): number;
 }
 
@@ -30,7 +33,7 @@ const headers = {
   'X-Accel-Buffering': 'no',
 };
 
-/** Answers with the state at once and again after every change, and ends after the one that is done. */
+/** Sends the state at once and after every change, and closes after sending a state that is done. */
 export function eventStream<State>(watched: Watched<State>): Response {
   let end: () => void = () => {};
   const body = new ReadableStream<Uint8Array>({
@@ -48,7 +51,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
   let id = watched.lastEventId ?? 0;
   let last: { state: State; text: string } | undefined;
   let phase: 'idle' | 'reading' | 'ended' = 'idle';
-  /** What was asked for during a reading, which may have come too early to see it. */
+  /** A request that arrived during a read, which may have started too early to see the change. */
   let wanted: Concern = 'no';
   let later: NodeJS.Timeout | undefined;
 
@@ -56,7 +59,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
   const unsubscribe = watched.subscribe((news) => ask(watched.concern(news, last?.state ?? null)));
   const heartbeat = setInterval(() => {
     send(': still here\n\n');
-    // Whatever was lost with a connection is made up for here: a page never waits longer than this for the truth.
+    // The heartbeat makes up for news lost with a connection, so a page is never out of date for longer than this.
     ask('now');
   }, heartbeatMs);
   const release = holdStream(watched.account, end);
@@ -94,7 +97,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     phase = 'reading';
     const state = await watched.read().catch((error: unknown) => {
       console.error(`events: ${error instanceof Error ? error.message : String(error)}`);
-      // As it was: the next heartbeat or piece of news asks again.
+      // Keep the last state: the next heartbeat or piece of news retries.
       return last?.state;
     });
     if (hasEnded()) return;
@@ -119,7 +122,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
   if (watched.signal.aborted) {
     end();
   } else {
-    // Proxies that wait for a first piece of the body get one.
+    // Some proxies wait for the first bytes of the body.
     send(': watching\n\n');
     ask('now');
   }

@@ -1,4 +1,4 @@
-/** The two event streams of the site: a submission's and a run's. */
+/** The event stream of a job: a submission or a run. */
 import { z } from 'zod';
 import { judgingKinds } from '../../../contract/queue.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
@@ -34,22 +34,25 @@ const readers = {
 };
 
 /**
- * How often a waiting page learns its place. Each reading sorts the whole queue, so at one a second for all, a long queue would slow the
- * site down just when it is busiest. A job that starts or ends is told at once, wherever it stood.
+ * How often a waiting page learns its place in the queue. Each read sorts the whole queue, so if every page read once a
+ * second, a long queue would slow the site just when it is busiest. A job's start or end is always sent at once.
  */
 const placeIntervalMs = (ahead: number): number => Math.max(1000, ahead * 250);
 
-/** Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 signed out; 404 where there is none that the actor may see. */
+/**
+ * Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 if signed out; 404 if the actor may see no such
+ * job.
+ */
 export async function jobEvents(kind: JudgingJob['kind'], id: string, request: Request): Promise<Response> {
   const actor = await currentActor();
   if (actor === null) return plain(401, 'Sign in first.');
   const sessionHolds = await watchSession();
-  /** Null, too, for what an attempt from memory hides, also where it begins while the stream is open. */
+  /** Also null if a from-memory attempt hides the job, even one that begins while the stream is open. */
   const read = async (id: string): Promise<Found<SubmissionState | RunState> | null> => {
     const hidings = await listHidings(actor);
     const found = await readers[kind](id, hidings);
     if (found === null) return null;
-    // A run is no record, and is shared with nobody.
+    // A run is not a record, so it is never shared.
     const shared = kind === 'submission' && (await seesWorkOf(actor, found.accountId));
     if (maySee(actor, found, { shared }).kind === 'denied') return null;
     return maySeeOldWork(hidings, found.work).kind === 'allowed' ? found : null;
@@ -58,12 +61,12 @@ export async function jobEvents(kind: JudgingJob['kind'], id: string, request: R
   if (known === null || (await read(known)) === null) return plain(404, 'Not found.');
   return eventStream<SubmissionState | RunState>({
     account: actor.id,
-    // Asked anew each time: whoever is signed out everywhere, or removed, hears no more.
+    // Check the session on every read: the stream must stop if the account is removed or signed out everywhere.
     read: async () => ((await sessionHolds()) ? ((await read(known))?.state ?? null) : null),
     isDone: (state) => state.kind === 'done',
     concern(piece, state) {
       if (piece === null || piece.id === known) return 'now';
-      // Whatever is waiting moves when any job is sent, begun or done.
+      // A queued job's place may change when any job is sent, started or finished.
       return judgingKinds.some((one) => one === piece.kind) && state?.kind === 'queued' ? 'soon' : 'no';
     },
     soonMs: (state) => placeIntervalMs(state?.kind === 'queued' ? state.ahead : 0),

@@ -38,7 +38,7 @@ it('passes news on to everybody over one connection, through its loss, until nob
   offs[1]!();
   await database().$queryRaw`select pg_terminate_backend(pid) from pg_stat_activity
     where application_name = 'quorum-dojo news' and datname = current_database()`;
-  // Whatever was said meanwhile is gone: everybody is told to look again.
+  // Notifications sent meanwhile are lost, so every listener is told to read again.
   await eventually(() => expect(heard[0]).toEqual([null, first, null]));
   const second = { kind: 'run' as const, id: randomUUID() };
   await tell(JSON.stringify(second));

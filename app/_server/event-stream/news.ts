@@ -1,20 +1,27 @@
-/** News of what workers, and other site processes, have changed: one LISTEN connection for the whole process, fanned out in memory. */
+/**
+ * Delivers news of changes made by workers and other site processes. Each process has one LISTEN connection, and fans
+ * the news out in memory.
+ */
 import { judgingChannel, newsSchema } from '../../../contract/queue.ts';
 import type { PieceOfNews } from '../../../contract/queue.ts';
 import { Connection } from '../../../prisma/connection.ts';
 
-/** `null`: something may have been missed, read everything again. */
+/** Null means that news may have been missed, so the listener must read everything again. */
 export type Listener = (news: PieceOfNews | null) => void;
 
 export interface News {
-  /** Calls `listener` on every piece of news until the returned function is called. Connects on the first subscription. */
+  /**
+   * Calls `listener` on every piece of news until the returned function is called. Connects on the first subscription.
+   */
   subscribe(listener: Listener): () => void;
   close(): Promise<void>;
 }
 
 const retryMsMax = 10_000;
 
-/** Stays connected for as long as it lives, however often the database goes away. Not through a transaction pooler: LISTEN needs a session. */
+/**
+ * Reconnects every time the database goes away. Do not connect through a transaction pooler: LISTEN needs a session.
+ */
 export function createNews(databaseUrl: string, log: (line: string) => void = console.error): News {
   const listeners = new Set<Listener>();
   let client: Connection | undefined;

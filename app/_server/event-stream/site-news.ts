@@ -4,5 +4,5 @@ import type { News } from './news.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoNews?: News };
 
-/** The one that all event streams of this process share. */
+/** The instance that all event streams in this process share. */
 export const siteNews = (): News => (shared.quorumDojoNews ??= createNews(databaseUrl()));

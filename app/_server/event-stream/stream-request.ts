@@ -1,10 +1,10 @@
-/** What every event stream's route reads and answers alike. */
+/** Request parsing and plain answers that all event stream routes share. */
 import { z } from 'zod';
 
-/** An answer that is no stream: browsers show it to nobody, people who ask by hand read it. */
+/** A plain-text answer instead of a stream. Browsers do not show it, but it helps people who call the route by hand. */
 export const plain = (status: number, text: string): Response =>
   new Response(text, { status, headers: { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store' } });
 
-/** The last event that a browser which comes back has seen; 0 where it says none. */
+/** The id of the last event that a reconnecting browser has seen; 0 if it sends none. */
 export const lastEventId = (request: Request): number =>
   z.coerce.number().int().nonnegative().catch(0).parse(request.headers.get('last-event-id'));

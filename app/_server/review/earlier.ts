@@ -1,4 +1,4 @@
-/** What a version that answers a return is an answer to. */
+/** The earlier versions of a writing that answers a return. */
 import { decodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
@@ -11,10 +11,7 @@ import type { WritingText } from '../../../records/writing/texts.ts';
 
 export type EarlierVersion = { id: string; createdAt: Date; text: WritingText; reviews: ReviewDetail[] };
 
-/**
- * The versions of the same kind about the same thing, from the same sitting, that were handed in before this one; newest first. None for
- * whoever may not see it.
- */
+/** Earlier versions of the same kind, subject and attempt, newest first. Empty if the actor may not see the writing. */
 export async function listEarlierVersions(actor: Actor, { id }: Pick<WritingDetail, 'id'>): Promise<EarlierVersion[]> {
   const writing = await database().writing.findUnique({ where: { id }, omit: { text: true } });
   if (writing === null) return [];

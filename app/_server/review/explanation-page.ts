@@ -1,4 +1,4 @@
-/** What the page of a kata's explanation shows: what was handed in before, and the text that may be written now. */
+/** The data for a kata's explanation page: earlier submissions, and the text that may be written now. */
 import type { Draft, LeisureText } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
@@ -15,7 +15,7 @@ export type ExplanationPage = {
   now: { kind: 'open'; text: LeisureText; draft: Draft | null } | { kind: 'closed'; message: string };
 };
 
-/** More than anybody needs to see of what came before. */
+/** Nobody needs to see more earlier versions than this. */
 const shown = 10;
 
 /** During a from-memory attempt of the kata, the page is closed and lists no writings. */

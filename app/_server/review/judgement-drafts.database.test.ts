@@ -1,4 +1,4 @@
-/** Reviews and self-assessments that are not sent yet, on a database of their own. */
+/** Unsent reviews and self-assessments. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
@@ -36,11 +36,11 @@ interface Teaching {
   instructor: Actor;
   colleague: Actor;
   learner: Actor;
-  /** What the learner has handed in. */
+  /** The id of the learner's writing. */
   writing: string;
 }
 
-/** A cohort with two instructors, and what its learner has handed in. */
+/** A cohort with two instructors, and its learner's writing. */
 async function teaching(): Promise<Teaching> {
   const [instructor, colleague, learner] = [await someActor(true), await someActor(), await someActor()];
   const made = await makeCohort(instructor, 'Autumn');
@@ -64,7 +64,7 @@ const review = (writing: string, more: object = {}) => ({
 });
 
 describe('a review that is being written', () => {
-  it('is found again wherever its reviewer goes on, and never overwritten unseen', async () => {
+  it('follows its reviewer to any machine, and is never overwritten unseen', async () => {
     const { instructor, writing } = await teaching();
     const text = await nextReview(database(), instructor.id, writing);
     expect(text).toEqual(reviewOf(writing));
@@ -134,7 +134,7 @@ describe('a review that is being written', () => {
     expect(await rows(instructor)).toBe(0);
   });
 
-  it('is not sent where another machine has saved since', async () => {
+  it('is not sent if another machine has saved since', async () => {
     const { instructor, writing } = await teaching();
     const text = reviewOf(writing);
     await save(instructor, text, begun);
@@ -148,7 +148,7 @@ describe('a review that is being written', () => {
     expect(await recordReview(instructor, review(writing, { revision: 2 }))).toMatchObject({ kind: 'recorded' });
   });
 
-  it('stays where it is refused, 100 kB of it included, and what is larger than a draft is refused with its limit', async () => {
+  it('survives a refusal, even at 100 kB, and an oversized draft is refused with its limit', async () => {
     const { instructor, writing } = await teaching();
     const text = reviewOf(writing);
     const hostile = { reasons: `<script>\u0000\u202E${'é'.repeat(50_000)}` };
@@ -215,7 +215,7 @@ describe('a self-assessment that is being made', () => {
     expect(await rows(learner)).toBe(0);
   });
 
-  it('is its writer’s alone, and where an instructor reviews there is none', async () => {
+  it('belongs to its writer alone, and does not exist if an instructor reviews', async () => {
     const learner = await someActor();
     const own = assessmentOf(await explained(learner));
     await save(learner, own, { 'mark durable': 'met' });

@@ -1,4 +1,4 @@
-/** A review or a self-assessment that is not sent yet: which text it is, for whom, and whether it still takes work. */
+/** An unsent review or self-assessment: which text it is, who writes it, and whether it can still be edited. */
 import { leisureName } from '../../../contract/draft.ts';
 import type { LeisureText } from '../../../contract/draft.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
@@ -15,8 +15,8 @@ type Transaction = Prisma.TransactionClient;
 export type Judgement = Exclude<LeisureText, ProseText>;
 
 /**
- * The review of this writing that this reviewer would send next. What follows one of theirs is another text than that one, so that a tab
- * that is late cannot bring back what was sent; what others send changes nothing about it.
+ * The review of this writing that this reviewer would send next. Each of their reviews is a separate text, so a late
+ * tab cannot bring back one that was sent. Other reviewers' reviews do not affect it.
  */
 export async function nextReview(
   from: Pick<Transaction, 'review'>,
@@ -56,6 +56,6 @@ export async function selectJudgementState(
   if (mayReview(actor, judged, standpoint).kind === 'denied') return { kind: 'unknown' };
   const isNext = leisureName(await nextReview(transaction, actor.id, id)) === leisureName(text);
   const latest = await selectLatest(transaction, { accountId, kind, kata, incident, attemptId });
-  // Reviewers have the key before them whatever they sit themselves.
+  // Reviewers see the key even during an attempt of their own.
   return isNext && latest?.id === id ? { kind: 'open', kata: null } : { kind: 'ended' };
 }

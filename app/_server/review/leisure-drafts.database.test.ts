@@ -1,4 +1,4 @@
-/** Drafts of what is written outside an attempt, on a database of their own. */
+/** The rules that apply only to leisure drafts. draft/save.database.test.ts covers what all drafts share. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { draftSchema, leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
@@ -25,7 +25,7 @@ const save = (actor: Actor, text: LeisureText, given: string | Prose, base = 0, 
   saveDraft(actor, { leisure: text }, { tab, base, prose: typeof given === 'string' ? { sentence: given } : given });
 const kept = async (actor: Actor, text: LeisureText) => (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
 
-/** Somebody whose explanation was handed in and fell short; and the text that answers that. */
+/** Submits an explanation and has it returned. Returns the text that answers the return. */
 async function returned(actor: Actor): Promise<LeisureText> {
   const outcome = await handInExplanation(actor, { kata, sentence });
   if (outcome.kind !== 'accepted') throw new Error(JSON.stringify(outcome));
@@ -35,7 +35,7 @@ async function returned(actor: Actor): Promise<LeisureText> {
 }
 
 describe('a text that is written at leisure', () => {
-  it('is saved revision by revision in one row, and is found again wherever its writer goes on', async () => {
+  it('is saved revision by revision in one row, and follows its writer to any machine', async () => {
     const actor = await someActor();
     expect(await kept(actor, first)).toBeNull();
     const tab = randomUUID();
@@ -58,14 +58,14 @@ describe('a text that is written at leisure', () => {
     expect(await kept(actor, { kind: 'explanation', kata: 'logical-clocks' })).toBeNull();
   });
 
-  it('keeps what no field of a form should hold, 100 kB of it, and refuses what is larger than a draft', async () => {
+  it('keeps 100 kB of hostile text, and refuses an oversized draft', async () => {
     const actor = await someActor();
     const hostile = { sentence: `<script>\u0000\u202E\r\n${'é'.repeat(50_000)}` };
     expect(await save(actor, first, hostile)).toMatchObject({ kind: 'saved' });
     expect(await kept(actor, first)).toEqual(hostile);
     expect(await save(actor, first, 'é'.repeat(150_000), 1)).toMatchObject({ kind: 'refused', because: 'too-large' });
     expect(await kept(actor, first)).toEqual(hostile);
-    // What is too long for a sentence is refused where it is handed in, and the draft is still there.
+    // Submitting refuses an overlong sentence, and the draft survives.
     expect(await handInExplanation(actor, { kata, ...hostile, revision: 1 })).toEqual({
       kind: 'refused',
       message: 'This is too long for one sentence.',
@@ -84,7 +84,7 @@ describe('a text that is written at leisure', () => {
     expect(await kept(other, first)).toEqual({ sentence: 'theirs' });
   });
 
-  it('is of something that there is', async () => {
+  it('needs a subject that exists', async () => {
     const actor = await someActor();
     for (const text of [
       { kind: 'explanation', kata: '../x' },
@@ -105,7 +105,7 @@ describe('handing it in', () => {
     expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
-  it('is refused where another machine has saved since, so that nothing goes unseen', async () => {
+  it('is refused if another machine has saved since, so that nothing goes unseen', async () => {
     const actor = await someActor();
     const text = await returned(actor);
     await save(actor, text, again);
@@ -122,7 +122,7 @@ describe('handing it in', () => {
     expect(await save(actor, text, 'late', 2)).toMatchObject({ kind: 'ended' });
   });
 
-  it('is what makes a text of a return: neither one that waits nor the first of its kind has another draft', async () => {
+  it('allows no further draft while the submitted version awaits review', async () => {
     const actor = await someActor();
     const handedIn = await handInExplanation(actor, { kata, sentence });
     const waiting = { kind: 'again', writing: handedIn.kind === 'accepted' ? handedIn.id : '' } as const;
@@ -140,7 +140,7 @@ describe('handing it in', () => {
   });
 });
 
-it('while an attempt from memory of its kata is open, nothing of it is sent, and what is saved is refused and said', async () => {
+it('during a from-memory attempt of its kata, a draft is hidden and saves are refused with the reason', async () => {
   const actor = await someActor();
   await save(actor, first, 'what I knew before');
   const { id } = await someAttempt(database(), actor.id, { kata, mode: 'from_memory', startedAt: new Date() });
@@ -156,7 +156,7 @@ it('while an attempt from memory of its kata is open, nothing of it is sent, and
     message: expect.stringContaining('from-memory attempt'),
   });
   expect(JSON.stringify(late)).not.toContain('what I knew before');
-  // Of other katas there is nothing to hide.
+  // Other katas stay visible.
   expect(await save(actor, { kind: 'explanation', kata: 'logical-clocks' }, 'x')).toMatchObject({ kind: 'saved' });
   await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'abandoned' } });
   expect(await kept(actor, first)).toEqual({ sentence: 'what I knew before' });
@@ -182,7 +182,7 @@ it('the page of an explanation opens with the draft of the text that comes next,
   });
 });
 
-it('a draft at leisure is none of an attempt’s', async () => {
+it('a leisure draft is separate from an attempt’s draft', async () => {
   const actor = await someActor();
   await save(actor, first, 'at leisure');
   const begun = { kata, tab: randomUUID(), base: 0, language: 'typescript', source: 'code' };
@@ -221,7 +221,7 @@ describe('over HTTP', () => {
     expect(draftSchema.parse(await answer.json())).toMatchObject({ revision: 1, prose: { sentence: 'newest' } });
     expect((await get(await someActor(), first)).status).toBe(404);
     expect((await get(null, first)).status).toBe(401);
-    // An older page's editor learns that it is over before anybody writes in it.
+    // An editor on an older page learns that the text was submitted before anyone types in it.
     await handInExplanation(actor, { kata, sentence, revision: 1 });
     expect((await get(actor, first)).status).toBe(410);
   });

@@ -1,4 +1,4 @@
-/** Drafts of what is written outside an attempt: saved as those of attempts are, one row for each text, gone once it is handed in or sent. */
+/** Reads, writes and deletes leisure drafts. Each text has one row, which goes once the text is submitted. */
 import { z } from 'zod';
 import { leisureName } from '../../../contract/draft.ts';
 import type { Draft, LeisureText } from '../../../contract/draft.ts';
@@ -64,12 +64,12 @@ export async function putLeisureRow(
 
 export type LeisureDraftNow =
   | { kind: 'saved'; draft: Draft }
-  /** It was handed in or sent, or what it would answer is no longer to be answered. */
+  /** The text was submitted, or the thing that it answers no longer needs an answer. */
   | { kind: 'ended' }
   /** Nothing is saved, or nothing that this actor may see now. */
   | { kind: 'nothing' };
 
-/** What this actor has saved of a text, for an editor whose page may be older than that. */
+/** This actor's current draft of a text, for an editor whose page may be out of date. */
 export async function selectLeisureDraft(actor: Actor, text: LeisureText): Promise<LeisureDraftNow> {
   const state = await selectLeisureState(database(), actor, text);
   if (state.kind === 'ended') return { kind: 'ended' };
@@ -79,16 +79,16 @@ export async function selectLeisureDraft(actor: Actor, text: LeisureText): Promi
   return row === null ? { kind: 'nothing' } : { kind: 'saved', draft: decodeDraft(row) };
 }
 
-/** What this actor has saved of a text; null where there is nothing, or nothing that they may see now. */
+/** This actor's draft of a text; null if there is none that they may see now. */
 export async function selectOptionalLeisureDraft(actor: Actor, text: LeisureText): Promise<Draft | null> {
   const found = await selectLeisureDraft(actor, text);
   return found.kind === 'saved' ? found.draft : null;
 }
 
-/** Of the draft that is handed in or sent, so that nothing newer goes with it unseen; 0 where its writer knows of none. */
+/** The revision being submitted, so that a newer draft is not deleted unseen. 0 if the writer knows of none. */
 export const revisionField = z.number().int().min(0).default(0);
 
-/** The highest revision of a text's draft; 0 where there is none. */
+/** The highest revision of a text's draft; 0 if there is none. */
 export async function leisureRevision(transaction: Transaction, accountId: string, text: LeisureText): Promise<number> {
   const row = await transaction.leisureDraft.findUnique({
     where: { accountId_text: keyOf(accountId, text) },
@@ -97,7 +97,7 @@ export async function leisureRevision(transaction: Transaction, accountId: strin
   return row?.revision ?? 0;
 }
 
-/** As part of handing it in or sending it: from here on the writing or the review has it. */
+/** Call it in the transaction that submits the text: from then on, the writing or review holds it. */
 export async function dropLeisureDraft(transaction: Transaction, accountId: string, text: LeisureText): Promise<void> {
   await transaction.leisureDraft.deleteMany({ where: keyOf(accountId, text) });
 }

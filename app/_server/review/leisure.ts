@@ -1,4 +1,7 @@
-/** Prose that is written outside an attempt, at leisure: an explanation, or the answer to a return. Which text it is, and whether it still takes work. */
+/**
+ * Prose written outside an attempt: an explanation, or the answer to a return. Finds out which text comes next, and
+ * whether it can still be edited.
+ */
 import { findExplanationTask } from '../../../content/prose/explanations.ts';
 import { leisureName } from '../../../contract/draft.ts';
 import type { LeisureText } from '../../../contract/draft.ts';
@@ -15,7 +18,7 @@ export type About = {
   kind: WritingKind;
   kata: string;
   incident: string | null;
-  /** The sitting that the first version was written in; null for an explanation. */
+  /** The attempt in which the first version was written; null for an explanation. */
   attemptId: string | null;
 };
 
@@ -30,7 +33,7 @@ export const explanationOf = (accountId: string, kata: string): About => ({
 
 export type LatestVersion = { id: string; state: WritingState };
 
-/** The version that was handed in last; null before the first. */
+/** The most recently submitted version; null before the first. */
 export async function selectLatest(transaction: Transaction, about: About): Promise<LatestVersion | null> {
   const row = await transaction.writing.findFirst({
     where: about,
@@ -43,16 +46,16 @@ export async function selectLatest(transaction: Transaction, about: About): Prom
   return { id: row.id, state: writingState(row.complete, reviews) };
 }
 
-/** The text that the next version is. So what is begun after a return is another text than what was handed in before it. */
+/** Names the next version. The answer to a return is a different text from the version that was returned. */
 export const nextText = (about: About, latest: LatestVersion | null): ProseText =>
   latest === null ? { kind: 'explanation', kata: about.kata } : { kind: 'again', writing: latest.id };
 
 export type LeisureState =
-  /** `kata`: what hides it while an attempt from memory of that is open; null where nothing does. */
+  /** A from-memory attempt of `kata` hides the text. Null if nothing can hide it. */
   | { kind: 'open'; kata: string | null }
-  /** It was handed in or sent, or what it would answer is no longer to be answered. */
+  /** The text was submitted, or the thing that it answers no longer needs an answer. */
   | { kind: 'ended' }
-  /** There is nothing of the kind for this writer. */
+  /** This writer has no such text. */
   | { kind: 'unknown' };
 
 export type ProseText = Extract<LeisureText, { kind: 'explanation' | 'again' }>;
@@ -66,7 +69,7 @@ export async function selectProseState(
   const about = await selectAbout(transaction, accountId, text);
   if (about === null) return { kind: 'unknown' };
   const latest = await selectLatest(transaction, about);
-  // A first version waits for nothing; any other answers a return.
+  // A first version can be written at any time; a later one needs a return.
   const takesWork = latest === null || latest.state.kind === 'returned';
   const isNext = leisureName(nextText(about, latest)) === leisureName(text);
   return takesWork && isNext ? { kind: 'open', kata: about.kata } : { kind: 'ended' };

@@ -1,22 +1,25 @@
-/** Who may judge prose, and who may see what it is judged by. Plain functions of plain values. */
+/** Who may review prose, and who may see its key, as pure functions. */
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
 import type { WritingState } from './state.ts';
 
-/** How the one who asks stands to the writer of a text. */
+/** The actor's relationship to the writer of a text. */
 export type Standpoint = {
-  /** The writer learns in a cohort that is open, or did when the text was handed in: leaving does not open the key. */
+  /**
+   * The writer is a learner in an open cohort, or was when they submitted the text: leaving does not reveal the key.
+   */
   writerInCohort: boolean;
-  /** The one who asks instructs one of those. */
+  /** The actor instructs one of those cohorts. */
   instructs: boolean;
-  /** The writer has an attempt open at what the text is about: the key would help there. */
+  /** The writer has an open attempt on the text's subject, in which the key would help. */
   attemptOpen: boolean;
 };
 
 /**
- * Whether a membership of a learner makes a text a matter of that cohort: they are in it now, or were when they handed it in. Else one
- * would leave, read the key of what waits, and join again with an answer that was written from it. `leftAt`: null while they are in it.
+ * Whether a text belongs to a cohort: its writer is a member now, or was when they submitted it. Otherwise a learner
+ * could leave, read the key to a waiting text, and rejoin with an answer based on it. `leftAt` is null for a current
+ * member.
  */
 export const isOfCohort = (
   { joinedAt, leftAt }: { joinedAt: Date; leftAt: Date | null },
@@ -24,8 +27,8 @@ export const isOfCohort = (
 ): boolean => leftAt === null || (joinedAt <= writing.createdAt && writing.createdAt < leftAt);
 
 /**
- * Somebody else's work does not exist, except for the instructors of the writer's cohorts, and for those with whom the writer shares all
- * work: `shared`, as cohort/sharing.ts finds it. An operator reads by that, and reviews nothing.
+ * Only the writer, the instructors of their cohorts and those with whom they share all work can see a writing.
+ * cohort/sharing.ts computes `shared`. An operator reads through sharing too, and never reviews.
  */
 export function maySeeWriting(
   actor: Actor,
@@ -48,7 +51,10 @@ export function mayReview(
     : allowed;
 }
 
-/** Where no instructor will, and never a second time: what was returned is written anew, not marked anew. */
+/**
+ * Allowed only if no instructor will review the text, and only once: a returned text must be rewritten, not marked
+ * again.
+ */
 export function maySelfAssess(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
@@ -68,8 +74,8 @@ export function maySelfAssess(
 }
 
 /**
- * Whether the key is shown. To those who read what others wrote always; to the writer once handing in again would no longer be helped by it:
- * after acceptance, or where they assess themselves and must have it, and not while they sit the same again.
+ * Readers of other people's work always see the key. The writer sees it after acceptance, when it can no longer help
+ * them resubmit, or if they need it to assess themselves. They never see it during another attempt on the same subject.
  */
 export function maySeeKey(
   actor: Actor,
@@ -83,7 +89,7 @@ export function maySeeKey(
   return denied('You’ll see the key once your work is accepted.');
 }
 
-/** Handing in again answers a return; the first time is the sitting's own matter. */
+/** Submitting again requires a return. The attempt itself handles the first submission. */
 export function mayHandInAgain(state: WritingState | null): Decision {
   switch (state?.kind) {
     case 'waiting':

@@ -1,4 +1,4 @@
-/** What pages ask about prose and its reviews. What one may not see is as unknown as what does not exist. */
+/** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
 import type { Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { marksSchema } from '../../../content/prose/rubric.ts';
@@ -16,7 +16,7 @@ import { writingState } from './state.ts';
 import type { ReviewRecord, WritingState } from './state.ts';
 import type { WritingKind, WritingText } from '../../../records/writing/texts.ts';
 
-/** A remark stands beside a line of the rubric, or beside the whole (`''`). */
+/** Keyed by rubric line. The key `''` holds a remark on the whole text. */
 export const remarksSchema = z
   .array(
     z.object({ line: z.string().max(100), text: z.string().max(2000, 'A remark must be 2,000 characters or fewer.') }),
@@ -41,13 +41,13 @@ export type WritingDetail = WritingRow & {
   own: boolean;
   writer: string;
   text: WritingText;
-  /** How long the sitting took and was meant to, in ms; null for what is written at leisure. */
+  /** The attempt's used time and its limit, in ms; null for a leisure text. */
   used: { ms: number; limitMs: number | null; mode: string } | null;
   reviews: ReviewDetail[];
-  /** Null while it may not be seen. */
+  /** Null while the actor may not see it. */
   rubric: Rubric | null;
   may: { review: boolean; selfAssess: boolean };
-  /** A later one of the same kind about the same thing, which answers a return. */
+  /** The later version that answers this one's return. */
   followedBy: string | null;
 };
 
@@ -69,7 +69,7 @@ type Reviewed = {
   }[];
 };
 
-/** The reviews of a row, first to last, as pages have them. */
+/** A row's reviews, oldest first, in the shape that pages use. */
 export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
   reviews.map(({ id, outcome, selfAssessed, reasons, createdAt, marks, remarks, reviewer }) => ({
     id,
@@ -82,7 +82,7 @@ export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
     remarks: remarksSchema.parse(remarks),
   }));
 
-/** A writing that this actor may see; null where there is none of this id. */
+/** Null if the writing does not exist or this actor may not see it. */
 export async function selectOptionalWriting(actor: Actor, id: string): Promise<WritingDetail | null> {
   if (!idSchema.safeParse(id).success) return null;
   const row = await database().writing.findUnique({
@@ -137,7 +137,10 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
   };
 }
 
-/** What this actor has handed in, or `owner`, if they share their work with them; newest first, of one kind or kata or attempt where named. */
+/**
+ * This actor's writings, or those of an `owner` who shares their work with the actor. Newest first, optionally filtered
+ * by kind, kata or attempt.
+ */
 export async function listWritings(
   actor: Actor,
   {
@@ -169,7 +172,10 @@ export async function listWritings(
   }));
 }
 
-/** What one wrote about a kata, and its key, while an attempt from memory of it is open: what is written in that attempt is seen. */
+/**
+ * An open from-memory attempt hides the actor's writings about its kata, and their keys. Writings from that attempt
+ * stay visible.
+ */
 const isHidden = (writing: { kata: string; attemptId: string | null }, hidings: readonly Hiding[]): boolean =>
   hidings.some(({ kata, attempt }) => kata === writing.kata && attempt !== writing.attemptId);
 
@@ -185,7 +191,7 @@ export type WaitingRow = {
   again: boolean;
 };
 
-/** What waits for this actor's review, oldest first. */
+/** The writings that await this actor's review, oldest first. */
 export async function listWaiting(actor: Actor): Promise<WaitingRow[]> {
   return database().$queryRaw<WaitingRow[]>`
     select w.id, w.kind::text as kind, w.kata, w.incident, a.name as writer, w.words, w."createdAt",

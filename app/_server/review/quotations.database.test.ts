@@ -22,7 +22,7 @@ async function store(text: string): Promise<void> {
   await database().publisherText.upsert({ where: { incident }, create: { incident, ...stored }, update: stored });
 }
 
-/** A sitting in which a complete analysis was saved. */
+/** An attempt in which a complete analysis was saved. */
 async function written(actor: Actor): Promise<string> {
   const { id } = await started(actor, 'timed', startedAt, { kata: 'outage-postmortem', incident });
   await saved(actor, id, soon, { language: null, source: '', prose: goodGithubAnalysis });
@@ -38,7 +38,7 @@ async function handedIn(actor: Actor): Promise<string> {
 
 const quoted = async (actor: Actor, id: string) => (await quotedIn((await selectOptionalWriting(actor, id))!))?.state;
 
-it('an analysis is handed in although the stored report does not have its quotation, and says so to whoever judges it', async () => {
+it('an analysis is accepted even if the stored report lacks its quotation, and the reviewer is told', async () => {
   await store(filler);
   const actor = await someActor();
   const id = await handedIn(actor);
@@ -49,7 +49,7 @@ it('an analysis is handed in although the stored report does not have its quotat
   expect(await quoted(actor, id)).toBe('not-found');
 });
 
-it('what is said of a quotation follows the report that is stored now', async () => {
+it('a quotation’s status follows the currently stored report', async () => {
   await store(filler);
   const actor = await someActor();
   const id = await handedIn(actor);

@@ -75,7 +75,7 @@ describe('an explanation by somebody in no cohort', () => {
     expect((await selectOptionalWriting(learner, id))?.reviews[0]?.marks).toEqual(allMet);
   });
 
-  it('is assessed once, and written anew after it fell short', async () => {
+  it('is assessed once, and rewritten if it falls short', async () => {
     const learner = await someActor();
     const id = await explained(learner);
     const marks = { ...allMet, durable: 'missing' };
@@ -95,7 +95,7 @@ describe('an explanation by somebody in no cohort', () => {
     ]);
   });
 
-  it('is refused while one waits, once one is accepted, and where it is no single sentence', async () => {
+  it('is refused while one waits, once one is accepted, and if it is no single sentence', async () => {
     const learner = await someActor();
     const id = await explained(learner);
     const more = () => handInExplanation(learner, { kata: 'raft-election', sentence: again });
@@ -124,7 +124,7 @@ describe('an explanation by somebody in no cohort', () => {
     expect(outcomes.map(({ kind }) => kind).toSorted()).toEqual(['accepted', 'refused']);
   });
 
-  it('keeps whatever was written, hostile or not', async () => {
+  it('keeps any text, hostile or not', async () => {
     const learner = await someActor();
     const text = 'A <script>alert(1)</script> node\u0000 votes \u202Etwice in no term\uD800 at all.';
     const id = await explained(learner, text);
@@ -132,7 +132,7 @@ describe('an explanation by somebody in no cohort', () => {
   });
 });
 
-it('what was written about a kata is hidden while an attempt from memory of it is open, key and all', async () => {
+it('writings about a kata, and their keys, are hidden during a from-memory attempt of it', async () => {
   const learner = await someActor();
   const id = await explained(learner);
   await recordSelfAssessment(learner, { writing: id, marks: allMet });
@@ -154,7 +154,7 @@ it('what was written about a kata is hidden while an attempt from memory of it i
 });
 
 describe('a review', () => {
-  it('is by the instructor of a cohort, of what its learners hand in, oldest first', async () => {
+  it('is done by a cohort’s instructor for its learners’ writings, oldest first', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect(await listWaiting(instructor)).toMatchObject([
@@ -169,7 +169,7 @@ describe('a review', () => {
     });
   });
 
-  it('is never of one’s own work, nor by anybody else, whatever the address', async () => {
+  it('is refused for one’s own work and for anyone but an instructor, even by direct address', async () => {
     const { id: cohort, instructor, learner } = await someCohort();
     const id = await explained(learner);
     const [stranger, operator] = [await someActor(), await someActor(true)];
@@ -214,7 +214,7 @@ describe('a review', () => {
     expect((await selectOptionalWriting(learner, second.id))?.rubric).not.toBeNull();
   });
 
-  it('says why where it returns, and marks every line where it accepts', async () => {
+  it('needs a reason to return a text, and a mark on every line to accept it', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect(await recordReview(instructor, review(id, { outcome: 'returned', reasons: ' ' }))).toMatchObject({

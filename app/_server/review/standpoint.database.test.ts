@@ -42,7 +42,7 @@ async function someCohort() {
 
 const keyOf = async (actor: Actor, id: string) => (await selectOptionalWriting(actor, id))?.rubric ?? null;
 
-describe('what was handed in in a cohort', () => {
+describe('a writing submitted in a cohort', () => {
   it('keeps its key shut when its writer leaves, and when they come back', async () => {
     const { instructor, learner, join, leave } = await someCohort();
     const id = await at(2, () => explained(learner));
@@ -76,7 +76,7 @@ describe('what was handed in in a cohort', () => {
   });
 });
 
-describe('what was handed in outside a cohort', () => {
+describe('a writing submitted outside a cohort', () => {
   it('is no matter of a cohort that its writer had left', async () => {
     const { instructor, learner, leave } = await someCohort();
     await at(2, leave);
@@ -121,7 +121,7 @@ describe('the key of an analysis', () => {
   const over = (id: string) =>
     database().attempt.update({ where: { id }, data: { endedAt: minute(4), end: 'abandoned' } });
 
-  it('is hidden from its writer while they sit the same incident again, and from nobody else', async () => {
+  it('is hidden from its writer during another attempt on the same incident, and from nobody else', async () => {
     const { instructor, learner } = await someCohort();
     const id = await analysed(learner.id);
     await database().review.create({
@@ -140,7 +140,7 @@ describe('the key of an analysis', () => {
     expect(await keyOf(learner, id)).not.toBeNull();
   });
 
-  it('is hidden where they would assess themselves, too, and is back once the attempt is over', async () => {
+  it('is hidden if they would assess themselves, too, and is back once the attempt is over', async () => {
     const learner = await someActor();
     const id = await analysed(learner.id);
     const { id: attempt } = await sits(learner.id, 1, incident);

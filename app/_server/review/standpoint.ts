@@ -1,4 +1,4 @@
-/** How two people stand to each other, by the cohorts that are open. */
+/** How two people are related through open cohorts. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -6,7 +6,7 @@ import { isOfCohort } from './policy.ts';
 import type { Standpoint } from './policy.ts';
 import type { WritingKind } from '../../../records/writing/texts.ts';
 
-/** What a text is about, by whom, and since when. */
+/** A text's subject, writer and submission time. */
 type Judged = {
   accountId: string;
   kind: WritingKind;
@@ -19,7 +19,7 @@ type Source = Pick<Prisma.TransactionClient, 'membership' | 'attempt'>;
 
 const inOpenCohort = { cohort: { archivedAt: null } };
 
-/** Of the one who asks to the writer of a text. `from`: a transaction, where one is under way. */
+/** The actor's relationship to a text's writer. Inside a transaction, pass it as `from`. */
 export async function standpointOf(actor: Actor, writing: Judged, from: Source = database()): Promise<Standpoint> {
   const cohorts = await listCohortsOf(writing, from);
   const attemptOpen = await isAttemptOpen(writing, from);
@@ -27,7 +27,7 @@ export async function standpointOf(actor: Actor, writing: Judged, from: Source =
   return { writerInCohort: cohorts.length > 0, instructs, attemptOpen };
 }
 
-/** Whether this actor instructs somebody now, whatever they handed in. */
+/** Whether this actor currently instructs the learner, regardless of any submitted text. */
 export async function instructsLearner(actor: Actor, accountId: string): Promise<boolean> {
   const cohorts = await database().membership.findMany({
     where: { accountId, role: 'learner', leftAt: null, ...inOpenCohort },
@@ -36,7 +36,10 @@ export async function instructsLearner(actor: Actor, accountId: string): Promise
   return actor.id !== accountId && (await instructsIn(actor, cohorts, database()));
 }
 
-/** The cohort in which one instructs the other, for the log of changes; of several the one that the learner joined last. */
+/**
+ * The cohort in which one instructs the other, for the change log. If there are several, the one that the learner
+ * joined last.
+ */
 export async function cohortBetween(
   from: Pick<Prisma.TransactionClient, 'membership'>,
   instructorId: string,
@@ -71,6 +74,9 @@ const instructsIn = async (actor: Actor, cohorts: readonly { cohortId: string }[
     },
   })) > 0;
 
-/** An explanation is written at leisure, and its key helps no attempt. Open until the row says otherwise, as in hiding.ts. */
+/**
+ * An explanation is written at leisure, and its key helps no attempt. As in hiding.ts, an attempt is open until its row
+ * says otherwise.
+ */
 const isAttemptOpen = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>
   kind !== 'explanation' && (await from.attempt.count({ where: { accountId, kata, incident, endedAt: null } })) > 0;

@@ -1,23 +1,23 @@
-/** Where prose stands. Pure. */
+/** The review state of a writing. Pure. */
 
 export type ReviewRecord = {
   id: string;
   outcome: 'accepted' | 'returned';
   selfAssessed: boolean;
-  /** Who judged; the writer, where self-assessed. */
+  /** The reviewer, or the writer if self-assessed. */
   by: string;
   reasons: string;
   at: Date;
 };
 
 export type WritingState =
-  /** The deadline took it away before its structure held: kept, and not reviewed. */
+  /** The deadline submitted it before its structure was valid. It is kept, but not reviewed. */
   | { kind: 'incomplete' }
   | { kind: 'waiting' }
   | { kind: 'accepted'; review: ReviewRecord }
   | { kind: 'returned'; review: ReviewRecord };
 
-/** The latest review counts. `reviews` in any order. */
+/** The latest review counts. `reviews` may be in any order. */
 export function writingState(complete: boolean, reviews: readonly ReviewRecord[]): WritingState {
   if (!complete) return { kind: 'incomplete' };
   const review = reviews.reduce<ReviewRecord | null>(
@@ -27,6 +27,6 @@ export function writingState(complete: boolean, reviews: readonly ReviewRecord[]
   return review === null ? { kind: 'waiting' } : { kind: review.outcome, review };
 }
 
-/** Ids are in the order of their making, and tell apart what happened in one millisecond. */
+/** Ids ascend in creation order, so they break ties within a millisecond. */
 const isLater = (one: ReviewRecord, other: ReviewRecord): boolean =>
   one.at.getTime() === other.at.getTime() ? one.id > other.id : one.at > other.at;

@@ -1,4 +1,4 @@
-/** What stands around one submission in the history of the learner who handed it in. */
+/** The context of one submission in its learner's history. */
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -6,22 +6,22 @@ import { listSubmissions } from './queries.ts';
 import type { SubmissionDetail, SubmissionRow } from './queries.ts';
 
 export type Surroundings = {
-  /** Of the same kata, newest first, without the submission itself. */
+  /** The other submissions for the same kata, newest first. */
   others: SubmissionRow[];
   /** The one right before it; null for the first. */
   previous: string | null;
-  /** Hints that had been opened in its attempt when it was handed in. */
+  /** The hints that were open in its attempt when it was submitted. */
   hintsBefore: number;
   /** Milliseconds, granted minutes included; null in practice. */
   limitMs: number | null;
-  /** Since when it passes, because an older suite had failed it: `outcome` and `said` are that verdict's. Null for any other. */
+  /** Set if an older suite failed it and regrading passed it. `outcome` and `said` come from the older verdict. */
   regraded: Regraded | null;
 };
 
 interface Regraded {
   at: Date;
   outcome: Verdict['kind'];
-  /** The rules that it called broken, worst first, or what it said went wrong. */
+  /** The rules that the verdict reported as broken, worst first, or its error message. */
   said: string;
 }
 

@@ -1,4 +1,4 @@
-/** What tells one submission from another in a page's title. */
+/** The details that identify a submission in a page's title. */
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { sightOfSubmission } from '../attempt/history-sight.ts';
@@ -11,7 +11,7 @@ export interface SubmissionName {
   attempt: number;
   number: number;
   outcome: Verdict['kind'] | null;
-  /** Whose work it is; null for the reader's own. */
+  /** The learner's name; null for the reader's own work. */
   learner: string | null;
 }
 

@@ -4,14 +4,14 @@ import { mayHandIn, maySee } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 
-it('shows what is one’s own and what its learner shares, and nothing else, not even to an operator', () => {
+it('shows only one’s own and shared work, even to an operator', () => {
   expect(maySee(actor, { accountId: 'a' }, { shared: false }).kind).toBe('allowed');
   expect(maySee(actor, { accountId: 'b' }, { shared: true }).kind).toBe('allowed');
   expect(maySee(actor, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
   expect(maySee({ ...actor, operator: true }, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
 });
 
-it('takes what an open kata judges', () => {
+it('accepts the languages of a released kata', () => {
   const [kata] = catalogue;
   expect(mayHandIn({ ...kata!, status: 'open' }, 'typescript').kind).toBe('allowed');
   expect(mayHandIn({ ...kata!, status: 'coming' }, 'typescript').kind).toBe('denied');

@@ -1,11 +1,11 @@
-/** Who may see and do what with submissions and runs. */
+/** Access rules for submissions and runs. */
 import type { Kata } from '../../../content/kata.ts';
 import { type Language } from '../../../contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
 
-/** One's own, and those of learners who share their work with this actor: `shared`, as cohort/sharing.ts finds it. */
+/** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
   shared || owned.accountId === actor.id ? allowed : denied('Submission not found.');
 

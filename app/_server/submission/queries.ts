@@ -1,4 +1,4 @@
-/** What pages ask about submissions. What one may not see is as unknown as what does not exist. */
+/** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
 import type { Mode } from '../../../contract/attempt.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
@@ -18,17 +18,17 @@ import { shownState } from './shown-state.ts';
 
 export type SubmissionDetail = {
   id: string;
-  /** The id of the account whose work it is. */
+  /** The id of the account that owns the submission. */
   owner: string;
   kata: string;
   language: Language;
   source: string;
   createdAt: Date;
-  /** Whether the deadline handed it in. */
+  /** Whether the learner or the deadline submitted it. */
   by: HandedInBy;
-  /** How much of it arrived at once; null where that was not kept. */
+  /** How much of it arrived at once; null if that was not recorded. */
   pastedPercent: number | null;
-  /** The attempt it belongs to, and whether it came within that one's limit. */
+  /** Its attempt, and whether it arrived within that attempt's limit. */
   attempt: { id: string; mode: Mode; number: number; usedMs: number; inTime: boolean };
   state: SubmissionState;
 };
@@ -40,20 +40,20 @@ export type SubmissionRow = {
   createdAt: Date;
   state: SubmissionState['kind'];
   outcome: Verdict['kind'] | null;
-  /** The first broken invariant, or the error; null where there is none. */
+  /** The first broken invariant, or the error; null if there is none. */
   headline: string | null;
   /** Schedules explored. */
   schedules: number;
   attempt: string;
   by: HandedInBy;
   pastedPercent: number | null;
-  /** It passes because it was judged again: an older suite had failed it. */
+  /** An older suite failed it, and it passed when judged again. */
   regraded: boolean;
 };
 
 const idSchema = z.uuid();
 
-/** Null where there is no submission of this id that this actor may see now. */
+/** Null if the submission does not exist or this actor may not see it now. */
 export async function selectOptionalSubmission(actor: Actor, id: string): Promise<SubmissionDetail | null> {
   if (!idSchema.safeParse(id).success) return null;
   const row = await database().submission.findUnique({ where: { id }, include: { attempt: true } });
@@ -82,7 +82,10 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
   };
 }
 
-/** Submissions of this actor, or of `owner`, if they may see them; newest first, `limit` at most, of one kata or one attempt where it is named. Reads no trace. */
+/**
+ * Up to `limit` submissions by this actor, or by an `owner` whose work they may see. Newest first, optionally of one
+ * kata or attempt. Reads no trace.
+ */
 export async function listSubmissions(
   actor: Actor,
   { owner = actor.id, kata, attempt, limit }: { owner?: string; kata?: string; attempt?: string; limit: number },

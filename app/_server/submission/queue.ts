@@ -9,7 +9,10 @@ import { databaseUrl } from '../database.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoQueue?: Promise<PgBoss> };
 
-/** Opened on first use, on one connection of its own, which only reads what queues there are; a failed opening is tried again by the next caller. */
+/**
+ * Opens on first use, with one connection of its own that only reads the list of queues. If opening fails, the next
+ * caller retries.
+ */
 function queue(): Promise<PgBoss> {
   shared.quorumDojoQueue ??= open().catch((error: unknown) => {
     delete shared.quorumDojoQueue;

@@ -19,7 +19,7 @@ vi.mock('../account/session.ts', () => ({
 withServerDatabase();
 
 let clock = Date.now();
-/** Each comes after the one before it. */
+/** Each call creates a later submission than the one before. */
 async function judged({ id: attemptId, accountId, kata }: Attempt, verdict: Verdict): Promise<string> {
   const row = {
     attemptId,

@@ -1,4 +1,7 @@
-/** A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never leaves the server. */
+/**
+ * A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never
+ * leaves the server.
+ */
 import type { SubmissionState } from '../../../contract/progress.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import type { Submission } from '../../../prisma/generated/client.ts';
@@ -9,7 +12,7 @@ import { submissionState } from './state.ts';
 /** A learner remembers no further back, and each verdict has to be unpacked. */
 const earlierMax = 50;
 
-/** `hidings`: the reader's open from-memory attempts. */
+/** The state without the rules that this reader may not see. `hidings` are their open from-memory attempts. */
 export async function shownState(row: Submission, hidings: readonly Hiding[]): Promise<SubmissionState> {
   const state = await submissionState(database(), row);
   if (state.kind !== 'done') return state;
@@ -24,8 +27,8 @@ export async function shownState(row: Submission, hidings: readonly Hiding[]): P
 }
 
 /**
- * The titles of all rules would spell out the hidden prompt, and so would their ids. Only the rules that the verdict names anyway stay on
- * the list: those with a counterexample, and the bonuses of a pass. The others are counted.
+ * The titles of all rules would spell out the hidden prompt, and so would their ids. Only the rules that the verdict
+ * names anyway stay on the list: those with a counterexample, and the bonuses of a pass. The others are counted.
  */
 function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionState {
   const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));

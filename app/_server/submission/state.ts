@@ -1,4 +1,6 @@
-/** Where a submission or a run stands, as its page is told: always read from the database, never from a notification. */
+/**
+ * The state of a submission or run, as its page receives it. Always read from the database, never from a notification.
+ */
 import type { z } from 'zod';
 import { runStateSchema, submissionStateSchema } from '../../../contract/progress.ts';
 import type { RunState, SubmissionState } from '../../../contract/progress.ts';
@@ -10,7 +12,10 @@ import type { Run, Submission } from '../../../prisma/generated/client.ts';
 
 type Queued = Extract<SubmissionState & RunState, { kind: 'queued' }>;
 
-/** Its place in the order in which workers take jobs. Without a job it waits until a worker misses it, behind all others. */
+/**
+ * Its place in the order in which workers take jobs. If its job is lost, it waits behind all others until a worker
+ * notices.
+ */
 async function placeOf(database: PrismaClient, { id }: { id: string }): Promise<Queued> {
   const [place] = await database.$queryRawUnsafe<Pick<InLine, 'ahead' | 'overBudget'>[]>(
     `select coalesce(max(ahead) filter (where id = $1::uuid), count(*)::int) as ahead,

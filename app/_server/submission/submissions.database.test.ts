@@ -48,7 +48,7 @@ describe('handing in', () => {
     expect(await jobsOf(id)).toMatchObject([{ data: { kind: 'run', id } }]);
   });
 
-  it('leaves neither a row nor a job where the transaction fails', async () => {
+  it('leaves neither a row nor a job if the transaction fails', async () => {
     const { id: accountId } = await someActor();
     const { id: attemptId } = await someAttempt(database(), accountId);
     const id = randomUUID();
@@ -64,7 +64,7 @@ describe('handing in', () => {
     expect(await jobsOf(id)).toEqual([]);
   });
 
-  it('leaves no row where the job cannot be written', async () => {
+  it('leaves no row if the job cannot be written', async () => {
     const actor = await someActor();
     await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
     try {
@@ -82,7 +82,7 @@ describe('handing in', () => {
     expect(await database().submission.count({ where: { accountId: actor.id } })).toBe(2);
   });
 
-  it('keeps whatever is in the source, byte for byte', async () => {
+  it('keeps the source byte for byte', async () => {
     const actor = await someActor();
     const source = '\ufeffconst nothing = "\u0000";\r\n// 𝒜';
     const id = await submit(actor, source);
@@ -136,7 +136,7 @@ describe('a submission', () => {
     }
   });
 
-  it('tells how many are judged before it: runs, too, and nobody’s second before anybody’s first', async () => {
+  it('counts the jobs ahead of it, including runs, with everyone’s first before anyone’s second', async () => {
     await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
     const [flooding, actor] = [await someActor(), await someActor()];
     const ids = [await submit(flooding)];
@@ -174,7 +174,7 @@ describe('a submission', () => {
   });
 });
 
-it('lists what somebody handed in, newest first, with what became of it, and nothing of anybody else', async () => {
+it('lists a learner’s own submissions, newest first, with their outcomes', async () => {
   const [actor, other] = [await someActor(), await someActor()];
   const common = { ...internalErrorVerdict({ id: '', kata: solution.kata }), schedules: 7 };
   const ids = [await submit(actor), await submit(actor), await submit(actor)];

@@ -29,7 +29,7 @@ test('an attempt’s newest draft comes with the work in every language and how 
   expect(read(200, { draft: null, work, attempt })).toEqual({ kind: 'nothing', attempt });
 });
 
-test('what is written outside an attempt is a draft alone, or was handed in', () => {
+test('a leisure text is either a bare draft or already submitted', () => {
   expect(read(200, draft)).toMatchObject({ kind: 'known', work: { prose: { sentence: 'One.' } }, attempt: null });
   expect(read(410, null)).toEqual({ kind: 'ended' });
 });
@@ -40,7 +40,7 @@ test('a server in trouble may still answer; one that says no is not asked again'
   for (const status of [401, 403, 404]) expect(read(status, null)).toEqual({ kind: 'nothing', attempt: null });
 });
 
-test('an editor that opens leaves alone what another began to write while the server was asked', async () => {
+test('an opening editor leaves alone the copy of one that started during its request', async () => {
   const living = new Set<string>();
   const asked = new Promise<Newest>((resolve) =>
     setImmediate(() => {

@@ -1,23 +1,22 @@
-/** What the server has of a draft now: asked by an editor that opens, and by one that may be behind. */
+/** Asks the server for the current draft, for an editor that is opening or may be behind. */
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { draftSchema } from '../../../contract/draft.ts';
 import { type Language } from '../../../contract/languages.ts';
-import { newestDraftSchema } from '../../../contract/newest-draft.ts';
+import { newestDraftSchema, type Work } from '../../../contract/newest-draft.ts';
 import type { ServerDraft } from './draft-sync.ts';
-import type { Work } from './open-draft.ts';
 import { draftFor, languageFor } from './prose-language.ts';
 
 export type Newest =
-  /** `attempt`: how it stands, where the draft is of one. */
+  /** `attempt` is the attempt's state; null for a leisure draft. */
   | { kind: 'known'; draft: ServerDraft; work: Work; attempt: AttemptNews | null }
   /** Nothing is saved yet, or nothing that may be seen now. */
   | { kind: 'nothing'; attempt: AttemptNews | null }
-  /** It was handed in or sent, outside of attempts. */
+  /** The leisure text was submitted. */
   | { kind: 'ended' }
-  /** The server may still say. */
+  /** The server did not answer, but a retry may work. */
   | { kind: 'unanswered' };
 
-/** Asks at a draft's address. Never rejects: no answer within `patienceMs` is an answer, too. `language`: of the editor, where the draft names none. */
+/** Never rejects: silence for `patienceMs` gives `unanswered`. `language` is the editor's own, or null for prose. */
 export async function askNewest(address: string, language: Language | null, patienceMs: number): Promise<Newest> {
   try {
     const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) });
@@ -27,10 +26,13 @@ export async function askNewest(address: string, language: Language | null, pati
   }
 }
 
-/** What the server's answer means: that of an attempt comes with the work in every language, any other is a draft alone. */
+/**
+ * Interprets the server's answer. An attempt's draft comes with the work in every language; a leisure draft comes
+ * alone.
+ */
 export function readNewest(status: number, body: unknown, language: Language | null): Newest {
   if (status === 410) return { kind: 'ended' };
-  // Signed out, or not to be seen: the same question again helps nothing.
+  // The user is signed out or may not see the draft, so retrying will not help.
   if (status >= 400 && status < 500 && status !== 429) return { kind: 'nothing', attempt: null };
   const ofAttempt = newestDraftSchema.safeParse(body).data;
   if (ofAttempt) {
@@ -50,8 +52,8 @@ export function readNewest(status: number, body: unknown, language: Language | n
 }
 
 /**
- * What an editor opens with: the newest draft, and who lives. Who lives is looked at last, as another editor may begin while the server is
- * asked: what that one writes is its own, and nobody's to inherit.
+ * Fetches what an editor needs to open: the newest draft, and the living editors. It lists those last, because another
+ * editor may start while the request is in flight, and its copy must not be inherited.
  */
 export async function askBeforeOpening(
   asked: Promise<Newest>,

@@ -26,7 +26,7 @@ function indexedDisk(): CopyDisk {
       return new Map(keys.map((key, index) => [String(key), String(texts[index])]));
     },
     async write(changes) {
-      // Strict: written means on the disk, and not in a cache that a power cut empties.
+      // Strict durability waits for the disk, not just for a cache that a power cut would empty.
       const transaction = (await open()).transaction(store, 'readwrite', { durability: 'strict' });
       const all = transaction.objectStore(store);
       for (const [key, text] of changes) {
@@ -43,13 +43,19 @@ function indexedDisk(): CopyDisk {
 
 let made: DurableStorage | null = null;
 
-/** The one of this page. */
+/** This page's single instance. */
 export const copyStorage = (): DurableStorage => (made ??= durableStorage(localStorage, indexedDisk()));
 
-/** Longer than any disk takes: an editor that waits for ever is worse than a copy that is found at the next opening. */
+/**
+ * Longer than any disk should take. Finding a copy only at the next opening is better than an editor that waits for
+ * ever.
+ */
 const patienceMs = 3000;
 
-/** The editors that are open in this browser. Where there is none, it may have been killed, and what it had is brought back first. */
+/**
+ * The editors that are open in this browser. If there are none, the browser may have been killed, so this first
+ * restores its copies from disk.
+ */
 export async function livingAfterRestore(): Promise<Set<string>> {
   const living = await livingTabs();
   if (living.size === 0)

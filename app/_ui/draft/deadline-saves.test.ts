@@ -6,7 +6,7 @@ import type { SaveAnswer } from './save-draft.ts';
 
 const deadline = Date.UTC(2026, 10, 25, 19, 0);
 
-/** A machine that is driven by hand: its timers, its network with the time that a save takes, and a learner at its keys. */
+/** A simulated machine that the test drives: its timers, a network with a fixed latency, and a learner typing. */
 function machine(nowMs: number, wayMs = 100) {
   let at = nowMs;
   const timers = new Set<{ at: number; work: () => void }>();
@@ -37,7 +37,7 @@ function machine(nowMs: number, wayMs = 100) {
         await new Promise((resolve) => setImmediate(resolve));
       }
     },
-    /** The clock moves and no timer sees it: a sleep, told to whoever listens. */
+    /** Simulates sleep: the clock jumps without firing any timer, and subscribers are notified. */
     sleep(ms: number) {
       at += ms;
       for (const listener of [...listeners]) listener();
@@ -58,7 +58,7 @@ test('saves right before the deadline, at it, and again within the grace, once e
   expect(saves).toEqual([-700, 0, 1500]);
 });
 
-test('what had passed when the page was opened is not caught up on', async () => {
+test('moments that passed before the page opened are skipped', async () => {
   const { saves, pass } = savesFrom(deadline + 2_000);
   await pass(60_000);
   expect(saves).toEqual([]);
@@ -83,7 +83,10 @@ test('ended, as when minutes were granted and another deadline is watched, it sa
   expect(saves).toEqual([]);
 });
 
-/** Types a key every 90 ms from ten seconds before the deadline to five after it; answers with what the server has got in time. */
+/**
+ * Types a key every 90 ms from ten seconds before the deadline to five after it. Returns the text that reached the
+ * server in time.
+ */
 async function typeThrough(answerOf: (sent: number) => SaveAnswer): Promise<string> {
   const on = machine(deadline - 10_000);
   let text = '';
@@ -121,12 +124,12 @@ const saved: SaveAnswer = { kind: 'saved', revision: 0, savedAt: 0 };
 /** 10 s before the deadline, a key every 90 ms. */
 const keysInTime = Math.floor(10_000 / 90) + 1;
 
-test('whoever types through the very last second without a pause has all of it handed in', async () => {
+test('a learner who types through the last second without a pause has all of it submitted', async () => {
   const arrived = await typeThrough(() => saved);
   expect(arrived.replaceAll('!', '')).toBe('.'.repeat(keysInTime));
 });
 
-test('also where the save at the deadline gets lost on its way', async () => {
+test('even if the save at the deadline is lost', async () => {
   let lost = 0;
   const arrived = await typeThrough((sent) =>
     sent === 2 ? ((lost += 1), { kind: 'failed', trouble: { kind: 'unreachable' } }) : saved,

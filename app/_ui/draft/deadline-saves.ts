@@ -1,26 +1,30 @@
 /**
- * When a draft is saved around its deadline, whoever is typing: right before it, at it, and once more within the grace, so that what was
- * typed until 0:00 is on the server when the attempt is handed in. Joined to a clock and timers that are passed in.
+ * Saves a draft around its deadline even if the learner is still typing: just before it, at it, and once more within
+ * the grace. The server then has everything typed until 0:00 when it submits the attempt. The clock and timers are
+ * passed in.
  */
 import { graceMs } from '../../../contract/attempt.ts';
 import type { PageClock } from '../attempt/server-clock.ts';
 
 /**
- * Milliseconds after the deadline. The first has its time for the way; the second takes what was typed since; the third is for one that
- * got lost, and leaves as much time for its own way.
+ * Milliseconds after the deadline. The first save allows for latency, and the second carries what was typed since. The
+ * third replaces a lost save, and leaves itself as much time to arrive.
  */
 export const momentsMs = [-700, 0, graceMs / 2] as const;
 
 export interface DeadlinePorts {
   clock: Pick<PageClock, 'now' | 'subscribe'>;
-  /** Calls back after so many ms, unless the returned function is called before. */
+  /** Calls `work` after `ms`. The returned function cancels that. */
   after(ms: number, work: () => void): () => void;
   save(): void;
 }
 
-/** Saves at each moment once; after a sleep over several of them, once while that may still be in time. Ends by the returned function. */
+/**
+ * Saves once at each moment. After sleeping through several, it saves once, if that can still be in time. Returns a
+ * function that stops it.
+ */
 export function saveAtDeadline(deadlineMs: number, { clock, after, save }: DeadlinePorts): () => void {
-  // What had passed before anybody was here is nobody's typing.
+  // Skip the moments that passed before the page opened: nobody was typing then.
   let next = momentsMs.findIndex((ms) => deadlineMs + ms > clock.now());
   let cancel = () => {};
   function plan(): void {

@@ -1,5 +1,8 @@
 'use client';
-/** Two have changed a draft: said at once, compared and merged on demand. Whatever is chosen, the other one stays in the history. */
+/**
+ * Reports at once that two editors have changed a draft, and compares and merges on request. The version that is not
+ * chosen stays in the history.
+ */
 import { useId, useState } from 'react';
 import { counted } from '../../../contract/text/counted.ts';
 import { Button } from '../button.tsx';
@@ -16,7 +19,7 @@ interface DivergedDialogProps {
   pasteOff: boolean;
   /** Keeps this text over theirs. */
   onKeep(merged: DraftContent): void;
-  /** Takes theirs; answers with what is wrong, or null. */
+  /** Takes their version. Resolves to an error message, or null. */
   onTakeTheirs(): Promise<string | null>;
 }
 
@@ -32,7 +35,7 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
     setTaking(false);
   };
   return (
-    // There is no way past it: until it is settled, nothing of this editor is saved.
+    // The dialog cannot be dismissed, because this editor saves nothing until the conflict is settled.
     <Modal
       label={{ id }}
       onClose={() => {}}

@@ -3,7 +3,7 @@ import { createDraftKeeper } from './draft-keeper.ts';
 import type { DraftContent, DraftSync } from './draft-sync.ts';
 import type { SaveAnswer } from './save-draft.ts';
 
-/** A keeper with a clock that only moves when told to, a network that answers when told to, and a storage that remembers. */
+/** A keeper whose clock and network the test drives, with an in-memory storage. */
 function bench(initial: DraftSync = { kind: 'clean', known: { revision: 0, savedAt: null } }) {
   let nowMs = 0;
   let timer: { at: number; work: () => void } | null = null;
@@ -85,7 +85,7 @@ test('every change is kept in the browser at once and sent after a pause, from t
   expect(sent[1]).toMatchObject({ source: 'abc', base: 1 });
 });
 
-test('what is typed while a save is on its way goes with the next, and never two at once', async () => {
+test('text typed during a save goes with the next one, and saves never overlap', async () => {
   const { sent, type, pass, answer } = bench();
   type('a');
   pass(1_000);
@@ -97,7 +97,7 @@ test('what is typed while a save is on its way goes with the next, and never two
   expect(sent.map(({ source }) => source)).toEqual(['a', 'ab']);
 });
 
-test('without a way to the server it stays in the browser, and goes once there is one', async () => {
+test('a draft stays in the browser while offline, and is saved on reconnecting', async () => {
   const { keeper, sent, copies, type, pass, answer } = bench();
   type('a');
   pass(1_000);
@@ -111,7 +111,7 @@ test('without a way to the server it stays in the browser, and goes once there i
   expect(keeper.current().sync).toMatchObject({ kind: 'saved' });
 });
 
-test('flushing saves at once, and what is on its way is waited for first', async () => {
+test('flushing waits for a save in flight, then saves at once', async () => {
   const { keeper, sent, type, pass, answer } = bench();
   type('a');
   pass(1_000);
@@ -125,7 +125,7 @@ test('flushing saves at once, and what is on its way is waited for first', async
   expect(await keeper.flush()).toBe(keeper.current().sync);
 });
 
-test('what two tabs have changed alike is no conflict', async () => {
+test('identical changes in two tabs are no conflict', async () => {
   const { keeper, type, pass, answer } = bench();
   type('same');
   pass(1_000);
@@ -133,7 +133,7 @@ test('what two tabs have changed alike is no conflict', async () => {
   expect(keeper.current().sync).toMatchObject({ kind: 'clean', known: { revision: 9 } });
 });
 
-test('a merge is saved over what the other tab had', async () => {
+test('a merge is saved over the other tab’s revision', async () => {
   const { keeper, sent, type, pass, answer } = bench();
   type('mine');
   pass(1_000);
@@ -171,7 +171,7 @@ test('nothing happens any more after the end', () => {
   expect(sent).toEqual([]);
 });
 
-test('a save whose answer was lost is no other tab: what was typed since goes on from it', async () => {
+test('a save whose answer was lost is no conflict: later typing continues from it', async () => {
   const { keeper, sent, type, pass, answer } = bench();
   type('a');
   pass(10_000);
@@ -187,7 +187,7 @@ test('a save whose answer was lost is no other tab: what was typed since goes on
   expect(keeper.current().sync).toMatchObject({ kind: 'saved' });
 });
 
-test('what a dead editor sent as its page closed is no other tab’s work for the one that goes on from it', async () => {
+test('a dead editor’s last save is no conflict for the editor that continues its work', async () => {
   const { keeper, sent, type, pass, answer } = bench();
   type('begun, reloaded, and gone on');
   pass(2_000);
@@ -199,7 +199,7 @@ test('what a dead editor sent as its page closed is no other tab’s work for th
   expect(keeper.current().sync.kind).toBe('diverged');
 });
 
-test('what was left unsaved in another language is saved first, and nothing is called saved before both are', async () => {
+test('unsaved text in another language is saved first, and the draft counts as saved only after both', async () => {
   const { keeper, sent, leaveBeside, type, pass, answer } = bench();
   leaveBeside('in the other language');
   type('here');
@@ -226,7 +226,7 @@ test('a flush ends once both languages are saved', async () => {
   expect(await flushed).toMatchObject({ kind: 'saved', known: { revision: 2 } });
 });
 
-test('where the other language turns out to be saved by another tab, this one is still saved', async () => {
+test('if the other language turns out to be saved by another tab, this one is still saved', async () => {
   const { keeper, sent, leaveBeside, type, pass, answer } = bench();
   leaveBeside('the same');
   type('here');

@@ -1,6 +1,6 @@
 /**
- * Keeps a draft: in this browser at every change, on the server after every pause. The state machine of draft-sync.ts joined to a clock, a
- * network and a storage, all of which are passed in.
+ * Saves a draft in this browser at every change, and on the server after every pause. It connects the state machine in
+ * draft-sync.ts to a clock, a network and a storage, all of which are passed in.
  */
 import {
   isUnsaved,
@@ -18,27 +18,27 @@ import type { SaveAnswer } from './save-draft.ts';
 
 export interface KeeperPorts {
   /**
-   * The name under which `send` saves, and nobody else; and that of a dead editor whose work this one goes on from: a save that it sent as
-   * its page closed may still arrive.
+   * The tab names that count as this editor's: the one that only `send` uses, and that of a dead editor whose work this
+   * one continues. A save that the dead editor sent as its page closed may still arrive.
    */
   tabs: readonly string[];
-  /** What is to be saved next: first what was left unsaved in another language, last what is in the editor now. */
+  /** The next text to save: first any left unsaved in another language, then the editor's current one. */
   read(): DraftContent;
-  /** The server has this; answers whether there is still more to save beside it. */
+  /** Reports that the server has this text. Returns whether another is still unsaved. */
   saved(content: DraftContent): boolean;
-  /** `unsavedMs`: for how long there has been something to save. */
+  /** `unsavedMs`: how long there have been unsaved changes. */
   send(content: DraftContent, base: number, unsavedMs: number): Promise<SaveAnswer>;
-  /** Writes what is in the editor into this browser; false where the browser refuses. */
+  /** Writes the editor's content to this browser's storage; false if the browser refuses. */
   keep(base: number, unsaved: boolean): boolean;
   /** Monotonic, in ms. */
   now(): number;
-  /** Calls back after so many ms, unless the returned function is called before. */
+  /** Calls `work` after `ms`. The returned function cancels that. */
   after(ms: number, work: () => void): () => void;
 }
 
 export interface Kept {
   sync: DraftSync;
-  /** Whether this browser keeps its copy: whether a crash loses what is unsaved. */
+  /** Whether this browser accepted its copy. If not, a crash loses unsaved changes. */
   inBrowser: boolean;
 }
 
@@ -46,19 +46,19 @@ export interface DraftKeeper {
   /** The same object until something changes. */
   current(): Kept;
   subscribe(listener: () => void): () => void;
-  /** To be called after every change of what `read` reads. */
+  /** Call this whenever the result of `read` changes. */
   changed(): void;
-  /** Saves what is unsaved without waiting for a pause; resolves once that is done or cannot be done now. */
+  /** Saves without waiting for a pause. Resolves once everything is saved, or cannot be saved now. */
   flush(): Promise<DraftSync>;
-  /** The way to the server may be free again. */
+  /** The server may be reachable again. */
   tryNow(): void;
-  /** After two have changed it: what the editor holds now is saved over `base`, a revision of the server's. */
+  /** Settles a conflict: saves the editor's current content over the server's revision `base`. */
   settle(base: Known): void;
-  /** While two are compared, there is a third. */
+  /** A third version arrived while two were being compared. */
   diverged(theirs: ServerDraft): void;
-  /** The editor was given a newer revision of the server's. */
+  /** The editor has loaded a newer revision from the server. */
   followed(revision: number, savedAt: number): void;
-  /** The server takes no more of it. */
+  /** The server accepts no more saves. */
   end(): void;
   stop(): void;
 }
@@ -86,7 +86,7 @@ export function createDraftKeeper(initial: DraftSync, ports: KeeperPorts): Draft
     cancelTimer = dueAt === null ? () => {} : ports.after(Math.max(0, dueAt - ports.now()), () => void save());
   }
 
-  /** Whether there is more to save, and the way is free. */
+  /** Returns whether the save succeeded and there is more to save. */
   async function save(): Promise<boolean> {
     if (kept.sync.kind !== 'dirty' && kept.sync.kind !== 'offline') return false;
     dispatch({ kind: 'sent', at: ports.now() });
@@ -103,18 +103,18 @@ export function createDraftKeeper(initial: DraftSync, ports: KeeperPorts): Draft
     return false;
   }
 
-  /** Where the two that diverge are one. */
+  /** Settles a conflict that only looks like one. */
   function settleOwn(theirs: ServerDraft): void {
-    // The answer to an earlier save of ours was lost: what the server has is what was here then, and this goes on from it.
+    // The answer to one of our own saves was lost. The server has our earlier text, so continue from it.
     if (ports.tabs.includes(theirs.tab))
       return dispatch({ kind: 'settled', base: knownOf(theirs), saved: false, at: ports.now() });
-    // Two tabs with the same text differ in nothing.
+    // Two tabs with the same text have no conflict.
     const own = ports.read();
     if (sameContent(own, theirs.content))
       dispatch({ kind: 'settled', base: knownOf(theirs), saved: !ports.saved(own), at: ports.now() });
   }
 
-  /** The state after this one. */
+  /** Resolves at the next change of state. */
   const next = () =>
     new Promise<void>((resolve) => {
       const listener = () => {

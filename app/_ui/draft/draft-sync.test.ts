@@ -36,14 +36,14 @@ test('typing without a pause saves every ten seconds', () => {
   expect(saveDueAt(after(clean, ...strokes))).toBe(typingMs);
 });
 
-test('what the server has says so, with its revision and time', () => {
+test('a saved draft says so, with its revision and time', () => {
   const state = after(clean, typed(0), sent(1_000), saved(4, 1_050));
   expect(state).toEqual({ kind: 'saved', known: { revision: 4, savedAt: 2_050 } });
   expect(isUnsaved(state)).toBe(false);
   expect(saveDueAt(state)).toBeNull();
 });
 
-test('what was typed while a save was on its way is not taken for saved', () => {
+test('text typed during a save does not count as saved', () => {
   const state = after(clean, typed(0), sent(1_000), typed(1_020), saved(4, 1_050));
   expect(state).toMatchObject({ kind: 'dirty', known: { revision: 4 } });
   expect(saveDueAt(state)).toBe(1_020 + pauseMs);
@@ -92,14 +92,14 @@ test('the first failure after a success waits as little as the very first', () =
   expect(saveDueAt(again)).toBe(9 + 2_000);
 });
 
-test('two that changed it stop all saving until somebody has said what is kept', () => {
+test('a conflict stops all saving until the user chooses what to keep', () => {
   const state = after(clean, typed(0), sent(1_000), diverged, typed(1_100));
   expect(state).toMatchObject({ kind: 'diverged', known: { revision: 3 }, theirs });
   expect(saveDueAt(state)).toBeNull();
   expect(after(state, sent(2_000), failed(2_001), saved(9, 2_002))).toBe(state);
 });
 
-test('while somebody compares, a third revision takes the place of the second', () => {
+test('during a comparison, a third revision replaces the second', () => {
   const again: DraftEvent = { kind: 'diverged', theirs: { ...theirs, revision: 6 } };
   expect(after(clean, typed(0), sent(1_000), diverged, again)).toMatchObject({
     kind: 'diverged',
@@ -113,7 +113,7 @@ test('keeping the editor’s text saves it over theirs at once; theirs stays a r
   expect(saveDueAt(state)).toBeLessThanOrEqual(5_000);
 });
 
-test('where both hold the same nothing needs to be saved', () => {
+test('if both hold the same nothing needs to be saved', () => {
   const state = after(clean, typed(0), sent(1_000), diverged, { kind: 'settled', base, saved: true, at: 5_000 });
   expect(state).toEqual({ kind: 'clean', known: { revision: 5, savedAt: 950 } });
 });

@@ -1,10 +1,13 @@
 /**
- * Where a draft stands between the editor and the server. Pure: what happens goes in, what the page shows and when to save next comes out.
- * One save is on its way at a time; nothing that was typed meanwhile is taken for saved. Times are of one monotonic clock, in ms.
+ * A draft's state between the editor and the server. Pure: events go in, and the page's state and the time of the next
+ * save come out. Only one save is in flight at a time, and text typed meanwhile never counts as saved. Times are in ms,
+ * on one monotonic clock.
  */
 import type { Draft } from '../../../contract/draft.ts';
 
-/** The text of one revision. `prose` is what the kata wants beside the code or instead of it, in the kata's own shape. */
+/**
+ * The text of one revision. `prose` is what the kata wants beside the code or instead of it, in the kata's own shape.
+ */
 export type DraftContent = Pick<Draft, 'language' | 'source' | 'prose'>;
 
 /** The newest revision that this page has seen on the server; 0 before the first. */
@@ -21,7 +24,7 @@ export interface ServerDraft extends Known {
   content: DraftContent;
 }
 
-/** What the server has not: since when, and when it changed last. */
+/** When the first and the last unsaved change were made. */
 interface Unsaved {
   firstAt: number;
   lastAt: number;
@@ -29,53 +32,59 @@ interface Unsaved {
 
 export type Trouble =
   | { kind: 'unreachable' }
-  /** What the server said of it, for the learner: signed out, say. */
+  /** The server's message for the learner, such as that they are signed out. */
   | { kind: 'refused'; message: string };
 
 export type DraftSync =
-  /** As the server has it. */
+  /** The editor matches the server. */
   | { kind: 'clean'; known: Known }
   | { kind: 'dirty'; known: Known; unsaved: Unsaved }
-  /** `changed`: what was typed since it was sent. `tries`: how often in a row it did not get through before, for `trouble`. */
+  /**
+   * `changed`: edits since the save was sent. `tries`: how many saves in a row have failed, most recently with
+   * `trouble`.
+   */
   | { kind: 'saving'; known: Known; sent: Unsaved; changed: Unsaved | null; tries: number; trouble: Trouble | null }
   | { kind: 'saved'; known: Known }
-  /** Kept in this browser, and tried again. */
+  /** Kept in this browser, and retried. */
   | { kind: 'offline'; known: Known; unsaved: Unsaved; trouble: Trouble; tries: number; retryAt: number }
-  /** Two have changed it. Nothing is sent until somebody has said what is to be kept. */
+  /** Two editors have changed it. Nothing is sent until the user chooses what to keep. */
   | { kind: 'diverged'; known: Known; unsaved: Unsaved; theirs: ServerDraft }
-  /** Kept in this browser alone until it is smaller. */
+  /** Kept only in this browser until it is smaller. */
   | { kind: 'too-large'; known: Known; message: string }
-  /** The attempt takes no more drafts. */
+  /** The attempt accepts no more drafts. */
   | { kind: 'ended'; known: Known; unsaved: Unsaved | null };
 
 export type DraftEvent =
   | { kind: 'changed'; at: number }
   | { kind: 'sent'; at: number }
-  /** `more`: something was left unsaved beside what was sent. */
+  /** `more`: another text is still unsaved. */
   | { kind: 'saved'; revision: number; savedAt: number; more?: boolean; at: number }
   | { kind: 'diverged'; theirs: ServerDraft }
   | { kind: 'too-large'; message: string }
   | { kind: 'ended' }
   | { kind: 'failed'; trouble: Trouble; at: number }
-  /** The way may be free again: connection, wake, focus. */
+  /** The server may be reachable again, after a reconnection, a wake-up or a focus. */
   | { kind: 'try-now'; at: number }
-  /** It was said what is kept of the two: the editor holds that from here on, over the revision `base`, and `saved` says whether that is it. */
+  /**
+   * The conflict is settled. The editor now holds the chosen text on top of revision `base`, and `saved` says whether
+   * `base` already equals it.
+   */
   | { kind: 'settled'; base: Known; saved: boolean; at: number }
-  /** The editor took over a newer revision of the server's, having none of its own to lose. */
+  /** The editor had no changes of its own, and loaded a newer revision from the server. */
   | { kind: 'followed'; revision: number; savedAt: number };
 
-/** Saved this long after the last keystroke: with a second for the way it is on the server within two. */
+/** The delay from the last keystroke to a save. With a second of latency, the server has the text within two. */
 export const pauseMs = 1000;
-/** Saved after this long at most while somebody types without a pause. */
+/** The longest delay before a save while the user types without a pause. */
 export const typingMs = 10_000;
 const retryMs = [2_000, 4_000, 8_000, 15_000, 30_000];
 
 const touched = (unsaved: Unsaved | null, at: number): Unsaved => ({ firstAt: unsaved?.firstAt ?? at, lastAt: at });
 
-/** Waits for no pause. `since`: when the first of it was typed. */
+/** Makes a save due without waiting for a pause. `since` is the time of the first unsaved change. */
 const dueAtOnce = (at: number, since: number): Unsaved => ({ firstAt: Math.min(since, at - typingMs), lastAt: at });
 
-/** The next state. Total, and indifferent to answers that come late or twice. */
+/** The next state. Handles every event in every state, and ignores late or repeated answers. */
 export function syncDraft(state: DraftSync, event: DraftEvent): DraftSync {
   const { known } = state;
   switch (event.kind) {
@@ -159,23 +168,23 @@ function unsavedOf(state: Extract<DraftSync, { kind: 'saving' | 'dirty' | 'offli
   return { firstAt: state.sent.firstAt, lastAt: (state.changed ?? state.sent).lastAt };
 }
 
-/** For how long there has been something unsaved at `at`; 0 where there is nothing. */
+/** How long there have been unsaved changes at `at`; 0 if there are none. */
 export function unsavedFor(state: DraftSync, at: number): number {
   const unsaved = state.kind === 'ended' ? state.unsaved : hasUnsaved(state) ? unsavedOf(state) : null;
   return unsaved === null ? 0 : at - unsaved.firstAt;
 }
 
-/** When to send next; null where nothing is to be sent by itself. */
+/** When to send next; null if nothing should be sent automatically. */
 export function saveDueAt(state: DraftSync): number | null {
   if (state.kind === 'offline') return state.retryAt;
   if (state.kind !== 'dirty') return null;
   return Math.min(state.unsaved.lastAt + pauseMs, state.unsaved.firstAt + typingMs);
 }
 
-/** Why it is not saved, until it is: a try that is under way is no end of the trouble. */
+/** Why the draft is not saved. The trouble lasts through a retry, until a save succeeds. */
 export const troubleOf = (state: DraftSync): Trouble | null =>
   state.kind === 'offline' || state.kind === 'saving' ? state.trouble : null;
 
-/** Whether the editor holds what the server does not have: that is what this browser must keep. */
+/** Whether the editor holds text that the server lacks, which this browser must therefore keep. */
 export const isUnsaved = (state: DraftSync): boolean =>
   state.kind === 'ended' ? state.unsaved !== null : state.kind !== 'clean' && state.kind !== 'saved';

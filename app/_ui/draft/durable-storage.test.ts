@@ -36,7 +36,7 @@ function fakeDisk(entries: Record<string, string> = {}) {
 }
 const copy = (changedAt: number, source = 'text') => JSON.stringify({ changedAt, sources: { typescript: source } });
 
-test('what a killed browser had written to its disk alone comes back, and the newer of the two stays', async () => {
+test('a copy that a killed browser had only on disk comes back, and the newer of two wins', async () => {
   const storage = new FakeStorage();
   storage.setItem('older', copy(1));
   storage.setItem('newer', copy(9));
@@ -51,7 +51,7 @@ test('what a killed browser had written to its disk alone comes back, and the ne
   });
 });
 
-test('every change reaches the disk, one write at a time, and of what changes meanwhile only the last', async () => {
+test('changes reach the disk one write at a time, skipping values overwritten meanwhile', async () => {
   const storage = new FakeStorage();
   const on = fakeDisk();
   const durable = durableStorage(storage, on.disk);
@@ -62,7 +62,7 @@ test('every change reaches the disk, one write at a time, and of what changes me
   expect(on.writes()).toBe(2);
 });
 
-test('what is removed does not come back', async () => {
+test('a removed copy does not come back', async () => {
   const storage = new FakeStorage();
   const on = fakeDisk({ a: copy(1), b: copy(1) });
   const durable = durableStorage(storage, on.disk);

@@ -1,25 +1,29 @@
 /**
- * A storage for copies that outlasts its browser. What a page puts into localStorage outlives the page at once, but reaches the disk when the
- * browser likes: Chromium writes as rarely as once a minute, and one that is killed in between has lost it. So each copy goes to `disk`, too,
- * and what is newer there comes back. The storage stays what everybody reads, as it answers at once and for all tabs.
+ * A storage for copies that survives a browser crash. A write to localStorage outlives the page at once, but the
+ * browser decides when it reaches the disk: Chromium flushes as rarely as once a minute, and loses the write if it is
+ * killed first. So each copy also goes to `disk`, and newer copies are restored from there. All reads still use the
+ * storage, because it is synchronous and shared by all tabs.
  */
 import { z } from 'zod';
 import type { DraftStorage } from './local-copy.ts';
 
 export interface CopyDisk {
   read(): Promise<ReadonlyMap<string, string>>;
-  /** Null takes a key away. Resolves once it is written. */
+  /** A null value deletes its key. Resolves once the changes are written. */
   write(changes: ReadonlyMap<string, string | null>): Promise<void>;
 }
 
 export interface DurableStorage extends DraftStorage {
-  /** Brings back what the storage has lost; once. To be called while no other page may be writing: then the storage is the newer one. */
+  /**
+   * Restores, once, any copies that the storage has lost. Call it only while no other page can be writing, because the
+   * storage would then be newer than the disk.
+   */
   restore(): Promise<void>;
 }
 
 /**
- * A page may close before the disk has dropped a removed copy, which would then come back. Until the disk confirms, this key in the storage
- * holds the removed copy's date.
+ * A page may close before the disk has dropped a removed copy, which would then come back. Until the disk confirms,
+ * this key in the storage holds the removed copy's date.
  */
 const tombstoneOf = (key: string): string => `removed/${key}`;
 
@@ -28,7 +32,10 @@ export function durableStorage(storage: DraftStorage, disk: CopyDisk): DurableSt
   let writing = false;
   let restoring: Promise<void> | null = null;
 
-  /** One write at a time; of what changes meanwhile only the last. A disk that refuses leaves things as they were without it. */
+  /**
+   * Writes one batch at a time, with only the last value of each key that changed meanwhile. If the disk refuses, the
+   * storage works as it would without one.
+   */
   async function write(): Promise<void> {
     if (writing) return;
     writing = true;
@@ -66,7 +73,7 @@ export function durableStorage(storage: DraftStorage, disk: CopyDisk): DurableSt
     try {
       storage.setItem(key, text);
     } catch {
-      // Full: the disk keeps its copy.
+      // The storage is full. The disk keeps its copy.
     }
   }
 
@@ -92,7 +99,7 @@ export function durableStorage(storage: DraftStorage, disk: CopyDisk): DurableSt
 
 const datedSchema = z.object({ changedAt: z.number() });
 
-/** When a copy was written; before everything where there is none. */
+/** When a copy was written. A missing copy sorts before all others. */
 function changedAt(text: string | null): number {
   if (text === null) return -Infinity;
   try {

@@ -1,5 +1,9 @@
-/** The draft of one editor that is open: kept in this browser and on the server, and led on to what others save. Client only. */
+/**
+ * The draft of one open editor. Saves it in this browser and on the server, and follows what other editors save. Client
+ * only.
+ */
 import { type Language } from '../../../contract/languages.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import type { Newest } from './ask-newest.ts';
 import { copyStorage } from './copy-storage.ts';
 import { createDraftKeeper, type DraftKeeper } from './draft-keeper.ts';
@@ -7,7 +11,6 @@ import { isUnsaved, unsavedFor, type DraftContent, type DraftSync } from './draf
 import { createFollower, type Follower } from './follower.ts';
 import { canTellWhoLives, live } from './living-tabs.ts';
 import { keepCopy, type CopyOwner } from './local-copy.ts';
-import type { Work } from './open-draft.ts';
 import { draftAddress, saveDraft } from './save-draft.ts';
 import { afterSave, nextUnsaved, type EditorWork } from './unsaved-languages.ts';
 
@@ -15,29 +18,29 @@ export interface EditorDraft {
   tab: string;
   keeper: DraftKeeper;
   follower: Follower;
-  /** Keeps what is written in this browser, though nothing of it has changed. */
+  /** Writes this browser's copy even though the text has not changed. */
   keep(): void;
-  /** The editor is gone. */
+  /** Call this when the editor goes away. */
   close(): void;
 }
 
 interface EditorDraftSettings {
   owner: CopyOwner;
   tab: string;
-  /** The dead editor whose copy this one goes on from. */
+  /** The dead editor whose copy this one continues. */
   heirOf: string | null;
   sync: DraftSync;
-  /** All that is written, at any time. */
+  /** Always holds everything that the user has written. */
   writing: { current: EditorWork };
   /** The language that the editor shows. */
   shown: { current: Language | null };
-  /** Puts what was saved elsewhere into the editor. */
+  /** Loads a text that was saved elsewhere into the editor. */
   take(theirs: DraftContent, beside: Work['sources']): void;
-  /** Asks the server for the newest draft, with patience. */
+  /** Asks the server for the newest draft, and gives up after `patienceMs`. */
   ask(patienceMs: number): Promise<Newest>;
 }
 
-/** Longer than any answer takes that is still to come. */
+/** An answer that takes longer than this is not coming. */
 const patienceMs = 10_000;
 
 export function after(ms: number, work: () => void): () => void {
@@ -53,7 +56,7 @@ export function startEditorDraft(settings: EditorDraftSettings): EditorDraft {
     keepCopy(copyStorage(), owner, {
       tab,
       base,
-      // Another language may hold what is too large to be saved, long after the draft is.
+      // Another language may still hold a text that is too large to save, long after the draft is saved.
       unsaved: unsaved || writing.current.beside.length > 0,
       changedAt: Date.now(),
       unsavedMs: unsavedFor(keeper.current().sync, performance.now()),
@@ -67,7 +70,8 @@ export function startEditorDraft(settings: EditorDraftSettings): EditorDraft {
       writing.current = afterSave(writing.current, sent);
       return sent.language !== writing.current.language;
     },
-    // Where nobody can tell who lives, a copy may be a living editor's: that one's saves are its own.
+    // If the browser cannot tell which editors are alive, the copy may belong to a living one, whose saves are not
+    // ours.
     tabs: heirOf !== null && canTellWhoLives() ? [tab, heirOf] : [tab],
     send: (content, base, unsavedMs) => saveDraft(address, { tab, base, content, unsavedMs }),
     keep,

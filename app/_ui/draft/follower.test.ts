@@ -9,7 +9,7 @@ const found = (revision: number): Newest => ({
   attempt: null,
 });
 
-/** An editor at revision 3, a server that answers when told to, and a clock that is moved by hand. */
+/** An editor at revision 3, with a server and a clock that the test drives. */
 function bench() {
   const editor = { revision: 3, typed: false, ended: false };
   const asked: ((answer: Newest) => void)[] = [];
@@ -61,7 +61,7 @@ test('a server that does not answer is asked again until it does', async () => {
   expect([editor.revision, isWaiting()]).toEqual([4, false]);
 });
 
-test('what is typed while the answer is on its way is not replaced', async () => {
+test('text typed while the answer is in flight is not replaced', async () => {
   const { editor, follower, answer } = bench();
   void follower.follow(4);
   editor.typed = true;

@@ -1,24 +1,28 @@
 /**
- * Brings an editor without changes of its own to the newest revision: told of one, it asks for the text, and again until the server
- * answers. An editor that has changes is left alone: its next save finds out what else there is.
+ * Keeps an editor without changes of its own at the newest revision. When it hears of one, it asks for the text, and
+ * retries until the server answers. It leaves an editor with changes alone: that editor's next save will find the
+ * conflict.
  */
 import type { Newest } from './ask-newest.ts';
 
 export interface FollowerPorts {
-  /** Whether the editor has nothing to lose, and less than this revision. */
+  /** Whether the editor has no unsaved changes and is older than this revision. */
   isBehind(revision: number): boolean;
   ask(): Promise<Newest>;
   take(newest: Extract<Newest, { kind: 'known' }>): void;
-  /** It was handed in or sent: nothing more is taken of it. */
+  /** The text was submitted, and accepts no more saves. */
   end(): void;
-  /** Calls back after so many ms, unless the returned function is called before. */
+  /** Calls `work` after `ms`. The returned function cancels that. */
   after(ms: number, work: () => void): () => void;
 }
 
 export interface Follower {
-  /** There is this revision; Infinity: there may be any. Resolves once the server has answered, or has not. */
+  /**
+   * Reports that this revision exists; Infinity means that any might. Resolves once the request has succeeded or
+   * failed.
+   */
   follow(revision: number): Promise<void>;
-  /** The way to the server may be free again. */
+  /** The server may be reachable again. */
   tryNow(): void;
   stop(): void;
 }
@@ -26,7 +30,7 @@ export interface Follower {
 const retryMs = 5000;
 
 export function createFollower({ isBehind, ask, take, end, after }: FollowerPorts): Follower {
-  /** The highest revision that was told of and not asked for yet. */
+  /** The highest revision that was reported but not yet requested. */
   let told: number | null = null;
   let asking: Promise<void> | null = null;
   let stopped = false;
@@ -46,7 +50,7 @@ export function createFollower({ isBehind, ask, take, end, after }: FollowerPort
         return;
       }
       if (newest.kind === 'ended') return end();
-      // Whoever began to type meanwhile keeps what they typed.
+      // If the user began typing meanwhile, keep their text.
       if (newest.kind === 'known' && isBehind(newest.draft.revision)) take(newest);
     }
   }

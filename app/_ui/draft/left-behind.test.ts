@@ -25,7 +25,7 @@ function shelfWith(copies: Record<string, LocalCopy[]>) {
   return { storage, account: 'ada' };
 }
 
-test('what never reached the server is found, newest first, by its own learner and kata alone', () => {
+test('unsaved copies are found, newest first, only for their own learner and kata', () => {
   const shelf = shelfWith({
     one: [copy(), copy({ tab: 'saved', unsaved: false })],
     two: [copy({ tab: 'b', changedAt: 2_000 })],
@@ -38,7 +38,7 @@ test('what never reached the server is found, newest first, by its own learner a
   expect(listLeft({ ...shelf, account: 'bob' }, over('one', 'two'), nobody)).toEqual([]);
 });
 
-test('what holds no text is nothing to lose', () => {
+test('a copy without text is ignored', () => {
   const shelf = shelfWith({
     one: [
       copy({ tab: 'blank', sources: { javascript: ' \n' } }),
@@ -49,14 +49,14 @@ test('what holds no text is nothing to lose', () => {
   expect(listLeft(shelf, over('one'), nobody).map(({ copy }) => copy.tab)).toEqual(['prose']);
 });
 
-test('what an open editor holds is its own to save while the attempt takes it, and is shown once nobody can save it', () => {
+test('an open editor’s copy is left to it while the attempt accepts saves, and is shown afterwards', () => {
   const shelf = shelfWith({ one: [copy({ tab: 'alive' })] });
   const living = new Set(['alive']);
   expect(listLeft(shelf, [{ id: 'one', takesWork: true }], living)).toEqual([]);
   expect(listLeft(shelf, over('one'), living)).toHaveLength(1);
 });
 
-test('a copy is deleted as it was seen, and not once it was written anew', () => {
+test('a copy is not deleted if it was rewritten after it was read', () => {
   const shelf = shelfWith({ one: [copy()] });
   const [left] = listLeft(shelf, over('one'), nobody);
   keepCopy(shelf.storage, { account: 'ada', attempt: 'one' }, copy({ sources: { javascript: 'typed since' } }));
@@ -91,7 +91,7 @@ test('taken into a new attempt it opens there unsaved, in its own language, and 
   expect(readCopies(shelf.storage, { account: 'ada', attempt: 'next' }).map(({ tab }) => tab)).toEqual(['editor']);
 });
 
-test('where this browser refuses the new place, the copy stays in the old one', () => {
+test('if this browser refuses the new place, the copy stays in the old one', () => {
   const shelf = shelfWith({ one: [copy()] });
   const [left] = listLeft(shelf, over('one'), nobody);
   shelf.storage.setItem = () => {

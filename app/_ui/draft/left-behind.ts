@@ -1,6 +1,7 @@
 /**
- * What this browser holds of attempts that are over, and the server never got: typed in one tab while the attempt ended elsewhere. Nothing
- * of it is deleted unless the server has the same text, somebody asks for it, or it lives on in another attempt.
+ * Copies from ended attempts that never reached the server, because they were typed in one tab while the attempt ended
+ * elsewhere. A copy is deleted only if the server has the same text, the user discards it, or it moves to another
+ * attempt.
  */
 import { dropCopy, keepCopy, readCopies, unsavedTexts, type DraftStorage, type LocalCopy } from './local-copy.ts';
 import { sourcesOf } from './unsaved-languages.ts';
@@ -12,19 +13,19 @@ export interface LeftCopy {
 
 export interface Shelf {
   storage: DraftStorage;
-  /** Whose: an id. */
+  /** The account's id. */
   account: string;
 }
 
-/** An attempt that no editor of this page has open. `takesWork`: another page's may still save into it. */
+/** An attempt that no editor on this page has open. `takesWork`: an editor on another page may still save to it. */
 export interface OverAttempt {
   id: string;
   takesWork: boolean;
 }
 
 /**
- * Every unsaved copy of these attempts that holds any text, newest first. `living`: editors that are open elsewhere; what they hold is
- * theirs to save for as long as its attempt takes it.
+ * Every unsaved copy of these attempts that holds any text, newest first. `living` names the editors that are open
+ * elsewhere; their copies are skipped as long as their attempt accepts saves.
  */
 export function listLeft(
   { storage, account }: Shelf,
@@ -47,7 +48,7 @@ function holdsText(copy: LocalCopy): boolean {
   return [...sources, ...Object.values(written)].flat().some((text) => (text ?? '').trim() !== '');
 }
 
-/** Deletes a copy; false, and nothing is, where it has been written anew since it was read. */
+/** Deletes a copy. Returns false, and deletes nothing, if the copy has been rewritten since it was read. */
 export function dropLeft({ storage, account }: Shelf, { attempt, copy }: LeftCopy): boolean {
   const owner = { account, attempt };
   const now = readCopies(storage, owner).find(({ tab }) => tab === copy.tab);
@@ -57,12 +58,13 @@ export function dropLeft({ storage, account }: Shelf, { attempt, copy }: LeftCop
 }
 
 /**
- * Hands a copy over to an attempt that has just begun, where its editor finds it as what a crash had left: shown, and saved. It is in the
- * new place before it leaves the old one; false where this browser refuses. `tab`: a name that no editor has.
+ * Moves a copy to an attempt that has just begun, whose editor then shows and saves it as if recovering from a crash.
+ * Writes the new copy before deleting the old one, and returns false if this browser refuses. `tab` must be a name that
+ * no editor has.
  */
 export function handOver(shelf: Shelf, left: LeftCopy, { attempt, tab, wallNow }: NewPlace): boolean {
   const { language, prose, beside } = left.copy;
-  // What was saved in another language is older than what the server has of it.
+  // Take only the unsaved texts. The server has newer versions of the other languages.
   const sources = unsavedTexts(left.copy).reduce((all, text) => ({ ...all, ...sourcesOf(text) }), {});
   const copy = { tab, base: 0, unsaved: true, changedAt: wallNow, language, sources, prose, beside };
   if (!keepCopy(shelf.storage, { account: shelf.account, attempt }, copy)) return false;

@@ -1,5 +1,5 @@
 'use client';
-/** A text that this browser kept, beside what its attempt ended with; to be read and copied. */
+/** Shows a text that this browser kept beside its attempt's final draft, for reading and copying. */
 import { Copy } from 'lucide-react';
 import { useId, useState } from 'react';
 import { Button } from '../button.tsx';
@@ -25,7 +25,7 @@ export function LeftDialog({ left, name, onClose }: { left: Left; name: string; 
   const [shown, setShown] = useState<Part>(parts[0] ?? 'code');
   const [copied, setCopied] = useState<'copied' | 'refused' | null>(null);
   const copy = async () => {
-    // Without https a browser gives pages no clipboard at all.
+    // Without HTTPS, browsers give pages no clipboard at all.
     const done = await Promise.resolve(navigator.clipboard?.writeText(texts[shown].right).then(() => true)).catch(
       () => false,
     );

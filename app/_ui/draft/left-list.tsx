@@ -1,5 +1,8 @@
 'use client';
-/** "Kept in this browser": text of attempts that are over, which the server never got. Read, taken along, or discarded after a question. */
+/**
+ * "Kept in this browser": texts from ended attempts that never reached the server. The learner can view, reuse or,
+ * after confirming, discard them.
+ */
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import type { Mode } from '../../../contract/attempt.ts';
@@ -14,11 +17,11 @@ import { isSame, type Left, type LeftBehind } from './use-left-behind.ts';
 
 interface LeftListProps {
   behind: LeftBehind;
-  /** Those that the copies may be of. */
+  /** The attempts that the copies may belong to. */
   attempts: readonly { id: string; mode: Mode; number: number }[];
 }
 
-/** Nothing where there is none. */
+/** Renders nothing if there are no such texts. */
 export function LeftList({ behind, attempts }: LeftListProps) {
   const { lefts, chosen, choose } = behind;
   const [asking, setAsking] = useState<{ left: Left; to: 'view' | 'discard' } | null>(null);

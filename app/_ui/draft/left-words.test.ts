@@ -3,7 +3,7 @@ import { differenceOf, extentOf } from './left-words.ts';
 
 const code = 'const a = 1;\nconst b = 2;\n';
 
-test('code is measured in lines, what is written beside it or instead of it in words', () => {
+test('code is measured in lines, and prose in words', () => {
   expect(extentOf({ source: code, prose: null })).toBe('2 lines of code');
   expect(extentOf({ source: code, prose: { argument: 'It cannot charge twice.' } })).toBe('2 lines of code, 4 words');
   const analysis = {
@@ -15,7 +15,7 @@ test('code is measured in lines, what is written beside it or instead of it in w
   expect(extentOf({ source: '', prose: analysis })).toBe('4 words');
 });
 
-test('the difference is that to what the attempt ended with', () => {
+test('the difference is measured against the attempt’s final draft', () => {
   const text = { source: `${code}const c = 3;\n`, prose: null };
   expect(differenceOf(text, { source: code, prose: null })).toBe('1 line differs from the server’s copy');
   expect(differenceOf({ source: code, prose: { argument: 'b\nc' } }, { source: code, prose: { argument: 'a' } })).toBe(

@@ -1,4 +1,4 @@
-/** How much a text that this browser kept is, in words. Pure. */
+/** Describes the size of a text that this browser kept. Pure. */
 import { countWords } from '../../../content/prose/prose.ts';
 import type { Prose } from '../../../contract/draft.ts';
 import { counted } from '../../../contract/text/counted.ts';
@@ -7,7 +7,7 @@ import type { DraftContent } from './draft-sync.ts';
 
 type Text = Omit<DraftContent, 'language'>;
 
-/** "42 lines of code, 51 words": what holds nothing is not said. */
+/** "42 lines of code, 51 words". Omits an empty part. */
 export function extentOf({ source, prose }: Text): string {
   const lines = source.trim() === '' ? 0 : source.trimEnd().split(/\r?\n/).length;
   const words = countWords(writtenIn(prose).join('\n'));
@@ -23,7 +23,7 @@ export function differenceOf(text: Text, last: Text | null): string {
   return `${counted(edited, 'line')} ${edited === 1 ? 'differs' : 'differ'} from the server’s copy`;
 }
 
-/** What names the subject, and what is computed from the answers, was not written by anybody. */
+/** The learner did not write these fields: one names the subject, and the other is computed from the answers. */
 const unwritten = new Set(['incident', 'concepts']);
 
 const writtenIn = (prose: Prose | null): string[] =>

@@ -1,8 +1,11 @@
-/** Which editors are open in this browser: each holds a lock of its name for as long as it lives, which no crash outlasts. */
+/**
+ * Tracks the editors that are open in this browser. Each holds a lock under its name while it lives, and a crash
+ * releases the lock.
+ */
 
 const root = 'quorum-dojo/editor/';
 
-/** A random UUID of version 4, also where a page has no secure context and so no `randomUUID`. */
+/** A random version 4 UUID. Works outside secure contexts too, which lack `randomUUID`. */
 export function newTabName(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;
@@ -11,12 +14,12 @@ export function newTabName(): string {
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }
 
-/** Browsers have locks in secure contexts alone. */
+/** Browsers offer locks only in secure contexts. */
 const locks = (): LockManager | undefined => (navigator as { locks?: LockManager }).locks;
 
 export const canTellWhoLives = (): boolean => locks() !== undefined;
 
-/** Says that this editor lives, until the returned function is called or the page is gone. */
+/** Marks this editor as alive until the returned function is called or the page closes. */
 export function live(tab: string): () => void {
   let end = () => {};
   const ended = new Promise<void>((resolve) => (end = resolve));
@@ -26,7 +29,7 @@ export function live(tab: string): () => void {
   return end;
 }
 
-/** The editors that live; none where the browser cannot tell, so that what a dead one left is never passed over. */
+/** The living editors. Empty if the browser cannot tell, so that a dead editor's copy is never skipped. */
 export async function livingTabs(): Promise<Set<string>> {
   const held =
     (

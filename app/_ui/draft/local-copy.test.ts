@@ -34,7 +34,7 @@ const server = (revision: number, source: string, tab = 'z'): ServerDraft => ({
   content: { language: 'typescript', source, prose: null },
 });
 
-test('what a tab keeps is there after it is gone, newest first, and only its own account and attempt see it', () => {
+test('copies outlive their tab, come newest first, and are visible only to their own account and attempt', () => {
   const storage = new FakeStorage();
   keepCopy(storage, owner, copy());
   keepCopy(storage, owner, copy({ tab: 'b', changedAt: 2_000 }));
@@ -59,7 +59,7 @@ test('a storage that refuses, or holds rubbish, is said and passed over', () => 
   sweepCopies(full, owner);
 });
 
-test('a full storage makes room from what the server has of other work', () => {
+test('a full storage makes room by deleting saved copies of other work', () => {
   const small = new FakeStorage();
   const set = small.setItem;
   small.setItem = (key, value) => {
@@ -77,7 +77,7 @@ test('with nothing unsaved here, the server’s draft is shown', () => {
   expect(recover(server(4, 'theirs'), [copy({ unsaved: false })])).toEqual({ kind: 'server' });
 });
 
-test('what a killed browser had typed since its last save is restored', () => {
+test('text typed after a killed browser’s last save is restored', () => {
   const lost = copy({ base: 4 });
   expect(recover(server(4, 'older'), [lost])).toEqual({ kind: 'copy', copy: lost });
   expect(recover(null, [copy({ base: 0 })])).toMatchObject({ kind: 'copy' });
@@ -89,7 +89,7 @@ test('a save that arrived, but whose answer did not, is no change by somebody el
   expect(recover(server(4, 'mine', 'a'), [lost])).toEqual({ kind: 'server' });
 });
 
-test('where both have changed, both are kept and somebody is asked', () => {
+test('if both have changed, both are kept and the user is asked', () => {
   const theirs = server(4, 'theirs', 'z');
   expect(recover(theirs, [copy({ base: 3 })])).toEqual({ kind: 'both', copy: copy({ base: 3 }), theirs });
 });
@@ -107,7 +107,7 @@ test('of several dead tabs the newest comes first', () => {
   expect(recover(server(4, 'theirs'), copies)).toMatchObject({ kind: 'copy', copy: { tab: 'b' } });
 });
 
-test('what was written in the other language comes back, too', () => {
+test('text in the other language comes back, too', () => {
   const older = copy({ sources: { typescript: 'old', javascript: 'kept' } });
   expect(otherSources([copy({ sources: { typescript: 'new' } }), older])).toEqual({
     typescript: 'new',
@@ -122,7 +122,7 @@ test('prose is compared by what it says', () => {
   expect(sameContent(content({ argument: 'x' }), content({ argument: 'y' }))).toBe(false);
 });
 
-test('copies of other attempts go once the server has them; what it never got stays, however old', () => {
+test('copies of other attempts go once the server has them; unsaved ones stay, however old', () => {
   const storage = new FakeStorage();
   keepCopy(storage, { account: 'ada', attempt: 'saved' }, copy({ unsaved: false }));
   keepCopy(storage, { account: 'ada', attempt: 'unsaved' }, copy({ changedAt: 0 }));
@@ -153,7 +153,7 @@ test('copies of a text outside an attempt are apart from those of attempts, whic
   expect(readCopies(storage, sentence)).toHaveLength(1);
 });
 
-test('what another tab of this browser has saved of the same work is heard, and nothing else', () => {
+test('a storage event reports only another tab’s save of the same work', () => {
   const sentence = { account: 'ada', leisure: { kind: 'explanation', kata: 'raft-election' } } as const;
   const hear = (of: typeof owner | typeof sentence, changes: Partial<LocalCopy>) => {
     const storage = new FakeStorage();

@@ -1,6 +1,7 @@
 /**
- * What this browser keeps of a draft, written at every change, so that a crash loses nothing. One copy per tab that has the attempt open:
- * tabs never write over each other's. The storage is passed in, and one that refuses (private mode, quota) is an answer, not an exception.
+ * This browser's copy of a draft, written at every change so that a crash loses nothing. Each tab has its own copy, so
+ * tabs never overwrite each other. The storage is passed in; if it refuses (private mode, quota), these functions
+ * report that instead of throwing.
  */
 import { z } from 'zod';
 import { leisureName, proseSchema, sameProse, type LeisureText } from '../../../contract/draft.ts';
@@ -9,22 +10,22 @@ import type { DraftContent, ServerDraft } from './draft-sync.ts';
 import { contentIn } from './unsaved-languages.ts';
 
 const copySchema = z.object({
-  /** Of the editor that wrote it. */
+  /** The name of the editor that wrote it. */
   tab: z.string(),
   /** The revision that it started from. */
   base: z.number().int().nonnegative(),
-  /** Whether it holds what the server did not have when it was written. */
+  /** Whether it held text that the server lacked when it was written. */
   unsaved: z.boolean(),
-  /** By this browser's clock, which is compared with nothing but itself. */
+  /** By this browser's clock, and never compared with another clock. */
   changedAt: z.number(),
-  /** For how long there had been something unsaved then. */
+  /** How long there had been unsaved changes at that time. */
   unsavedMs: z.number().nonnegative().optional(),
-  /** Null for prose. */
+  /** Null for prose, except in copies from earlier versions: see prose-language.ts. */
   language: languageSchema.nullable(),
-  /** In every language that was written in; only that of `language` is the draft. */
+  /** The text in every language that was written in. Only the one in `language` is the draft. */
   sources: z.partialRecord(languageSchema, z.string()),
   prose: proseSchema.nullable(),
-  /** Languages beside its own whose text the server did not have either: written in, and left for another while that was unsaved. */
+  /** Other languages whose text the server also lacked, because the learner switched away before it was saved. */
   beside: z.array(languageSchema).default([]),
   /** The language that the editor showed. */
   shown: languageSchema.nullish(),
@@ -33,14 +34,20 @@ export type LocalCopy = z.infer<typeof copySchema>;
 
 export type DraftStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
 
-/** Whose work: that of an attempt, or a text outside of one. `account` is an id, so that two people at one browser never see each other's. */
+/**
+ * The attempt or leisure text that a copy belongs to. `account` is an id, so that two people who share a browser never
+ * see each other's copies.
+ */
 export type CopyOwner = { account: string } & ({ attempt: string } | { leisure: LeisureText });
 
 const rootOf = (owner: CopyOwner): string => ('attempt' in owner ? 'quorum-dojo/draft/' : 'quorum-dojo/leisure/');
 const prefixOf = (owner: CopyOwner): string =>
   `${rootOf(owner)}${owner.account}/${'attempt' in owner ? owner.attempt : leisureName(owner.leisure)}/`;
 
-/** Keeps a copy in the place of this tab's last one; false where the browser refused to, also once what the server has of other work made room. */
+/**
+ * Replaces this tab's copy. If the browser refuses, frees space by deleting saved copies of other work and retries;
+ * false if that fails too.
+ */
 export function keepCopy(storage: DraftStorage, owner: CopyOwner, copy: LocalCopy): boolean {
   const keep = () => tryTo(() => (storage.setItem(prefixOf(owner) + copy.tab, JSON.stringify(copy)), true)) ?? false;
   return keep() || (sweepCopies(storage, owner), keep());
@@ -50,7 +57,7 @@ export function dropCopy(storage: DraftStorage, owner: CopyOwner, tab: string): 
   tryTo(() => storage.removeItem(prefixOf(owner) + tab));
 }
 
-/** Every tab's copy of this work, newest first. What is there and is no copy of ours is passed over. */
+/** Every tab's copy of this work, newest first. Skips entries that do not parse. */
 export function readCopies(storage: DraftStorage, owner: CopyOwner): LocalCopy[] {
   return keysOf(storage)
     .filter((key) => key.startsWith(prefixOf(owner)))
@@ -60,8 +67,8 @@ export function readCopies(storage: DraftStorage, owner: CopyOwner): LocalCopy[]
 }
 
 /**
- * Removes the copies of other work of its kind that the server has, and that were written before `before`, by this browser's clock. What it
- * never got stays, however old: nobody has it but this browser.
+ * Deletes saved copies of other work of the same kind that were written before `before`, by this browser's clock.
+ * Unsaved copies stay, however old, because only this browser has them.
  */
 export function sweepCopies(storage: DraftStorage, owner: CopyOwner, before = Infinity): void {
   for (const key of keysOf(storage)) {
@@ -71,7 +78,10 @@ export function sweepCopies(storage: DraftStorage, owner: CopyOwner, before = In
   }
 }
 
-/** What another tab of this browser has saved on the server just now, as a storage event tells it; null where it tells of none. */
+/**
+ * The revision that another tab of this browser has just saved, according to a storage event; null if the event reports
+ * none.
+ */
 export function savedElsewhere(
   owner: CopyOwner,
   { key, storageArea }: Pick<StorageEvent, 'key' | 'storageArea'>,
@@ -99,11 +109,11 @@ function tryTo<Value>(read: () => Value): Value | undefined {
   }
 }
 
-/** Every text of a copy that the server did not have: the draft's own, and what was left unsaved beside it. */
+/** Every text in a copy that the server lacked: the draft's own, and those left unsaved in other languages. */
 export const unsavedTexts = (copy: LocalCopy): DraftContent[] =>
   [copy.language, ...copy.beside].map((language) => contentIn(copy, language));
 
-/** Whether nothing is lost with a copy where there is this work. */
+/** Whether `work` holds everything in the copy, so that deleting the copy loses nothing. */
 export const isHeldBy = (copy: LocalCopy, work: DraftContent | null): boolean =>
   work !== null && copy.beside.length === 0 && sameContent(contentIn(copy), work);
 
@@ -112,14 +122,17 @@ export const sameContent = (a: DraftContent, b: DraftContent): boolean =>
   a.language === b.language && a.source === b.source && sameProse(a.prose, b.prose);
 
 export type Recovered =
-  /** Work goes on from what the server has, or from nothing. */
+  /** Continue from the server's draft, or from nothing. */
   | { kind: 'server' }
-  /** This browser has more than the server: it is shown, and saved. `copy` may be a dead tab's. */
+  /** This browser is ahead of the server, so show its copy and save it. `copy` may be a dead tab's. */
   | { kind: 'copy'; copy: LocalCopy }
-  /** Both have changed since they were one. */
+  /** Both have changed since they last agreed. */
   | { kind: 'both'; copy: LocalCopy; theirs: ServerDraft };
 
-/** What to show when a page opens: the newest of what the server and this browser's dead tabs have. `copies` newest first. */
+/**
+ * Picks what an opening page shows: the newest among the server's draft and the copies of this browser's dead tabs.
+ * `copies` must be newest first.
+ */
 export function recover(server: ServerDraft | null, copies: readonly LocalCopy[]): Recovered {
   const copy = copies.find((one) => one.unsaved && !isHeldBy(one, server?.content ?? null));
   if (!copy) return { kind: 'server' };
@@ -128,7 +141,7 @@ export function recover(server: ServerDraft | null, copies: readonly LocalCopy[]
   return follows ? { kind: 'copy', copy } : { kind: 'both', copy, theirs: server };
 }
 
-/** What was written in the languages that are not the draft's own, by the newest copy that has it. */
+/** The text in each language, taken from the newest copy that has one. */
 export function otherSources(copies: readonly LocalCopy[]): Partial<Record<Language, string>> {
   return Object.assign({}, ...copies.toReversed().map(({ sources }) => sources)) as Partial<Record<Language, string>>;
 }

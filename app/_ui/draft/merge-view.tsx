@@ -1,5 +1,8 @@
 'use client';
-/** Both drafts compared: theirs, and this editor's, which can be edited into what is kept. Side by side, or line under line where it is narrow. */
+/**
+ * Compares their draft with this editor's, which the learner can edit into the version to keep. Side by side, or inline
+ * on a narrow screen.
+ */
 import { useRef, useState } from 'react';
 import type { Prose } from '../../../contract/draft.ts';
 import { Button } from '../button.tsx';

@@ -32,13 +32,13 @@ const copy = (base: number, changes: Partial<LocalCopy> = {}): LocalCopy => ({
 });
 const open: AttemptNews = { state: { kind: 'open' }, deadlineAt: null, minutesGranted: [], draft: null, current: null };
 
-test('what the server says now counts, whatever the page and this browser remember', () => {
+test('the server’s current answer overrules the page and this browser', () => {
   const { server, work } = saved(5, 'newest');
   const newest = { kind: 'known', draft: server!, work, attempt: open } as const;
   expect(savedNow(newest, page, [copy(9)])).toEqual({ server, work, stale: false });
 });
 
-test('where the server does not say, the latest revision that this browser has saved goes before an old page', () => {
+test('if the server does not answer, this browser’s latest saved revision overrules an old page', () => {
   const opened = savedNow({ kind: 'unanswered' }, page, [copy(4), copy(6), copy(5)]);
   expect(opened).toMatchObject({ stale: true, server: { revision: 6, savedAt: 7_000 } });
   expect(opened.work).toEqual({
@@ -48,11 +48,11 @@ test('where the server does not say, the latest revision that this browser has s
   });
 });
 
-test('what this browser has not saved is no saved work, and an older revision does not go before the page', () => {
+test('neither an unsaved copy nor an older revision overrules the page', () => {
   expect(newestHere(page, [copy(8, { unsaved: true }), copy(3), copy(2)])).toBe(page);
 });
 
-test('an attempt without a draft opens as its page has it; where nothing may be seen, there may still be something', () => {
+test('an attempt without a draft opens as its page has it, but a hidden draft may still exist', () => {
   const empty = { ...page, server: null };
   expect(savedNow({ kind: 'nothing', attempt: open }, empty, [])).toEqual({ ...empty, stale: false });
   expect(savedNow({ kind: 'nothing', attempt: null }, page, [])).toEqual({ ...page, stale: true });

@@ -44,21 +44,21 @@ test('without anything in this browser the server’s work is shown, and is clea
   expect(opened).toMatchObject({ recovered: false, heirOf: null });
 });
 
-test('what a killed browser had is shown, is saved, and changes hands without ever being in no hands', () => {
+test('a killed browser’s copy is shown and saved, and stays in storage while it changes tabs', () => {
   const { opened, left } = open([copy()]);
   expect(opened.sources.typescript).toBe('typed before the crash');
   expect(opened).toMatchObject({ sync: { kind: 'dirty', known: { revision: 3 } }, heirOf: 'dead' });
   expect(left).toMatchObject([{ tab: 'new', unsaved: true, sources: { typescript: 'typed before the crash' } }]);
 });
 
-test('where the server has moved on by another hand, this browser’s work is shown and somebody is asked', () => {
+test('if another editor has saved since, this browser’s work is shown and the user is asked', () => {
   const { opened, left } = open([copy()], { server: server(7, 'by another machine', 'elsewhere') });
   expect(opened.sources.typescript).toBe('typed before the crash');
   expect(opened.sync).toMatchObject({ kind: 'diverged', known: { revision: 3 }, theirs: { revision: 7 } });
   expect(left).toMatchObject([{ tab: 'new', base: 3, unsaved: true }]);
 });
 
-test('what a living tab has is left to it', () => {
+test('a living tab’s copy is left alone', () => {
   const { opened, left } = open([copy({ tab: 'alive' })], { living: new Set(['alive']) });
   expect(opened.recovered).toBe(false);
   expect(left.map(({ tab }) => tab).sort()).toEqual(['alive', 'new']);
@@ -83,23 +83,24 @@ test('a copy that the server has is tidied up', () => {
   ]);
 });
 
-test('what a crash left unsaved in two languages is to be saved in both, whoever else saved the one', () => {
+test('text that a crash left unsaved in two languages is saved in both, even if another tab saved one', () => {
   const two = copy({ sources: { typescript: 'saved', javascript: 'left for TypeScript' }, beside: ['javascript'] });
   const { opened, left } = open([two]);
   expect(opened).toMatchObject({ sources: two.sources, beside: ['javascript'], sync: { kind: 'dirty' } });
   expect(left).toMatchObject([{ tab: 'new', unsaved: true, beside: ['javascript'], sources: two.sources }]);
 });
 
-test('a copy with a second language stays where a newer one is opened instead', () => {
+test('a copy with a second language stays if a newer one is opened instead', () => {
   const two = copy({ tab: 'older', sources: { typescript: 'saved', javascript: 'only here' }, beside: ['javascript'] });
   const { left } = open([two, copy({ changedAt: 2_000 })]);
   expect(left.map(({ tab }) => tab).sort()).toEqual(['new', 'older']);
 });
 
-test('where the server has not said what it has, unsaved work goes on from the revision that it was written over', () => {
+test('if the server has not answered, unsaved work continues from its own base revision', () => {
   const ahead = copy({ base: 7 });
   expect(open([ahead], { stale: true }).opened.sync).toMatchObject({ kind: 'dirty', known: { revision: 7 } });
-  // It has said so: what a backup has forgotten is written over.
+  // The server has confirmed its revision, so the copy continues from there even if a restored backup forgot later
+  // ones.
   expect(open([ahead]).opened.sync).toMatchObject({ kind: 'dirty', known: { revision: 3 } });
 });
 
@@ -174,7 +175,7 @@ test('before anything is typed, the chosen language survives a reload, but a lin
   expect(open([copy({ ...untouched, shown: 'typescript' })], { server: null, work }).opened.shown).toBe('javascript');
 });
 
-test('what the server has of other work stays here for a day', () => {
+test('saved copies of other work stay for a day', () => {
   const storage = new FakeStorage();
   const other = { account: 'ada', attempt: 'two' };
   const day = 24 * 3600_000;

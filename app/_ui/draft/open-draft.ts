@@ -1,4 +1,7 @@
-/** What an editor opens with: the server's work, or what this browser has more of. Reads the browser's copies and tidies them up. */
+/**
+ * Picks what an editor opens with: the server's work, or this browser's copy if that is ahead. Also deletes copies that
+ * are no longer needed.
+ */
 import { type Language } from '../../../contract/languages.ts';
 import type { DraftSync, ServerDraft } from './draft-sync.ts';
 import {
@@ -18,12 +21,12 @@ import { copyFor } from './prose-language.ts';
 import { contentIn, sourcesOf, type EditorWork } from './unsaved-languages.ts';
 
 export interface OpenedDraft extends EditorWork {
-  /** The language to show: that of the draft, or the one that was looked at last. */
+  /** The language to show: the draft's, or the one that was viewed last. */
   shown: Language | null;
   sync: DraftSync;
-  /** Whether the editor shows what only this browser had. */
+  /** Whether the editor shows text that only this browser had. */
   recovered: boolean;
-  /** The dead editor whose copy this one goes on from; null where it goes on from none. */
+  /** The dead editor whose copy this one continues, if any. */
   heirOf: string | null;
 }
 
@@ -32,16 +35,19 @@ export interface Opening extends SavedWork {
   owner: CopyOwner;
   /** The editor's own new name. */
   tab: string;
-  /** Other editors that are open: what they have is theirs. */
+  /** The other open editors, whose copies must be left alone. */
   living: ReadonlySet<string>;
-  /** The server has not said that this is the newest: a copy may go on from a later revision. */
+  /** The server has not confirmed that `server` is the newest, so a copy may continue from a later revision. */
   stale?: boolean;
-  /** Monotonic, and the time of day; ms. */
+  /** `now` is monotonic and `wallNow` is the time of day, both in ms. */
   now: number;
   wallNow: number;
 }
 
-/** What the server has stays in this browser for so long, too: where somebody comes back to other work, the server may be slow. */
+/**
+ * How long this browser keeps copies that the server also has. They help if the learner returns to other work while the
+ * server is slow.
+ */
 const keptMs = 24 * 3600_000;
 
 export function openDraft(opening: Opening): OpenedDraft {
@@ -82,7 +88,7 @@ export function openDraft(opening: Opening): OpenedDraft {
       }
     }
   })();
-  // Kept under the new name before the old one goes.
+  // Write the copy under the new name before deleting the old one.
   const { language, sources, prose, beside, shown, sync } = opened;
   const own = {
     tab,
@@ -102,15 +108,15 @@ export function openDraft(opening: Opening): OpenedDraft {
 }
 
 /**
- * The language that this browser showed last, of this very revision. The server holds every copy here, so one marked unsaved was saved as
- * its page closed. Before the first revision, a link that asks for another language than before wins.
+ * The language that this browser last showed for this revision. The server holds every copy here, so one marked unsaved
+ * was saved as its page closed. Before the first revision, a link that asks for a different language wins.
  */
 function lookedAt(copies: readonly LocalCopy[], revision: number, asked: Language | null): Language | null {
   const last = copies.find(({ base, unsaved }) => base === revision || unsaved);
   return revision === 0 && last?.language !== asked ? null : (last?.shown ?? null);
 }
 
-/** Whether nothing is lost with a copy: the editor or the server has all that it had. */
+/** Whether the editor or the server has everything in the copy, so that deleting it loses nothing. */
 function isHeld(copy: LocalCopy, opened: OpenedDraft, server: ServerDraft | null): boolean {
   if (!copy.unsaved || copy.tab === opened.heirOf) return true;
   return isHeldBy(copy, contentIn(opened)) || isHeldBy(copy, server?.content ?? null);

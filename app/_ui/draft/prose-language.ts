@@ -1,12 +1,15 @@
 /**
- * Prose has no language. Earlier versions of the site labelled it TypeScript, and those drafts are still in the database and in browsers, so an editor relabels everything that it reads.
+ * Prose has no language. Earlier versions of the site labelled it TypeScript, and those drafts are still in the
+ * database and in browsers, so an editor relabels everything that it reads.
  */
 import type { Draft } from '../../../contract/draft.ts';
 import type { Language } from '../../../contract/languages.ts';
 import type { ServerDraft } from './draft-sync.ts';
 import type { LocalCopy } from './local-copy.ts';
 
-/** The language that an editor assigns to a text labelled `labelled`. `editor` is its own language, or null for prose. */
+/**
+ * The language that an editor assigns to a text labelled `labelled`. `editor` is its own language, or null for prose.
+ */
 export const languageFor = (editor: Language | null, labelled: Language | null): Language | null =>
   editor === null ? null : (labelled ?? editor);
 

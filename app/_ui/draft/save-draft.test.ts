@@ -14,7 +14,7 @@ test('a saved draft has a revision and the server’s time', () => {
   });
 });
 
-test('what somebody else saved comes along with the refusal', () => {
+test('the other editor’s draft comes with the conflict', () => {
   const theirs = { revision: 43, tab: attempt, language: 'javascript', source: 'x', prose: null, savedAt };
   expect(read(409, { kind: 'diverged', attempt, theirs })).toMatchObject({
     kind: 'diverged',
@@ -29,7 +29,7 @@ test('a prose editor ignores the language that an older page saved with its pros
   });
 });
 
-test('the server’s own words say what was refused, and what is too large is no passing trouble', () => {
+test('a refusal carries the server’s message, and an oversized draft is not temporary trouble', () => {
   expect(read(401, { kind: 'refused', message: 'You’re signed out.' })).toEqual({
     kind: 'failed',
     trouble: { kind: 'refused', message: 'You’re signed out.' },
@@ -43,7 +43,7 @@ test('an answer of a proxy’s, or of no kind at all, is trouble that may pass',
     expect(read(502, body)).toEqual({ kind: 'failed', trouble: { kind: 'unreachable' } });
 });
 
-test('each kind of work has an address of its own, fit for whatever its name holds', () => {
+test('each kind of work has its own URL-safe address', () => {
   expect(draftAddress({ account: 'ada', attempt })).toBe(`/api/drafts/${attempt}`);
   const address = (leisure: LeisureText) => draftAddress({ account: 'ada', leisure });
   expect(address({ kind: 'explanation', kata: 'raft-election' })).toBe('/api/drafts/leisure/explanation/raft-election');

@@ -1,4 +1,4 @@
-/** One save of a draft over the network: a request, and its answer as what it means for the editor. */
+/** Sends one save to the server, and interprets the answer for the editor. */
 import { draftAnswerSchema, leisureName, sourceTooLarge, type DraftSave } from '../../../contract/draft.ts';
 import { type Language } from '../../../contract/languages.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
@@ -7,7 +7,7 @@ import type { DraftContent, ServerDraft, Trouble } from './draft-sync.ts';
 import type { CopyOwner } from './local-copy.ts';
 import { draftFor } from './prose-language.ts';
 
-/** Browsers refuse more than 64 KiB that outlives its page; a part of that is the request's own. */
+/** Browsers limit requests that outlive their page to 64 KiB. This leaves room for the request's overhead. */
 const keepaliveBytes = 60_000;
 
 export interface SentDraft {
@@ -15,28 +15,31 @@ export interface SentDraft {
   /** The revision that this tab saw last. */
   base: number;
   content: DraftContent;
-  /** For how long there has been something to save. */
+  /** How long there have been unsaved changes. */
   unsavedMs: number;
 }
 
 export type SaveAnswer =
-  /** Times are of the server's clock, in ms. */
+  /** Times are in ms, by the server's clock. */
   | { kind: 'saved'; revision: number; savedAt: number }
-  /** `theirs` may be this very tab's: of a save whose answer was lost. */
+  /** `theirs` may be this tab's own save, if the answer to it was lost. */
   | { kind: 'diverged'; theirs: ServerDraft }
   | { kind: 'too-large'; message: string }
   | { kind: 'ended' }
   | { kind: 'failed'; trouble: Trouble };
 
-/** Longer than any answer takes that is still to come. */
+/** An answer that takes longer than this is not coming. */
 const patienceMs = 10_000;
 const unreachable: SaveAnswer = { kind: 'failed', trouble: { kind: 'unreachable' } };
 
-/** Where the drafts of this work are saved and read. */
+/** The URL for saving and reading this work's drafts. */
 export const draftAddress = (owner: CopyOwner): string =>
   `/api/drafts/${'attempt' in owner ? owner.attempt : `leisure/${leisureName(owner.leisure)}`}`;
 
-/** Saves a draft at its address. Never rejects: whatever goes wrong is an answer. The request outlives the page where it may. */
+/**
+ * Saves a draft at its address. Never rejects: every failure becomes an answer. A request that is small enough outlives
+ * the page.
+ */
 export async function saveDraft(address: string, { tab, base, content, unsavedMs }: SentDraft): Promise<SaveAnswer> {
   const { language, source, prose } = content;
   if (byteLength(source) > sourceLimitBytes) return { kind: 'too-large', message: sourceTooLarge };
@@ -55,7 +58,7 @@ export async function saveDraft(address: string, { tab, base, content, unsavedMs
   }
 }
 
-/** What the server's answer means. Anything that is none of the known answers is trouble that may pass. */
+/** Interprets the server's answer. Treats an unknown answer as temporary trouble. */
 export function readAnswer(status: number, body: unknown, language: Language | null): SaveAnswer {
   const parsed = draftAnswerSchema.safeParse(body);
   if (!parsed.success) return unreachable;

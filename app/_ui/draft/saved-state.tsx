@@ -1,5 +1,5 @@
 'use client';
-/** Whether the work is safe, always in the same place and at the same width. */
+/** Shows whether the work is saved, always in the same place and at the same width. */
 import { Check, CircleDashed, GitCompareArrows, Lock, TriangleAlert, WifiOff, type LucideIcon } from 'lucide-react';
 import { Status, type Tone } from '../status.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
@@ -10,16 +10,19 @@ interface Look {
   tone: Tone;
   glyph: LucideIcon;
   word: string;
-  /** A few words behind it, where there is room; the strip below the bar has the sentences. Nothing means time and revision of what the server has. */
+  /**
+   * A few words after the label, if there is room; the strip below the bar has the full sentences. Defaults to the time
+   * and revision of the server's draft.
+   */
   more?: string;
-  /** Said aloud when it comes to this. What goes well is not. */
+  /** Announced to screen readers on entering this state. Success is not announced. */
   aloud?: string;
 }
 
-/** How what is written outside an attempt ends: prose is handed in; a judgement is sent, or there is nothing left to judge. */
+/** How a leisure text ends: prose is submitted; a judgement is sent, or there is nothing left to judge. */
 export type LeisureEnd = 'submitted' | 'closed';
 
-/** `leisure`: outside an attempt, where no clock runs, how it ends. */
+/** `leisure` says how the text ends if it is outside an attempt, with no clock running. */
 export function SavedState({ kept, leisure }: { kept: Kept; leisure?: LeisureEnd }) {
   const { tone, glyph, word, more, aloud } = lookOf(kept, leisure);
   const { revision, savedAt } = kept.sync.known;

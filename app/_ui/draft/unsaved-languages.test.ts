@@ -11,21 +11,21 @@ const typed = (writing: EditorWork, language: 'typescript' | 'javascript', sourc
   writeIn(writing, { language, source }, unsaved);
 const sources = (writing: EditorWork) => unsavedIn(writing).map(({ source }) => source);
 
-test('what is unsaved in one language is not forgotten by writing in another', () => {
+test('unsaved text in one language survives writing in another', () => {
   const both = typed(typed(begun, 'typescript', 'ts 2', false), 'javascript', 'js 2');
   expect(sources(both)).toEqual(['ts 2', 'js 2']);
 });
 
-test('what was saved before the other language is written in is not saved again', () => {
+test('text that was saved before switching language is not saved again', () => {
   expect(sources(typed(begun, 'javascript', 'js 2', false))).toEqual(['js 2']);
 });
 
-test('whoever comes back has both to save, the one that was written in last as the last', () => {
+test('a learner who switches back has both languages to save, the latest one last', () => {
   const back = typed(typed(typed(begun, 'typescript', 'ts 2', false), 'javascript', 'js 2'), 'typescript', 'ts 3');
   expect(sources(back)).toEqual(['js 2', 'ts 3']);
 });
 
-test('a save takes its language off the list, but for what was written in it since it was sent', () => {
+test('a save takes its language off the list, unless that text changed after it was sent', () => {
   const both = typed(typed(begun, 'typescript', 'ts 2', false), 'javascript', 'js 2');
   const [sent] = unsavedIn(both);
   expect(sources(afterSave(both, sent!))).toEqual(['js 2']);

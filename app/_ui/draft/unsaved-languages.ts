@@ -1,18 +1,22 @@
 /**
- * What is written in several languages, of which a draft holds one: whoever goes on in another before a save has text to save in both. Pure.
+ * Tracks text in several languages, although a draft holds only one. A learner who switches language before a save has
+ * unsaved text in both. Pure.
  */
 import { type Language } from '../../../contract/languages.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
 import { byteLength } from '../../../contract/text/codec.ts';
 import type { DraftContent } from './draft-sync.ts';
-import type { Work } from './open-draft.ts';
 
-/** `language`: the one that was written in last. `beside`: others whose text is unsaved, in the order in which they were left. */
+/**
+ * `language` is the one last written in. `beside` lists the others with unsaved text, in the order in which they were
+ * left.
+ */
 export interface EditorWork extends Work {
   beside: readonly Language[];
 }
 
-/** After a change in `language`; `unsaved`: whether there was anything to save before it. */
+/** Applies a change in `language`. `unsaved` says whether anything was unsaved before it. */
 export function writeIn(
   writing: EditorWork,
   { language, source }: { language: Language; source: string },
@@ -35,15 +39,18 @@ export const contentIn = (work: Work, language = work.language): DraftContent =>
 export const sourcesOf = ({ language, source }: DraftContent): Work['sources'] =>
   language === null ? {} : { [language]: source };
 
-/** What is to be saved while anything is, in order: the language that was written in last comes last, as the newest revision is the draft. */
+/**
+ * The texts to save, in order, assuming that there are unsaved changes. The language last written in comes last,
+ * because the newest revision is the draft.
+ */
 export const unsavedIn = (writing: EditorWork): DraftContent[] =>
   [...writing.beside, writing.language].map((language) => contentIn(writing, language));
 
-/** What is saved next. A text beside the draft that is too large to be saved stays in this browser, and holds nothing up. */
+/** The next text to save. An oversized text in another language stays in this browser, and blocks nothing. */
 export const nextUnsaved = (writing: EditorWork): DraftContent =>
   unsavedIn(writing).find(({ source }) => byteLength(source) <= sourceLimitBytes) ?? contentIn(writing);
 
-/** Once the server has `sent`: its language is no longer unsaved, unless it was written in meanwhile. */
+/** Marks the language of `sent` as saved, unless the learner has written in it since. */
 export const afterSave = (writing: EditorWork, sent: DraftContent): EditorWork =>
   sent.language !== null && writing.sources[sent.language] === sent.source
     ? { ...writing, beside: without(writing.beside, sent.language) }

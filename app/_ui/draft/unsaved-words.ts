@@ -1,6 +1,6 @@
 import type { DraftSync } from './draft-sync.ts';
 
-/** Why a draft is not all on the server, for whoever is about to hand it in; null where it is. */
+/** Tells a learner who is about to submit why their draft is not fully saved; null if it is. */
 export function unsavedWords(sync: DraftSync): string | null {
   switch (sync.kind) {
     case 'clean':

@@ -1,10 +1,14 @@
 'use client';
-/** The draft of an attempt or of a text outside of one, joined to this browser and to the server: opened once the editor is there, kept from then on. */
+/**
+ * Connects the draft of an attempt or leisure text to this browser and the server. Opens it once the editor exists, and
+ * saves it from then on.
+ */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
 import type { Prose } from '../../../contract/draft.ts';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { type Language } from '../../../contract/languages.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import { askBeforeOpening, askNewest, type Newest } from './ask-newest.ts';
 import { copyStorage, livingAfterRestore } from './copy-storage.ts';
 import type { Kept } from './draft-keeper.ts';
@@ -13,7 +17,7 @@ import { after, startEditorDraft, type EditorDraft } from './editor-draft.ts';
 import { livingTabs, newTabName } from './living-tabs.ts';
 import { dropCopy, readCopies, type CopyOwner } from './local-copy.ts';
 import { newestHere, savedNow, type SavedWork } from './newest-known.ts';
-import { openDraft, type OpenedDraft, type Work } from './open-draft.ts';
+import { openDraft, type OpenedDraft } from './open-draft.ts';
 import { draftAddress, saveDraft } from './save-draft.ts';
 import { contentIn, sourcesOf, unsavedIn, writeIn, type EditorWork } from './unsaved-languages.ts';
 import { watchPage } from './watch-page.ts';
@@ -21,13 +25,16 @@ import { watchPage } from './watch-page.ts';
 /** `server` and `work` are those that the page was rendered with. The server may have newer ones by now. */
 export interface DraftSettings extends SavedWork {
   owner: CopyOwner;
-  /** Puts a draft of somebody else's into the editor; `beside`: what is newer in other languages. */
+  /** Loads another editor's draft into this one. `beside` holds newer text in other languages. */
   show(content: DraftContent, beside: Work['sources']): void;
-  /** How the attempt stands, as the server says it with the newest draft: before anything can be written, if it answers in time. */
+  /**
+   * Receives the attempt's state with the newest draft. If the server answers in time, that is before the learner can
+   * type.
+   */
   onAttempt?(news: AttemptNews): void;
 }
 
-/** An editor waits this long to hear what the newest draft is; then this browser's own copy opens. */
+/** An editor waits this long for the newest draft, then opens this browser's own copy. */
 const openingMs = 2000;
 const cleanAt = (server: ServerDraft | null): Kept => ({
   sync: { kind: 'clean', known: { revision: server?.revision ?? 0, savedAt: server?.savedAt ?? null } },
@@ -39,13 +46,13 @@ export function useDraft(settings: DraftSettings) {
   const address = draftAddress(owner);
   const [opened, setOpened] = useState<EditorDraft | null>(null);
   const [unopened, setUnopened] = useState(() => cleanAt(server));
-  /** The page was out of sight with all that it had, and there may be something newer. */
+  /** True while a page restored by the browser checks for a newer draft. */
   const [checking, setChecking] = useState(false);
-  /** All that is written, in every language; `language` is the one that was written in last. */
+  /** The text in every language. `language` is the one last written in. */
   const content = useRef<EditorWork>({ ...work, beside: [] });
   /** The language that the editor shows. */
   const shown = useRef(work.language);
-  /** The newest revision that was told of before the editor was there; 0: none. */
+  /** The newest revision reported before the editor existed; 0 if none. */
   const toldEarly = useRef(0);
   const { show, onAttempt } = settings;
   const latest = useRef({ show, onAttempt });
@@ -59,7 +66,7 @@ export function useDraft(settings: DraftSettings) {
   }, []);
   const read = (): DraftContent => contentIn(content.current);
 
-  /** Puts what was saved elsewhere into the editor, as the editor's own content. */
+  /** Loads a text that was saved elsewhere, and makes it the editor's own content. */
   const take = useCallback((theirs: DraftContent, beside: Work['sources'] = {}) => {
     const { sources, prose } = content.current;
     const { language } = theirs;
@@ -79,11 +86,11 @@ export function useDraft(settings: DraftSettings) {
     return newest;
   };
 
-  /** Once the editor is there. Null where its page has gone meanwhile: then nothing was touched. */
+  /** Call this once the editor exists. Resolves to null, having touched nothing, if the page has gone meanwhile. */
   const open = async (): Promise<OpenedDraft | null> => {
     const storage = copyStorage();
     const page = { server, work };
-    // Not to be written in yet, and yet no older than what was seen here last.
+    // The editor is still read-only, but should show nothing older than this browser last saw.
     const here = newestHere(page, readCopies(storage, owner));
     if (here !== page) {
       setUnopened(cleanAt(here.server));
@@ -128,7 +135,7 @@ export function useDraft(settings: DraftSettings) {
     () => unopened,
   );
 
-  /** The editor's text became another by somebody's hand. */
+  /** The user has edited the text. */
   const changed = useCallback(
     (change: { language: Language; source: string } | { prose: Prose }) => {
       const unsaved = opened !== null && isUnsaved(opened.keeper.current().sync);
@@ -140,15 +147,15 @@ export function useDraft(settings: DraftSettings) {
     [opened],
   );
 
-  /** The editor shows another language, and nothing has changed. */
+  /** The editor shows another language, but no text has changed. */
   const look = (language: Language): void => {
     shown.current = language;
     opened?.keep();
   };
 
   /**
-   * Follows another editor's save, where this one has nothing of its own; asks for its text only then. `newest`: whatever there may be,
-   * where nobody tells.
+   * Follows another editor's save, and fetches its text only if this editor has no changes of its own. Pass `newest` to
+   * check without having heard of a save.
    */
   const follow = useCallback(
     async (news: Pick<NonNullable<AttemptNews['draft']>, 'revision' | 'tab'> | 'newest' | null): Promise<void> => {
@@ -160,7 +167,7 @@ export function useDraft(settings: DraftSettings) {
     [opened],
   );
 
-  /** Keeps what was merged, over theirs. */
+  /** Saves the merged text over theirs. */
   const keepMerged = (merged: DraftContent): void => {
     const { sync } = kept;
     if (sync.kind !== 'diverged') return;
@@ -168,14 +175,16 @@ export function useDraft(settings: DraftSettings) {
     opened?.keeper.settle(sync.theirs);
   };
 
-  /** Takes theirs, after this editor's own has become a revision of the history. Answers with what is wrong, or null. */
+  /**
+   * Saves this editor's text as a revision in the history, then takes theirs. Resolves to an error message, or null.
+   */
   const takeTheirs = async (): Promise<string | null> => {
     const { sync } = kept;
     if (sync.kind !== 'diverged' || !opened) return null;
     const { theirs } = sync;
     let base: Known = theirs;
     for (const own of unsavedIn(content.current)) {
-      // Under a name of its own: what one editor saves shortly after is merged into the later revision.
+      // Use a fresh tab name, or the server would merge this revision into the editor's next save.
       const sent = { base: base.revision, content: own, unsavedMs: unsavedFor(sync, performance.now()) };
       const answer = await saveDraft(address, { ...sent, tab: newTabName() });
       if (answer.kind === 'diverged') {
@@ -193,7 +202,7 @@ export function useDraft(settings: DraftSettings) {
     return null;
   };
 
-  /** It was handed in, and is a draft no more. */
+  /** The text was submitted, so stop saving it and delete its copy. */
   const discard = (): void => {
     opened?.keeper.stop();
     opened?.follower.stop();

@@ -1,5 +1,5 @@
 'use client';
-/** What this browser kept of attempts that are over, read from its storage and compared with what the server has. */
+/** Reads this browser's copies of ended attempts, and compares them with the server's work. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Prose } from '../../../contract/draft.ts';
 import { copyStorage, livingAfterRestore } from './copy-storage.ts';
@@ -8,7 +8,7 @@ import { newTabName } from './living-tabs.ts';
 import type { DraftContent } from './draft-sync.ts';
 import { unsavedTexts } from './local-copy.ts';
 
-/** As app/_server/attempt has it. */
+/** Mirrors the type in app/_server/attempt/unsaved-copy.ts. */
 type CopyKnown =
   | { kind: 'held' }
   | { kind: 'missing'; last: { source: string; prose: Prose | null } | null }
@@ -18,13 +18,13 @@ type CopyKnown =
 export type CompareCopy = (copy: { attempt: string; source: string; prose: Prose | null }) => Promise<CopyKnown>;
 
 export interface Left extends LeftCopy {
-  /** The first of its texts that the server has not. */
+  /** The first of its texts that the server lacks. */
   shown: DraftContent;
-  /** What the server has of that attempt, as far as it has said. */
+  /** The server's last text for that attempt, if it has answered. */
   known: Extract<CopyKnown, { kind: 'missing' | 'refused' }>;
 }
 
-/** What may have changed what is kept, or whether it may be seen. */
+/** Events after which the copies, or the right to see them, may have changed. */
 const wakes = [
   ['visibilitychange', () => document],
   ['pageshow', () => window],
@@ -77,7 +77,7 @@ export function useLeftBehind(account: string, attempts: readonly OverAttempt[],
       dropLeft({ storage: copyStorage(), account }, left);
       void read();
     },
-    /** Hands the chosen one over to an attempt that has just begun; never to one from memory. */
+    /** Moves the chosen copy to an attempt that has just begun, unless that attempt is from memory. */
     carry({ id, mode }: { id: string; mode: string }) {
       if (chosen === null || mode === 'from-memory') return;
       const place = { attempt: id, tab: newTabName(), wallNow: Date.now() };

@@ -1,7 +1,10 @@
 /** Saves a draft when the learner leaves its page, and retries when they come back. Client only. */
 import type { EditorDraft } from './editor-draft.ts';
 
-/** Calls `onRestored` if the browser brings the page back from its back/forward cache. Returns a function that stops watching. */
+/**
+ * Calls `onRestored` if the browser brings the page back from its back/forward cache. Returns a function that stops
+ * watching.
+ */
 export function watchPage({ keeper, follower }: EditorDraft, onRestored: () => void): () => void {
   const leave = () => void keeper.flush();
   const come = () => {

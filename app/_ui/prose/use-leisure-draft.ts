@@ -1,5 +1,7 @@
 'use client';
-/** The draft of what is written outside an attempt, prose or a judgement: it follows what is saved elsewhere, and is given away saved. */
+/**
+ * The draft of a leisure text, whether prose or a judgement. Follows saves made elsewhere, and saves before submitting.
+ */
 import { useEffect, useRef, useState } from 'react';
 import type { LeisureText, Prose } from '../../../contract/draft.ts';
 import type { ServerDraft } from '../draft/draft-sync.ts';
@@ -9,11 +11,11 @@ import { useProseDraft } from './use-prose-draft.ts';
 export interface LeisureDraftSettings {
   account: string;
   text: LeisureText;
-  /** The newest revision that the page was made with. */
+  /** The newest revision when the page was rendered. */
   server: ServerDraft | null;
-  /** What is begun with where there is none. */
+  /** The initial text if there is no draft. */
   begin: Prose;
-  /** It is not to be written now, and nothing is kept of it. */
+  /** The text cannot be edited now, so nothing is saved. */
   idle?: boolean;
 }
 
@@ -26,7 +28,7 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
   const { draft } = work;
   const [sending, setSending] = useState(false);
   const [refusal, setRefusal] = useState<string | null>(null);
-  /** It can be written in now. */
+  /** The text can be edited now. */
   const open = work.ready && !sending && draft.kept.sync.kind !== 'ended';
 
   const follow = useRef<{ owner: typeof owner; follow: typeof draft.follow }>(null);
@@ -34,7 +36,7 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
     follow.current = { owner, follow: draft.follow };
   });
   useEffect(() => {
-    // Tabs of this browser tell each other; of other machines' work this one hears when somebody comes back to it.
+    // Tabs in this browser notify each other. Work from other machines is fetched when this tab regains focus.
     const onStorage = (event: StorageEvent) => void follow.current?.follow(savedElsewhere(follow.current.owner, event));
     const onFocus = () => void follow.current?.follow('newest');
     window.addEventListener('storage', onStorage);
@@ -45,7 +47,10 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
     };
   }, []);
 
-  /** Why nothing can be given away now, or the revision that is; null where the page says why. */
+  /**
+   * Resolves to the saved revision, or to the reason why the text cannot be submitted. The reason is null if the page
+   * already shows it.
+   */
   const save = async (): Promise<{ revision: number } | { refusal: string | null }> => {
     const sync = await draft.keeper?.flush();
     switch (sync?.kind) {
@@ -54,7 +59,7 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
         return { revision: sync.known.revision };
       case 'too-large':
         return { refusal: sync.message };
-      // What is to be kept is asked first; and what is over is told above it.
+      // The page already shows a dialog for a conflict, and a note above a text that has ended.
       case 'diverged':
       case 'ended':
         return { refusal: null };
@@ -68,8 +73,8 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
   };
 
   /**
-   * Saves what is written and gives it to `submit`, with the revision that it is (0 where nothing was ever saved); `submit` answers why it
-   * is not taken, or null. Whether it was taken: then it is a draft no more.
+   * Saves the text and passes it to `submit` with its revision (0 if nothing was ever saved). `submit` resolves to a
+   * refusal, or null. Resolves to whether the text was accepted, in which case its draft is discarded.
    */
   const deliver = async (submit: (prose: Prose, revision: number) => Promise<string | null>): Promise<boolean> => {
     if (!open) return false;
@@ -86,7 +91,7 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
     }
     setSending(false);
     setRefusal(refused);
-    // It may have been refused because there is a newer one.
+    // A newer revision may have caused the refusal.
     void draft.follow('newest');
     return false;
   };
@@ -96,7 +101,7 @@ export function useLeisureDraft({ account, text, server, begin, idle }: LeisureD
     setRefusal(null);
     work.write(change);
   };
-  /** What was refused is looked at in another place. */
+  /** Clears the refusal once the user turns to another part of the page. */
   const dismiss = () => setRefusal(null);
   return { ...work, open, write, deliver, dismiss, sending, refusal };
 }

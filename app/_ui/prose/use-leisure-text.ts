@@ -1,5 +1,5 @@
 'use client';
-/** Prose that is written outside an attempt: its draft, and handing it in. */
+/** Prose written outside an attempt: its draft, and submitting it. */
 import { useRouter } from 'next/navigation';
 import type { Prose } from '../../../contract/draft.ts';
 import { useLeisureDraft, type LeisureDraftSettings } from './use-leisure-draft.ts';
@@ -10,7 +10,7 @@ export type HandedIn =
   | { kind: 'refused'; message: string };
 
 export interface LeisureSettings extends LeisureDraftSettings {
-  /** `revision`: of the draft that is handed in; 0 where nothing was ever saved. */
+  /** `revision` is that of the submitted draft; 0 if nothing was ever saved. */
   submit(prose: Prose, revision: number): Promise<HandedIn>;
 }
 

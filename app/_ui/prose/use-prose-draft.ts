@@ -1,5 +1,5 @@
 'use client';
-/** Prose in an editor, and its draft: kept in this browser at every change and on the server after every pause. */
+/** Prose in an editor, saved in this browser at every change and on the server after every pause. */
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { Prose } from '../../../contract/draft.ts';
@@ -10,9 +10,9 @@ import { useDraft } from '../draft/use-draft.ts';
 export interface ProseDraftSettings {
   owner: CopyOwner;
   server: ServerDraft | null;
-  /** What is shown where this browser has nothing newer. */
+  /** The text to show if this browser has nothing newer. */
   prose: Prose;
-  /** There is nothing to keep: no attempt is open. */
+  /** No attempt is open, so there is nothing to save. */
   idle?: boolean;
   onAttempt?(news: AttemptNews): void;
 }
@@ -21,7 +21,7 @@ export function useProseDraft({ owner, server, prose: begin, idle = false, onAtt
   const [prose, setProse] = useState(begin);
   const [ready, setReady] = useState(false);
   const [recovered, setRecovered] = useState(false);
-  /** What was written last, also before it is rendered. */
+  /** The latest text, even before it is rendered. */
   const current = useRef(prose);
   const put = (next: Prose) => {
     current.current = next;
@@ -33,7 +33,7 @@ export function useProseDraft({ owner, server, prose: begin, idle = false, onAtt
 
   const open = useRef(draft.open);
   const opening = useRef(false);
-  // Before it is painted: a page that the browser's Back shows may hold an older text.
+  // Open before the first paint, because a page restored by the Back button may hold an older text.
   useLayoutEffect(() => {
     if (idle || opening.current) return;
     opening.current = true;

@@ -1,4 +1,4 @@
-/** A kata's core technique in one sentence: the question, the field, and what was handed in before. */
+/** A kata's core technique in one sentence: the question, the field, and earlier submissions. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';

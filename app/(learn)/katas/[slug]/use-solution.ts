@@ -1,13 +1,13 @@
 'use client';
-/** The learner's work in the editor: one source per language, what is written beside them, and whether all of it is safe. */
+/** The learner's work in the editor: one source per language, the prose beside them, and whether all of it is saved. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { lineLimitOf } from '../../../../content/source/line-limit.ts';
 import type { AttemptNews } from '../../../../contract/attempt-events.ts';
 import type { Prose } from '../../../../contract/draft.ts';
 import { languages, type Language } from '../../../../contract/languages.ts';
+import type { Work } from '../../../../contract/newest-draft.ts';
 import type { DraftContent, ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import type { CopyOwner } from '../../../_ui/draft/local-copy.ts';
-import type { Work } from '../../../_ui/draft/open-draft.ts';
 import { useDraft } from '../../../_ui/draft/use-draft.ts';
 import { standInContract } from '../../../_ui/editor/contract.ts';
 import type { FormatReport } from '../../../_ui/editor/format-report.ts';
@@ -20,7 +20,7 @@ export interface SolutionSettings {
   kata: { slug: string; languages: readonly Language[] };
   server: ServerDraft | null;
   work: Work;
-  /** The text of the kata's api.d.ts; empty where it is hidden. */
+  /** The text of the kata's api.d.ts; empty if it is hidden. */
   api: string;
   pasteOff: boolean;
   onAttempt(news: AttemptNews): void;
@@ -33,7 +33,7 @@ export interface Cursor {
 
 export function useSolution({ owner, kata, server, work, api, pasteOff, onAttempt }: SolutionSettings) {
   const editor = useRef<EditorHandle | null>(null);
-  /** The same as `editor.current`, for effects that must run once it is there. */
+  /** The same as `editor.current`, for effects that must run once the editor exists. */
   const [mounted, setMounted] = useState<EditorHandle | null>(null);
   // The draft of a kata with code always has a language; only the types allow for prose.
   const first = work.language ?? kata.languages[0]!;
@@ -45,9 +45,9 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   const [types, setTypes] = useState<TypeState>({ kind: 'starting' });
   const [format, setFormat] = useState<FormatReport | null>(null);
   const [pasteRefused, setPasteRefused] = useState(false);
-  /** Whether the editor shows what this browser had kept through a crash. */
+  /** Whether the editor shows text that this browser recovered after a crash. */
   const [recovered, setRecovered] = useState(false);
-  /** While the editor is given somebody else's text: that is no change of the learner's. */
+  /** True while the editor receives another editor's text, which must not count as the learner's change. */
   const given = useRef(false);
 
   const show = (content: DraftContent, beside: Work['sources']) => {
@@ -71,7 +71,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   const changed = useRef(draft.changed);
   changed.current = draft.changed;
 
-  /** Called once Monaco has arrived, in the browser: only now is there a storage to read. */
+  /** Called in the browser once Monaco has loaded. Storage cannot be read any earlier. */
   const editorOptions = async (settings: EditorSettings): Promise<EditorOptions | null> => {
     const opened = await draft.open();
     if (!opened) return null;
@@ -141,7 +141,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
     cursor,
     tabMovesFocus,
     types,
-    /** How formatting went, until the next change. */
+    /** The result of formatting, until the next change. */
     format: format && format.source === sources[language] ? format.outcome : null,
     pasteOff,
     pasteRefused,
@@ -152,11 +152,11 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
 const everySource = (sources: Work['sources']) =>
   Object.fromEntries(languages.map((language) => [language, sources[language] ?? ''])) as Record<Language, string>;
 
-/** Stands in for a hidden contract, going by the first source that imports types from it. */
+/** Builds a stand-in for a hidden contract from the first source that imports types from it. */
 const standInFor = (slug: string, sources: Record<Language, string>): string =>
   languages.map((language) => standInContract(slug, sources[language])).find((contract) => contract !== '') ?? '';
 
-/** The argument in a draft's prose; empty where there is none. */
+/** The argument in a draft's prose; empty if there is none. */
 export function argumentOf(prose: Prose | null): string {
   const argument = prose?.['argument'];
   return typeof argument === 'string' ? argument : '';

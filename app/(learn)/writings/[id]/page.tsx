@@ -1,4 +1,4 @@
-/** Prose that one has handed in: the text, how it stands, and the key once it may be seen. */
+/** The learner's own submitted prose: the text, its review state, and the key once they may see it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '../../../_server/account/session.ts';

@@ -1,4 +1,4 @@
-/** Prose of a learner, to be judged. One's own does not exist here, whatever the address. */
+/** A learner's prose, for review. The reviewer's own prose is never found here. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { now } from '../../../../records/clock.ts';

@@ -4,12 +4,15 @@ import { answerDraftText } from '../../../_server/draft/read-request.ts';
 
 export const dynamic = 'force-dynamic';
 
-/** A route and not a server action: actions wait for each other, end with a deployment, and cannot outlive their page. */
+/**
+ * A route rather than a server action, because actions run one at a time, break on deployment and cannot outlive their
+ * page.
+ */
 export async function PUT(request: Request, { params }: { params: Promise<{ attempt: string }> }): Promise<Response> {
   return answerDraftSave(currentActor, await params, request);
 }
 
-/** The newest draft and how its attempt stands, for an editor that opens; or a revision with its text. */
+/** The newest draft and the attempt's state, for an editor that opens; or one revision with its text. */
 export async function GET(request: Request, { params }: { params: Promise<{ attempt: string }> }): Promise<Response> {
   return answerDraftText(currentActor, (await params).attempt, request);
 }

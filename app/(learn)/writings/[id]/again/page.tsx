@@ -1,4 +1,4 @@
-/** Prose that came back, to be written anew and handed in again: what the reviewer said stays beside it. */
+/** Lets the learner revise and resubmit returned prose, with the reviewer's remarks beside it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '../../../../_server/account/session.ts';

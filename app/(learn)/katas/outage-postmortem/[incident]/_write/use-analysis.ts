@@ -3,9 +3,9 @@
 import { useMemo } from 'react';
 import type { Analysis } from '../../../../../../content/katas/outage-postmortem/structure.ts';
 import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
+import type { Work } from '../../../../../../contract/newest-draft.ts';
 import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
 import type { CopyOwner } from '../../../../../_ui/draft/local-copy.ts';
-import type { Work } from '../../../../../_ui/draft/open-draft.ts';
 import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
 import { useProseDraft } from '../../../../../_ui/prose/use-prose-draft.ts';
 
@@ -14,7 +14,7 @@ export interface AnalysisSettings {
   incident: string;
   server: ServerDraft | null;
   work: Work;
-  /** No attempt is open, so that there is nothing to keep. */
+  /** No attempt is open, so there is nothing to save. */
   idle: boolean;
   onAttempt(news: AttemptNews): void;
 }
@@ -26,7 +26,7 @@ export function useAnalysis({ owner, incident, server, work, idle, onAttempt }: 
   const analysis = useMemo(() => analysisOf(prose, incident), [prose, incident]);
   const write = (change: (before: Analysis) => Analysis) =>
     writeProse((before) => proseOf(change(analysisOf(before, incident))));
-  /** Everything is on the server: what was begun with counts as written, too. */
+  /** Saves everything, even the untouched initial text, and returns whether the server now has it. */
   const save = async (): Promise<boolean> => {
     if (draft.kept.sync.known.revision === 0) write((before) => before);
     const saved = await draft.keeper?.flush();

@@ -9,12 +9,12 @@ interface LeisureRoute {
   params: Promise<LeisureAddress>;
 }
 
-/** A route for the same reasons as that of attempts' drafts. */
+/** A route for the same reasons as the one for attempts' drafts. */
 export async function PUT(request: Request, { params }: LeisureRoute): Promise<Response> {
   return answerDraftSave(currentActor, await params, request);
 }
 
-/** The newest revision with its text, for the editor that did not write it. */
+/** The newest revision with its text, for an editor that did not write it. */
 export async function GET(_request: Request, { params }: LeisureRoute): Promise<Response> {
   return answerLeisureDraft(currentActor, await params);
 }
