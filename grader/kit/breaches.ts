@@ -8,13 +8,15 @@ export interface Breach {
   play: Play;
   seed: number;
   finding: Finding;
+  /** What its scenario observed, for shrinking. */
+  observed: unknown;
   /** How many a person has to follow. */
   events: number;
 }
 
 export interface Broken {
   /** As found, with what it showed: what stands if nothing can be shown again. */
-  first: Omit<Breach, 'events'> & { trace: Trace; told: readonly number[] | null };
+  first: Omit<Breach, 'events' | 'observed'> & { trace: Trace; told: readonly number[] | null };
   /** The shortest found, shortest first. */
   shortest: Breach[];
 }
@@ -29,8 +31,9 @@ export function noteBreach(
 ): void {
   const known = broken.get(invariant);
   if (known === undefined) {
+    const { play, seed, finding } = breach;
     broken.set(invariant, {
-      first: { ...breach, trace: outcome.trace(), told: outcome.told(breach.finding) },
+      first: { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) },
       shortest: [breach],
     });
     return;

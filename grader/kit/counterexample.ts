@@ -7,7 +7,7 @@ import type { Trace } from '../../contract/trace.ts';
 import type { Counterexample, Violation } from '../../contract/verdict.ts';
 import { withoutIdleTimers } from './idle-timers.ts';
 import { tallyLog } from './log.ts';
-import { mayBeObserved, playedClosely, replay } from './replay.ts';
+import { mayBeObserved, playedClosely, playOnce } from './playing.ts';
 import { withDetails } from './details.ts';
 import type { Play, Shown } from './scenario.ts';
 import type { Crash, Subject } from './subject.ts';
@@ -32,6 +32,7 @@ const shortEvents = 4;
 interface Smaller<Shows> extends Failing<Play> {
   seed: number;
   shows: Shows;
+  observed: unknown;
 }
 
 /** A violation, and the last execution of its counterexample; null if that did not break the rule again. */
@@ -45,13 +46,18 @@ export function* violationOf(shrinking: Shrinking, invariant: string, broken: Br
   const budget = budgetOf(shrinking);
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
     const before = budget.log.events;
-    const outcome = yield* replay(shrinking, play, seed, budget.log);
+    const outcome = yield* playOnce(shrinking, play, seed, budget.log);
     const finding = outcome.kind === 'played' ? outcome.findings.get(invariant) : undefined;
     if (outcome.kind !== 'played' || finding === undefined) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
-    return { schedule: play, seed, shows: finding, events };
+    return { schedule: play, seed, shows: finding, observed: outcome.observed, events };
   }
-  const shown = (finding: Finding): Shown => ({ kind: 'broken', invariant, finding });
+  const shown = (finding: Finding, observed: unknown): Shown<unknown> => ({
+    kind: 'broken',
+    invariant,
+    finding,
+    observed,
+  });
   let best: Smaller<Finding> | undefined;
   for (const start of broken.shortest) {
     if (best !== undefined && (best.events <= shortEvents || budget.spent())) break;
@@ -88,15 +94,17 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   const budget = budgetOf(shrinking);
   function* attempt(candidate: Play): Steps<Smaller<Crash> | undefined> {
     const before = budget.log.events;
-    const outcome = yield* replay(shrinking, candidate, seed, budget.log);
-    const same = outcome.kind === 'crashed' && outcome.crash.message === crash.message && outcome.crash.line === crash.line; // prettier-ignore
-    return same ? { schedule: candidate, seed, shows: outcome.crash, events: budget.log.events - before } : undefined;
+    const outcome = yield* playOnce(shrinking, candidate, seed, budget.log);
+    if (outcome.kind !== 'crashed') return undefined;
+    const shows = outcome.crash;
+    if (shows.message !== crash.message || shows.line !== crash.line) return undefined;
+    return { schedule: candidate, seed, shows, observed: shows.observed, events: budget.log.events - before };
   }
   // The event in which it crashed is in its trace, and did not come to its end.
-  const start = { schedule: play, seed, shows: crash, events: lengthOf(crash) };
+  const start = { schedule: play, seed, shows: crash, observed: crash.observed, events: lengthOf(crash) };
   const smallest = yield* shrink(
     start,
-    waysFrom(() => ({ kind: 'crashed' }), attempt),
+    waysFrom((_, observed) => ({ kind: 'crashed', observed }), attempt),
     budget.spent,
   );
   const { message: error, line, column, trace: whole } = smallest.shows;
@@ -111,7 +119,7 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
 }
 
 /** Of a crash the last events are told, without the timers that changed nothing. */
-function endOf(trace: Trace): Trace {
+export function endOf(trace: Trace): Trace {
   const { kept, missed } = withinBounds(trace.events, withoutIdleTimers(trace), [trace.events.length - 1]);
   return partOf(trace, kept, missed);
 }
@@ -126,26 +134,33 @@ export function only(wanted: readonly number[] | null, { causes, cited }: Findin
 }
 
 const lengthOf = (crash: Crash): number => crash.trace?.events.length ?? 0;
-const begin = ({ play, seed, finding, events }: Breach): Smaller<Finding> => ({ schedule: play, seed, shows: finding, events }); // prettier-ignore
+
+function begin({ play, finding, ...breach }: Breach): Smaller<Finding> {
+  return { ...breach, schedule: play, shows: finding };
+}
 
 const waysFrom = <Shows>(
-  shown: (shows: Shows) => Shown,
+  shown: (shows: Shows, observed: unknown) => Shown<unknown>,
   attempt: (play: Play) => Steps<Smaller<Shows> | undefined>,
 ) => ({
-  smaller: ({ schedule, shows }: Smaller<Shows>) => schedule.smaller(shown(shows)),
-  shorter: ({ schedule, shows }: Smaller<Shows>) => schedule.shorter(shown(shows)),
+  smaller: ({ schedule, shows, observed }: Smaller<Shows>) => schedule.smaller(shown(shows, observed)),
+  shorter: ({ schedule, shows, observed }: Smaller<Shows>) => schedule.shorter(shown(shows, observed)),
   attempt,
 });
 
 /** Fewer events; where they are as many, fewer decisions. */
-const simplerThan = (one: Smaller<Finding>, other: Smaller<Finding>): boolean =>
-  one.events < other.events || (one.events === other.events && one.schedule.asData().length < other.schedule.asData().length); // prettier-ignore
+function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
+  if (one.events !== other.events) return one.events < other.events;
+  return one.schedule.asData().length < other.schedule.asData().length;
+}
 
-function* again(shrinking: Shrinking, invariant: string, { schedule: play, seed }: Smaller<Finding>): Steps<Broken['first'] | undefined> {
-  const outcome = yield* replay(shrinking, play, seed, tallyLog());
-  const finding = outcome.kind === 'played' ? outcome.findings.get(invariant) : undefined;
-  return finding && outcome.kind === 'played' ? { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) } : undefined;
-} // prettier-ignore
+function* again(shrinking: Shrinking, invariant: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
+  const { schedule: play, seed } = best;
+  const outcome = yield* playOnce(shrinking, play, seed, tallyLog());
+  if (outcome.kind !== 'played') return undefined;
+  const finding = outcome.findings.get(invariant);
+  return finding && { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) };
+}
 
 /** One counterexample's budget. Each start may spend half of what is left, so that the first cannot take it all. */
 function budgetOf({ triesMax, eventsMax }: Shrinking) {

@@ -3,7 +3,7 @@ import type { Steps } from '../check/steps.ts';
 import type { LocatedViolation } from '../../contract/judge-session.ts';
 import { only, type Shrinking, type Told } from './counterexample.ts';
 import { withDetails } from './details.ts';
-import { mayBeObserved, playedClosely } from './replay.ts';
+import { mayBeObserved, playedClosely } from './playing.ts';
 
 /**
  * Adds the position of the guest code that broke the rule, if that is certain, and the details of its events. Call it after everything else is

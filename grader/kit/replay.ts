@@ -1,36 +1,63 @@
-/** Playing one schedule, in the usual way and under observation. */
-import type { Steps } from '../check/steps.ts';
-import type { Guest, Sights } from '../../contract/judge-session.ts';
-import type { Trace } from '../../contract/trace.ts';
-import { type Log, tallyLog } from './log.ts';
-import type { Outcome, Play } from './scenario.ts';
-import type { Subject } from './subject.ts';
+/**
+ * Turns a counterexample back into a schedule that can be played.
+ *
+ * Its data names no scenario, and omits settings that shrinking never changes. Both come from its origin: the schedule
+ * that it was shrunk from, which the session's seed and the counterexample's seed identify together.
+ */
+import type { Replay } from '../../contract/replay.ts';
+import { described } from '../sim/described.ts';
+import type { Play, Scenario } from './scenario.ts';
+import { atMost, cannotReplay, Entry, uint32 } from './schedule-data.ts';
+import { indexOfSeed, type Scheduled, schedulesOf } from './schedules.ts';
 
-interface Played {
-  guest: Guest;
-  subject: Subject;
+/** The counterexample of a flood has an entry per message. */
+const entriesMax = 100_000;
+/** How many of a session's schedules are searched for the origin, unless the session is asked for more. */
+const originsSearched = 100_000;
+
+interface Session {
+  scenarios: readonly Scenario[];
+  /** The seed of the verdict that has the counterexample. */
+  seed: number;
+  schedules: number;
 }
 
-/** Plays a schedule with the virtual randomness and dates it always has, so that nothing depends on what was played before. */
-export function replay({ guest, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
-  guest.reseed(seed);
-  return play.attempt(subject, log);
+/** Throws an error that starts with "Cannot replay: " if the rule is unknown or the schedule is malformed or too large. */
+export function rebuilt(session: Session, { seed, schedule, invariant }: Replay): Scheduled {
+  if (!Number.isInteger(seed) || seed < 0 || seed > uint32[1])
+    cannotReplay(`the counterexample’s seed is ${described(seed)}, not a 32-bit integer`);
+  const scenarios = session.scenarios.filter(
+    ({ invariants }) => invariant === undefined || invariants.some(({ id }) => id === invariant),
+  );
+  if (scenarios.length === 0) cannotReplay(`this kata has no rule ${JSON.stringify(invariant?.slice(0, 80))}`);
+  if (!Array.isArray(schedule) || schedule.length === 0) cannotReplay('the schedule is empty');
+  const entries = atMost(entriesMax, 'entries', schedule).map((data, index) => new Entry(data, index));
+
+  const origin = originOf(session, seed);
+  const read = (scenario: Scenario) => scenario.fromData(entries, { invariant, origin });
+  const home = scenarios.find((scenario) => scenario.plan === origin?.plan);
+  const play =
+    (home && read(home)) ??
+    theOnly(
+      scenarios.flatMap((scenario) => read(scenario) ?? []),
+      entries,
+    );
+  return { play, seed };
 }
 
-/** Observing an execution takes memory for each message: of a flood, the details are not worth it. */
-export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_000;
+function originOf({ scenarios, seed: sessionSeed, schedules }: Session, seed: number): Play | undefined {
+  const index = indexOfSeed(sessionSeed, seed, Math.max(originsSearched, schedules));
+  if (index === undefined) return undefined;
+  const directed = scenarios.flatMap((scenario) => scenario.directed);
+  if (scenarios.every(({ share }) => share === 0)) return directed[index];
+  return schedulesOf(scenarios, sessionSeed)(index).play;
+}
 
-/** The same once more, with a record of which code did what, when timers are due, and what was printed. Only what is shown is played like this. */
-export function* playedClosely(
-  { guest, subject }: Played,
-  play: Play,
-  seed: number,
-): Steps<{ outcome: Outcome; sights: Sights }> {
-  const sights: Sights = new Map();
-  subject.sights = sights;
-  guest.listen(true);
-  const outcome = yield* replay({ guest, subject }, play, seed, tallyLog());
-  guest.listen(false);
-  subject.sights = null;
-  return { outcome, sights };
+/** Without an origin, all scenarios that can read the data must play it alike. A guess could pass code that still fails. */
+function theOnly([first, ...others]: readonly Play[], entries: readonly Entry[]): Play {
+  if (first === undefined)
+    cannotReplay(`this kata cannot rebuild this schedule, which starts with ${described(entries[0]?.kind)}`);
+  if (others.some(({ plan }) => plan.play !== first.plan.play))
+    cannotReplay('the schedule fits several scenarios, and the verdict’s seed does not tell which one it came from');
+  return first;
 }

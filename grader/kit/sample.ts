@@ -3,7 +3,7 @@ import type { Steps } from '../check/steps.ts';
 import type { Guest } from '../../contract/judge-session.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { tallyLog } from './log.ts';
-import { replay } from './replay.ts';
+import { playOnce } from './playing.ts';
 import type { Scenario } from './scenario.ts';
 import type { Subject } from './subject.ts';
 
@@ -18,7 +18,7 @@ interface Sampling {
 export function* typicalSample(sampling: Sampling): Steps<Trace | null> {
   for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {
     // Each has a seed of its own, or code that draws from Math.random would do the same in all of them.
-    const outcome = yield* replay(sampling, play, (sampling.seed + index) >>> 0, tallyLog());
+    const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog());
     const sample = outcome.kind === 'played' && outcome.findings.size === 0 ? outcome.sample() : null;
     if (sample) return sample;
   }

@@ -6,9 +6,20 @@ import type { Trace } from '../../contract/trace.ts';
 import type { Invariant } from './invariant.ts';
 import { Crash, type Subject } from './subject.ts';
 import type { Log } from './log.ts';
+import { type Entry, sameData } from './schedule-data.ts';
 
-/** What a schedule that is to be made smaller has shown: how it broke the rule in question, or a crash. */
-export type Shown = { kind: 'broken'; invariant: string; finding: Finding } | { kind: 'crashed' };
+/** How the schedule that is being shrunk failed. After a crash, `observed` is what `play` left in `Crash.observed`. */
+export type Shown<Observed> =
+  | { kind: 'broken'; invariant: string; finding: Finding; observed: Observed }
+  | { kind: 'crashed'; observed: Observed | undefined };
+
+/** What a replay knows besides the schedule's data. */
+export interface Hints<Schedule> {
+  /** The rule that the counterexample broke. Undefined if it showed a crash. */
+  invariant: string | undefined;
+  /** The schedule that it was shrunk from. Undefined if the seeds lead to no schedule of this scenario. */
+  origin: Schedule | undefined;
+}
 
 /** One way of putting a submission to the test: which schedules there are, what playing one shows, and which rules it must keep. */
 export interface Plan<Schedule, Observed> {
@@ -30,11 +41,16 @@ export interface Plan<Schedule, Observed> {
   /** The guest function whose answer is all that was observed, if there is one: it broke every rule that is broken. */
   asked?(observed: Observed): unknown;
   /** Smaller schedules that might show the same, boldest first. */
-  smaller(schedule: Schedule, shown: Shown): Iterable<Schedule>;
+  smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
   /** Other schedules that might show the same in fewer events, and are no smaller by themselves. */
-  shorter?(schedule: Schedule, shown: Shown): Iterable<Schedule>;
+  shorter?(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
   /** The schedule as plain decisions, enough to replay it. */
   asData(schedule: Schedule): ScheduleEntry[];
+  /**
+   * The inverse of `asData`. Returns null if the first entry shows that the data is another scenario's, and throws through
+   * `cannotReplay` if it is malformed. Without this, only unshrunk directed schedules can be replayed.
+   */
+  fromData?(entries: readonly Entry[], hints: Hints<Schedule>): Schedule | null;
   /** What was observed, to be drawn: at least one event. */
   trace(observed: Observed): Trace;
   /**
@@ -53,6 +69,8 @@ export type Outcome =
   | {
       kind: 'played';
       findings: ReadonlyMap<string, Finding>;
+      /** Only the scenario knows its shape. */
+      observed: unknown;
       /** Those of the given rules that it put to the test. */
       reached(among: ReadonlySet<string>): string[];
       trace(): Trace;
@@ -64,39 +82,58 @@ export type Outcome =
 
 /** A schedule bound to its scenario, so that a session can hold schedules of different shapes in one list. */
 export interface Play {
+  /** Identifies its scenario. */
+  plan: { play: unknown };
+  schedule: unknown;
   attempt(subject: Subject, log: Log): Steps<Outcome>;
-  smaller(shown: Shown): Iterable<Play>;
-  shorter(shown: Shown): Iterable<Play>;
+  smaller(shown: Shown<unknown>): Iterable<Play>;
+  shorter(shown: Shown<unknown>): Iterable<Play>;
   asData(): ScheduleEntry[];
 }
 
 export interface Scenario {
   id: string;
+  plan: Play['plan'];
   share: number;
   invariants: readonly { id: string; title: string }[];
   directed: readonly Play[];
   typical: readonly Play[];
   seeded(random: Random): Play;
+  /** Null if the data is not this scenario's. */
+  fromData(entries: readonly Entry[], hints: Hints<Play>): Play | null;
 }
 
+/** Hides a plan's types, so that one suite can hold scenarios whose schedules and observations differ. */
 export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Scenario {
   const bind = (schedule: Schedule): Play => ({
+    plan,
+    schedule,
     attempt: (subject, log) => attempt(plan, schedule, subject, log),
     *smaller(shown) {
-      for (const smaller of plan.smaller(schedule, shown)) yield bind(smaller);
+      for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);
     },
     *shorter(shown) {
-      for (const shorter of plan.shorter?.(schedule, shown) ?? []) yield bind(shorter);
+      for (const shorter of plan.shorter?.(schedule, shown as Shown<Observed>) ?? []) yield bind(shorter);
     },
     asData: () => plan.asData(schedule),
   });
   return {
     id: plan.id,
+    plan,
     share: plan.share,
     invariants: plan.invariants,
     directed: plan.directed.map(bind),
     typical: plan.typical?.map(bind) ?? [],
     seeded: (random) => bind(plan.seeded(random)),
+    fromData(entries, { invariant, origin }) {
+      const schedule = plan.fromData
+        ? plan.fromData(entries, {
+            invariant,
+            origin: origin?.plan === plan ? (origin.schedule as Schedule) : undefined,
+          })
+        : (plan.directed.find((directed) => sameData(entries, plan.asData(directed))) ?? null);
+      return schedule === null ? null : bind(schedule);
+    },
   };
 }
 
@@ -122,6 +159,7 @@ function* attempt<Schedule, Observed>(
   return {
     kind: 'played',
     findings,
+    observed,
     reached: (among) =>
       plan.invariants.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
     trace: () => plan.trace(observed),

@@ -4,17 +4,19 @@
  */
 import { atOnce, type Steps } from '../check/steps.ts';
 import type { Explored, Guest, JudgeSession, LocatedViolation, SessionResult } from '../../contract/judge-session.ts';
+import type { Replay } from '../../contract/replay.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { violationsShown } from '../../contract/violations-shown.ts';
-import { type Random, randomOf } from '../sim/random.ts';
 import { type Broken, noteBreach } from './breaches.ts';
-import { crashOf, type Shrinking, type Told, violationOf } from './counterexample.ts';
+import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample.ts';
 import { located } from './located.ts';
 import { type SessionLog, sessionLog } from './log.ts';
-import { replay } from './replay.ts';
+import { playOnce } from './playing.ts';
+import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { typicalSample } from './sample.ts';
 import type { Play, Scenario } from './scenario.ts';
+import { schedulesOf } from './schedules.ts';
 import type { Crash, Subject } from './subject.ts';
 
 export interface SessionOptions {
@@ -30,6 +32,8 @@ export interface SessionOptions {
   schedules: number;
   /** How many times as much work as usual goes into short counterexamples: for measuring what there is to find. Default: 1. */
   effort?: number;
+  /** A counterexample to play instead of exploring. `seed` is then the seed of the verdict that it comes from. */
+  replay?: Replay;
 }
 
 /** Whoever spends the events on fewer schedules than this, and breaks no rule in them, has not shown enough: time decides, then. */
@@ -42,8 +46,11 @@ const breachesKept = 3;
 const shrinkTries = 1_000;
 const shrinkEvents = 40_000;
 
+/** Opens a session, which runs no guest code until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
-  const { guest, subject, rules, effort = 1 } = options;
+  const { guest, subject, rules, effort = 1, replay } = options;
+  const replayed = replay && rebuilt(options, replay);
+  const schedules = replayed ? 1 : options.schedules;
   const severity = rules.map(({ id }) => id);
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
   const sheet = ruleSheet(rules);
@@ -51,10 +58,10 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const shrinking: Shrinking = {
     guest,
     subject,
-    triesMax: shrinkTries * effort,
+    triesMax: replayed ? 0 : shrinkTries * effort,
     eventsMax: Math.min(shrinkEvents, options.eventsMax / 5) * effort,
   };
-  const scheduleAt = schedulesOf(options);
+  const scheduleAt = replayed ? () => replayed : schedulesOf(options.scenarios, options.seed);
   const directed = options.scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
   const failures = new Map<string, Broken>();
   let crashed: { play: Play; seed: number; crash: Crash } | undefined;
@@ -64,7 +71,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   let eventsAtFailure = 0;
 
   const finished = (): boolean => {
-    if (crashed || explored >= options.schedules) return true;
+    if (crashed || explored >= schedules) return true;
     if (firstFailure === undefined)
       return explored >= Math.max(directed, schedulesMin) && log.events >= options.eventsMax;
     if (log.events - eventsAtFailure >= (effort * options.eventsMax) / 5) return true;
@@ -78,7 +85,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   function* exploreOne(): Steps<void> {
     const { play, seed } = scheduleAt(explored);
     const before = log.events;
-    const outcome = yield* replay(options, play, seed, log);
+    const outcome = yield* playOnce(options, play, seed, log);
     explored += 1;
     sheet.note(outcome);
     if (outcome.kind === 'crashed') {
@@ -89,7 +96,13 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const events = outcome.told(finding)?.length ?? log.events - before;
-      noteBreach(failures, id, { play, seed, finding, events }, outcome, breachesKept * effort);
+      noteBreach(
+        failures,
+        id,
+        { play, seed, finding, observed: outcome.observed, events },
+        outcome,
+        breachesKept * effort,
+      );
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = explored;
       eventsAtFailure = log.events;
@@ -107,12 +120,17 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       if (crashed)
         return { kind: 'crashed', ...(yield* crashOf(shrinking, crashed.play, crashed.seed, crashed.crash)), ...tally };
       const broken = severity.filter((id) => failures.has(id));
-      const shown = [...broken.filter((id) => !bonus.has(id)), ...broken.filter((id) => bonus.has(id))];
+      const worstFirst = [...broken.filter((id) => !bonus.has(id)), ...broken.filter((id) => bonus.has(id))];
       const told: Told[] = [];
-      for (const id of shown.slice(0, effort * violationsShown))
+      for (const id of firstWith(replay?.invariant, worstFirst, effort * violationsShown))
         told.push(yield* violationOf(shrinking, id, failures.get(id) as Broken, bonus.has(id)));
       const violations: LocatedViolation[] = [];
       for (const one of told) violations.push(yield* located(shrinking, one));
+      if (replayed) {
+        // One schedule earns only a bonus that it put to the test.
+        const held = tally.rules.filter((rule) => rule.bonus && rule.outcome === 'held').map(({ id }) => id);
+        return { kind: 'explored', ...tally, violations, sample: endOf(first), bonus: held };
+      }
       const typical = firstFailure === undefined ? yield* typicalSample(options) : null;
       const kept = [...bonus].filter((id) => !failures.has(id));
       return { kind: 'explored', ...tally, violations, sample: typical ?? first, bonus: kept };
@@ -127,15 +145,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
 
 const toldBy = (log: SessionLog) => ({ events: log.events, traceHash: log.hash(), coverage: log.coverage() });
 
-/** Directed schedules first, scenario by scenario; then seeded ones, each from a stream of its own. */
-function schedulesOf(options: SessionOptions): (index: number) => { play: Play; seed: number } {
-  const root = randomOf(options.seed);
-  const directed = options.scenarios.flatMap((scenario) => scenario.directed);
-  const shares = options.scenarios.flatMap((scenario) => new Array<Scenario>(scenario.share).fill(scenario));
-  return (index) => {
-    const random: Random = root.split(index);
-    const seed = random.uint32();
-    const play = directed[index] ?? random.pick(shares).seeded(random);
-    return { play, seed };
-  };
+/** The first `count` ids. If `wanted` comes later, it takes the last place. */
+function firstWith(wanted: string | undefined, ids: readonly string[], count: number): string[] {
+  const first = ids.slice(0, count);
+  return wanted !== undefined && ids.indexOf(wanted) >= count ? first.with(-1, wanted) : first;
 }

@@ -13,6 +13,8 @@ export class Crash extends Error {
   trace: Trace | undefined = undefined;
   /** Ids of the rules that the execution had broken by then, if the scenario checks them event by event. */
   broken: readonly string[] = [];
+  /** What the scenario had observed by then, if its `smaller` needs that. */
+  observed: unknown = undefined;
 
   constructor(error: string, line?: number, column?: number) {
     super(error);
@@ -90,5 +92,6 @@ export function seen<Name extends string>(
     sights.set(key, method);
     return Reflect.apply(method, holder, args);
   };
-  return Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => call(name, args)])) as ReturnType<typeof seen<Name>>; // prettier-ignore
+  const wrapped = names.map((name) => [name, (...args: unknown[]) => call(name, args)]);
+  return Object.fromEntries(wrapped) as ReturnType<typeof seen<Name>>;
 }

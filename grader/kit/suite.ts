@@ -28,7 +28,7 @@ export interface SuiteDefinition {
 
 /** A suite of the kit: it has every optional part of the contract, except perhaps `reset`. */
 export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'reset'> {
-  open(guest: Guest, options: { seed: number; schedules: number; effort?: number }): Required<JudgeSession>;
+  open(guest: Guest, options: Parameters<Suite['open']>[1]): Required<JudgeSession>;
 }
 
 /** Throws where the definition contradicts itself: an author's mistake, found when the suite is loaded. */

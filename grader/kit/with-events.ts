@@ -14,6 +14,7 @@ export function withEvents(trace: Trace, events: TraceEvent[]): Trace {
 
 /** The same by index. `missed`: those of the others that a reader has to know of, as they were left out for want of room. */
 export function partOf(trace: Trace, kept: readonly number[], missed: readonly number[] = []): Trace {
-  const { omitted: _, ...part } = withEvents(trace, kept.map((event) => trace.events[event]!)); // prettier-ignore
+  const events = kept.map((event) => trace.events[event]!);
+  const { omitted: _, ...part } = withEvents(trace, events);
   return { ...part, ...omittedAmong(trace, kept, missed) };
 }

@@ -1,5 +1,7 @@
 /** The words of the world: what a schedule says, what a step records, and who watches. */
 
+import type { NodeFaultKind } from '../../../contract/faults.ts';
+import type { WorldFault } from './faults.ts';
 import type { Misused } from './guard.ts';
 
 /** What a kata's protocol tells the world of its messages (M) and of its stable storage (D). */
@@ -47,11 +49,6 @@ export interface Fate {
   duplicate?: number;
 }
 
-export type WorldFault =
-  | { kind: 'crash' | 'restart' | 'pause' | 'resume'; at: number; node: number }
-  /** The link from one node to another loses everything until it heals; one direction only. */
-  | { kind: 'cut' | 'heal'; at: number; node: number; to: number };
-
 export interface Network {
   delayMinMs: number;
   delayMaxMs: number;
@@ -96,7 +93,10 @@ export interface Flight<M, D> {
   disk: D | null;
 }
 
-export type StepKind = 'start' | 'receive' | 'timer' | 'crash' | 'restart' | 'pause' | 'resume';
+export type StepKind = 'start' | 'receive' | 'timer' | NodeFaultKind;
+
+/** Whether the step creates the node's instance and calls its `start`. */
+export const isStart = (kind: StepKind): kind is 'start' | 'restart' => kind === 'start' || kind === 'restart';
 
 /** The event that has just taken place; one object, overwritten by the next. What it points to is not. */
 export interface Step<M, D> {

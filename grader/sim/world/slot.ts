@@ -1,5 +1,6 @@
 /** A node's place in the world, and what can fall due in it. */
-import type { Flight, Instance, WorldFault, WorldSchedule } from './schedule.ts';
+import type { WorldFault } from './faults.ts';
+import type { Flight, Instance, WorldSchedule } from './schedule.ts';
 
 /** A timer, until it is cleared or has fired; one of an earlier life than its node's is dead, too. */
 export interface Timer {

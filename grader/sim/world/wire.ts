@@ -11,6 +11,9 @@ const nodesMax = 16;
 const lost = -1;
 const none = -1;
 
+type Logged = [link: number, nth: number, delayMs: number, secondMs: number];
+
+/** Decides each message's fate, from the seed or from the schedule's list, and logs it. */
 export class Wire {
   /** Of the message decided last; -1 = lost. */
   delayMs = 0;
@@ -63,7 +66,7 @@ export class Wire {
   fates(): Fate[] {
     const fates: Fate[] = [];
     for (let index = 0; index < this.#logSize; index += 4) {
-      const [link, nth, delayMs, secondMs] = this.#log.subarray(index, index + 4) as unknown as [number, number, number, number]; // prettier-ignore
+      const [link, nth, delayMs, secondMs] = this.#log.subarray(index, index + 4) as unknown as Logged;
       const fate: Fate = {
         from: Math.floor(link / this.#nodes),
         to: link % this.#nodes,

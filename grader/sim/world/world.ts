@@ -8,8 +8,9 @@ import type { GuestRealm } from '../../../contract/judge-session.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
+import type { WorldFault } from './faults.ts';
 import { Guard } from './guard.ts';
-import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldFault, WorldSchedule } from './schedule.ts'; // prettier-ignore
+import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts'; // prettier-ignore
 import { Places } from './places.ts';
 import { crashed, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
@@ -228,6 +229,7 @@ export class World<M, D> implements Host<M, D> {
     return this.#finish();
   }
 
+  /** What each kind of fault does. The compiler demands a case for every kind in the contract's table. */
   #inflict(fault: WorldFault): Ending | null {
     const slot = this.slots[fault.node] as Slot<M, D>;
     switch (fault.kind) {

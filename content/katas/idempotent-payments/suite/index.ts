@@ -3,6 +3,7 @@ import { scenario } from '../../../../grader/kit/scenario.ts';
 import { defineSuite } from '../../../../grader/kit/suite.ts';
 import * as directed from './directed.ts';
 import { claims, failureModesHold, fourFailureModes } from './claims.ts';
+import { fromData } from './from-data.ts';
 import type { History } from './history.ts';
 import * as failures from './rules/failures.ts';
 import * as keys from './rules/keys.ts';
@@ -62,6 +63,7 @@ const play = (id: string, title: string, schedules: readonly Schedule[], share =
     invariants: [...rules, failures.staleClaimRecovered],
     smaller: smallerSchedules,
     asData,
+    fromData,
     trace: traceOf,
     told: (_, finding) => toldOf(finding),
     typical: schedules.filter((schedule) => schedule === directed.lostResponse),

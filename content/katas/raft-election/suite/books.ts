@@ -2,6 +2,7 @@
  * The judge's own books: votes, leaders, terms and timers, kept from what nodes sent and received, never from what they say of
  * themselves. Rules compare a turn with the books; only then does the turn go into them.
  */
+import { faults, type NodeFaultKind } from '../../../../contract/faults.ts';
 import type { Flight, StepKind } from '../../../../grader/sim/world/schedule.ts';
 import { catchUpMs, forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
@@ -105,15 +106,7 @@ export class Books {
   ) {
     this.happened = happened;
     this.majority = Math.floor(ids.length / 2) + 1;
-    this.nodes = ids.map((id, index): NodeBook => {
-      const disk = disks[index] ?? null;
-      const log = disk?.log ?? [];
-      return {
-        index, id, scripted: scripted[index] === true, up: false, paused: false, term: disk?.term ?? 0, vote: disk?.vote ?? -1, role: 'Follower',
-        lastLogIndex: log.length, lastLogTerm: log.at(-1) ?? 0, grants: 0, electableFrom: 0, electableBy: Infinity,
-        reset: { event: 0, at: 0 }, resetCause: 'it started', beats: ids.map(() => -Infinity), pausedAt: 0, resumedAt: -Infinity, heardTerm: -1, rounds: [], crash: null,
-      }; // prettier-ignore
-    });
+    this.nodes = ids.map((_, index) => nodeBook(ids, index, disks[index] ?? null, scripted[index] === true));
     for (const node of this.nodes) {
       if (node.vote !== -1) this.#votes.set(voteKey(node.term, node.index), { candidate: node.vote, event: 0, at: 0 });
     }
@@ -155,26 +148,8 @@ export class Books {
 
   /** Takes a turn in, after the rules have seen it. */
   record(turn: Turn): void {
-    const { node, at } = turn;
+    const { node } = turn;
     switch (turn.kind) {
-      case 'crash':
-        node.up = false;
-        node.paused = false;
-        node.role = 'Follower';
-        node.grants = 0;
-        node.crash = turn;
-        node.electableBy = Infinity;
-        return;
-      case 'pause':
-        node.paused = true;
-        node.pausedAt = at;
-        return;
-      case 'resume':
-        node.paused = false;
-        node.resumedAt = at;
-        // Whoever counts ticks has counted none meanwhile.
-        node.electableBy = Math.max(node.electableBy + at - node.pausedAt, at + catchUpMs);
-        return;
       case 'start':
       case 'restart':
         node.up = true;
@@ -187,6 +162,8 @@ export class Books {
       case 'timer':
         recordTimers(turn);
         break;
+      default:
+        return recordFault(turn, turn.kind);
     }
     if (turn.wins) node.beats.fill(-Infinity);
     this.#recordMessages(turn);
@@ -200,7 +177,9 @@ export class Books {
   grantsWith(turn: Turn): number {
     const { node, received } = turn;
     if (turn.election) return 0;
-    const counts = received !== null && received.message.type === 'RequestVoteReply' && received.message.granted && received.message.term === node.term && node.role === 'Candidate'; // prettier-ignore
+    if (received === null || node.role !== 'Candidate') return node.grants;
+    const { type, granted, term } = received.message;
+    const counts = type === 'RequestVoteReply' && granted && term === node.term;
     return counts ? node.grants | (1 << received.from) : node.grants;
   }
 
@@ -228,6 +207,57 @@ export class Books {
     }
     if (turn.election) this.recordVote(turn.term, node.index, node.id, turn);
   }
+}
+
+/** Records a fault that ran none of the node's code, by the condition that it leaves the node in. */
+function recordFault(turn: Turn, kind: NodeFaultKind): void {
+  const { node, at } = turn;
+  switch (faults[kind].leaves) {
+    case 'down':
+      node.up = false;
+      node.paused = false;
+      node.role = 'Follower';
+      node.grants = 0;
+      node.crash = turn;
+      node.electableBy = Infinity;
+      return;
+    case 'paused':
+      node.paused = true;
+      node.pausedAt = at;
+      return;
+    case 'up':
+      if (!node.paused) return;
+      node.paused = false;
+      node.resumedAt = at;
+      // A node that counts ticks has counted none during the pause.
+      node.electableBy = Math.max(node.electableBy + at - node.pausedAt, at + catchUpMs);
+  }
+}
+
+function nodeBook(ids: readonly number[], index: number, disk: RaftDisk | null, scripted: boolean): NodeBook {
+  return {
+    index,
+    id: ids[index] as number,
+    scripted,
+    up: false,
+    paused: false,
+    term: disk?.term ?? 0,
+    vote: disk?.vote ?? -1,
+    role: 'Follower',
+    lastLogIndex: disk?.log.length ?? 0,
+    lastLogTerm: disk?.log.at(-1) ?? 0,
+    grants: 0,
+    electableFrom: 0,
+    electableBy: Infinity,
+    reset: { event: 0, at: 0 },
+    resetCause: 'it started',
+    beats: ids.map(() => -Infinity),
+    pausedAt: 0,
+    resumedAt: -Infinity,
+    heardTerm: -1,
+    rounds: [],
+    crash: null,
+  };
 }
 
 const voteKey = (term: number, voter: number): number => term * 16 + voter;

@@ -1,5 +1,5 @@
 /** Schedules that name the bugs which chance finds late. */
-import type { WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import { range } from './seeded.ts';
 import type { LogEnd, Manners, Move, RaftSchedule, Trigger } from './schedule.ts';
 import type { RaftDisk } from './protocol.ts';

@@ -6,7 +6,9 @@ import { invariant } from '../../../../grader/kit/invariant.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
+import { asData } from './as-data.ts';
 import { directedClusters, directedNodes, splits, typicalClusters } from './directed.ts';
+import { fromData } from './from-data.ts';
 import { type Observed, Player } from './player.ts';
 import * as answers from './rules/answers.ts';
 import * as elections from './rules/elections.ts';
@@ -19,7 +21,8 @@ import * as terms from './rules/terms.ts';
 import * as votes from './rules/votes.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { seededCluster, seededNode } from './seeded.ts';
-import { asData, type Broken, shorterSchedules, smallerSchedules } from './smaller.ts';
+import { shorterSchedules } from './shorter.ts';
+import { type Broken, smallerSchedules } from './smaller.ts';
 import { reElectionOf, toldOf, traceOf } from './trace.ts';
 import { visible } from './visible.ts';
 
@@ -68,68 +71,33 @@ const invariants = [
 ];
 
 let usual = new Player(rules);
-/** What playing a schedule showed where it broke a rule, null where it ended in a crash; and its decisions written out. */
-interface Known {
-  observed: Observed | null;
-  written: RaftSchedule;
-}
-/** Of schedules that failed: what smaller ones are made of. */
-let shownBy = new WeakMap<RaftSchedule, Known>();
-
-/** A schedule as it was decided: known of those that failed, and of the one played last. */
-const decided = (schedule: RaftSchedule): RaftSchedule =>
-  shownBy.get(schedule)?.written ?? (usual.played === schedule ? usual.written() : schedule);
 
 const plan = {
   share: 50,
   invariants,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
     const player = subject.sights === null ? usual : new Player(rules, subject.sights);
-    if (subject.promising) return playing(player, schedule, subject, log);
-    let observed: Observed | null = null;
-    try {
-      observed = player.play(schedule, subject, log);
-      return observed;
-    } finally {
-      keep(schedule, observed, player);
-    }
+    return subject.promising ? player.playing(schedule, subject, log) : player.play(schedule, subject, log);
   },
-  smaller(schedule: RaftSchedule, shown: Shown): Iterable<RaftSchedule> {
-    const known = shownBy.get(schedule);
-    if (known === undefined) return [];
-    return schedule.world.fates === null ? [known.written] : smallerSchedules(schedule, brokenIn(known, shown));
+  smaller(schedule: RaftSchedule, shown: Shown<Observed>): Iterable<RaftSchedule> {
+    if (schedule.world.fates !== null) return smallerSchedules(schedule, brokenIn(shown));
+    return shown.observed ? [shown.observed.written()] : [];
   },
-  shorter(schedule: RaftSchedule, shown: Shown): Iterable<RaftSchedule> {
-    const known = shownBy.get(schedule);
-    return known === undefined ? [] : shorterSchedules(schedule, brokenIn(known, shown));
-  },
+  shorter: (schedule: RaftSchedule, shown: Shown<Observed>) => shorterSchedules(schedule, brokenIn(shown)),
   asData,
-  trace: ({ schedule, happened, details }: Observed) => traceOf(decided(schedule), happened, details),
+  fromData,
+  trace: ({ written, happened, details }: Observed) => traceOf(written(), happened, details),
   told: ({ happened }: Observed, { causes }: Finding) => toldOf(happened, causes),
-  sample: ({ schedule, happened }: Observed) => reElectionOf(decided(schedule), happened),
+  sample: ({ written, happened }: Observed) => reElectionOf(written(), happened),
 };
 
-function* playing(player: Player, schedule: RaftSchedule, subject: Subject, log: Log): Steps<Observed> {
-  let observed: Observed | null = null;
-  try {
-    observed = yield* player.playing(schedule, subject, log);
-    return observed;
-  } finally {
-    keep(schedule, observed, player);
-  }
-}
-
-function keep(schedule: RaftSchedule, observed: Observed | null, player: Player): void {
-  if (observed === null || observed.findings.size > 0) shownBy.set(schedule, { observed, written: player.written() });
-}
-
-function brokenIn({ observed, written }: Known, shown: Shown): Broken | null {
-  if (observed === null || shown.kind === 'crashed') return null;
+function brokenIn(shown: Shown<Observed>): Broken | null {
+  if (shown.kind === 'crashed') return null;
   return {
-    happened: observed.happened,
+    happened: shown.observed.happened,
     event: shown.finding.causes.at(-1) ?? 0,
     liveness: liveness.some(({ id }) => id === shown.invariant),
-    fates: written.world.fates ?? [],
+    fates: shown.observed.written().world.fates ?? [],
   };
 }
 
@@ -145,10 +113,9 @@ export default defineSuite({
   promises:
     'Your code uses promises. Callbacks that can run within the current event finish before the judge inspects the node; anything that waits longer is too late.',
 
-  // Every submission plays the same directed schedules: what one showed in them must not appear in the next one's trace.
+  // The player holds the last submission's nodes.
   reset() {
     usual = new Player(rules);
-    shownBy = new WeakMap();
   },
 
   scenarios: [

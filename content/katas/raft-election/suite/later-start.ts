@@ -1,5 +1,5 @@
 /** A schedule that begins later: what happened before is left out, and all nodes start with the terms and logs they had on disk by then, free to vote. */
-import type { WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Turn } from './books.ts';
 import type { RaftSchedule } from './schedule.ts';
 
@@ -17,7 +17,7 @@ export function laterStart(schedule: RaftSchedule, happened: readonly Turn[], fr
   }
   const sooner = (at: number) => Math.max(0, at - start);
   const faults = world.faults.flatMap((fault): WorldFault[] => {
-    const lasts = fault.kind === 'cut' || fault.kind === 'heal' || fault.at >= start;
+    const lasts = isOnLink(fault) || fault.at >= start;
     return lasts ? [{ ...fault, at: sooner(fault.at) }] : [];
   });
   const fates = (world.fates ?? []).flatMap((fate) => {

@@ -1,6 +1,7 @@
 /** What the network did, as a trace tells it: when each message arrives, and which links were cut. */
 import type { Cut } from '../../../../contract/trace.ts';
-import type { Fate, WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import type { Turn } from './books.ts';
 
 /** As sentences round it, so that table, diagram and sentence show the same figure. */
@@ -29,14 +30,14 @@ export function cutsOf(faults: readonly WorldFault[]): Cut[] {
   const cuts: Cut[] = [];
   const open = new Map<string, Cut>();
   for (const fault of faults) {
-    if (fault.kind !== 'cut' && fault.kind !== 'heal') continue;
+    if (!isOnLink(fault)) continue;
     const { node: from, to } = fault;
     const link = `${from} ${to}`;
     const cut = open.get(link);
     if (fault.kind === 'heal') {
       if (cut !== undefined) cut.until = shownMs(fault.at);
       open.delete(link);
-    } else if (cut === undefined) {
+    } else if (fault.kind === 'cut' && cut === undefined) {
       const begun: Cut = { from, to, since: shownMs(fault.at) };
       cuts.push(begun);
       open.set(link, begun);

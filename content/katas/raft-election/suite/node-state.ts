@@ -1,7 +1,7 @@
 /** What a node says of itself, read once after each of its events, as hostile data. */
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { described } from '../../../../grader/sim/described.ts';
-import { Misuse } from '../../../../grader/sim/world/schedule.ts';
+import { isStart, Misuse } from '../../../../grader/sim/world/schedule.ts';
 import type { Role, Turn } from './books.ts';
 import { count, readLog, readVote } from './protocol.ts';
 import { logEnd } from './rules/rule.ts';
@@ -22,7 +22,7 @@ export function readState(turn: Turn, instance: Record<string, unknown>, subject
     turn.term = count(term, 'currentTerm');
     turn.vote = readVote(vote, 'votedFor');
     turn.role = readRole(role);
-    if (turn.kind === 'start' || turn.kind === 'restart') readIdentity(turn, instance, subject);
+    if (isStart(turn.kind)) readIdentity(turn, instance, subject);
   } catch (error) {
     if (!(error instanceof Misuse)) throw error;
     turn.malformed = error.message.replace(/\.$/, '');

@@ -1,5 +1,5 @@
 /** A cluster's execution as one of its nodes saw it: what it received, when, and what befell it; all others are played by the judge. */
-import type { WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import { renumbered } from '../../../../grader/sim/world/faults.ts';
 import type { Turn } from './books.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
@@ -21,9 +21,7 @@ export function oneNodesView(
     if (event.node.index !== node || event.received === null || event.at > until) return [];
     return [{ at: event.at, from: order.indexOf(event.received.from), to: 0, message: event.received.message }];
   });
-  const faults = world.faults.flatMap((fault): WorldFault[] =>
-    fault.node === node && fault.kind !== 'cut' && fault.kind !== 'heal' ? [{ ...fault, node: 0 }] : [],
-  );
+  const faults = world.faults.flatMap((fault) => renumbered(fault, (index) => (index === node ? 0 : undefined)) ?? []);
   return {
     world: {
       ...world,

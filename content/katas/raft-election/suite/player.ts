@@ -4,12 +4,13 @@ import type { Sights } from '../../../../contract/judge-session.ts';
 import type { Steps } from '../../../../grader/check/steps.ts';
 import { Crash, seen, type Subject } from '../../../../grader/kit/subject.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
-import type { Ending, Flight, Instance, Observer, Step, WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Ending, Flight, Instance, Observer, Step } from '../../../../grader/sim/world/schedule.ts';
 import { WatchedWorld } from '../../../../grader/sim/world/watched-world.ts';
 import { World } from '../../../../grader/sim/world/world.ts';
-import { Books, type Details, type Entry, type NodeBook, type Role, type Turn } from './books.ts';
+import { Books, type Details, type Entry, type NodeBook, type Turn } from './books.ts';
 import { type Broken, Calm } from './calm.ts';
-import { readState } from './node-state.ts';
+import { createNode } from './create-node.ts';
 import { raft, type RaftDisk, type RaftMessage } from './protocol.ts';
 import { rulesByOccasion } from './rules/occasions.ts';
 import type { End, Rule } from './rules/rule.ts';
@@ -18,10 +19,16 @@ import type { RaftSchedule } from './schedule.ts';
 import { Stage } from './stage.ts';
 import { traceOf } from './trace.ts';
 import { Triggers } from './triggers.ts';
+import { countTurn, logTurn } from './turn-log.ts';
+import { readTurn, unchangedTurn } from './turns.ts';
 import { writtenOut } from './written-out.ts';
 
 export interface Observed {
-  schedule: RaftSchedule;
+  /**
+   * The schedule with every decision written out. If the execution neither broke a rule nor crashed, call this before the
+   * player plays again: writing out every schedule would be too slow.
+   */
+  written(): RaftSchedule;
   findings: ReadonlyMap<string, Finding>;
   happened: readonly Turn[];
   /** Ids of the liveness rules that its calm put to the test. */
@@ -91,20 +98,9 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     }
   }
 
-  /** The schedule played last. */
-  get played(): RaftSchedule | undefined {
-    return this.#schedule;
-  }
-
-  /** The same with every decision written out. */
-  written(): RaftSchedule {
-    const { now } = this.#world;
-    return writtenOut(this.#schedule, { fates: this.#world.fates(), injected: this.#injected, said: this.#stage.said, endedAt: this.#foundAtEnd ? this.#schedule.world.endAt : now }); // prettier-ignore
-  }
-
   create(node: number, environment: object): Instance<RaftMessage> {
     try {
-      const made = this.#construct(environment);
+      const made = createNode(this.#subject, environment);
       this.#instances[node] = made;
       return this.#sights === null ? made : seen(this.#sights, this.#world.step, made, ['start', 'receive']);
     } catch (error) {
@@ -114,7 +110,8 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
-    const turn = this.#turnOf(step);
+    const turn = this.#unchanged(step);
+    readTurn(turn, this.#instances[step.node] ?? null, this.#subject);
     if (this.#watched !== null) this.#see(turn, step, this.#watched);
     const books = this.#books;
     if (turn.event > 0) this.#calm?.until(turn.at, this.#happened[turn.event - 1] as Turn);
@@ -126,10 +123,11 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
       const found = rule.check(turn, books);
       if (found !== null) this.#broken({ id: rule.id, found }, turn);
     }
-    this.#remember(turn);
+    this.#happened.push(turn);
+    logTurn(this.#log, turn);
     if (turn.malformed !== null) return false;
     books.record(turn);
-    this.#count(turn);
+    countTurn(this.#log, turn);
     const faults = this.#triggers.strike(turn, books.nodes.length, this.#schedule.world.calmAt);
     for (let index = 0; index < faults.length; index++) {
       const fault = faults[index] as WorldFault;
@@ -171,43 +169,32 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return scripted;
   }
 
-  /** Runs for every start and restart, so it has a `try` of its own and makes no closures for `touch`. */
-  #construct(environment: object): Instance<RaftMessage> {
-    const subject = this.#subject;
-    const make = subject.load()['Node'] as new (environment: object) => Instance<RaftMessage>;
-    let made: Instance<RaftMessage>;
-    let start: unknown;
-    try {
-      made = new make(environment);
-      start = made.start;
-    } catch (thrown) {
-      throw subject.crash(thrown);
-    }
-    if (typeof start !== 'function') throw new Crash('Node has no start() method');
-    let receive: unknown;
-    try {
-      receive = made.receive;
-    } catch (thrown) {
-      throw subject.crash(thrown);
-    }
-    if (typeof receive !== 'function') throw new Crash('Node has no receive() method');
-    return made;
-  }
-
   #observed(ending: Ending): Observed {
     const { schedule } = this.#world;
     if (ending.kind === 'misused') throw this.#subject.misuse(ending.message, ending.by);
     if (this.#crash !== null) throw this.#crash;
     if (ending.kind === 'threw') throw this.#subject.crash(ending.thrown);
     if (ending.kind === 'ended') this.#atEnd(schedule.endAt);
-    const reachedInCalm = this.#calm?.reached(this.#world.now) ?? [];
+    return this.#observation(this.#findings.size > 0);
+  }
+
+  #observation(failed: boolean): Observed {
+    const happened = this.#happened;
+    const kept = failed ? this.#written(happened) : null;
     return {
-      schedule: this.#schedule,
+      written: () => kept ?? this.#written(happened),
       findings: this.#findings,
-      happened: this.#happened,
-      reachedInCalm,
+      happened,
+      reachedInCalm: this.#calm?.reached(this.#world.now) ?? [],
       details: this.#details,
     };
+  }
+
+  #written(happened: readonly Turn[]): RaftSchedule {
+    if (happened !== this.#happened) throw new Error('The player has since played another schedule');
+    const endedAt = this.#foundAtEnd ? this.#schedule.world.endAt : this.#world.now;
+    const fates = this.#world.fates();
+    return writtenOut(this.#schedule, { fates, injected: this.#injected, said: this.#stage.said, endedAt });
   }
 
   /** A crash carries what had happened until then; its last event is the one that did not come to its end. */
@@ -217,24 +204,13 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     const { misuse } = this.#world.guard;
     const crash = misuse === null ? thrown : this.#subject.misuse(misuse.message, misuse.by);
     crash.broken = [...this.#findings.keys()];
+    const observed = this.#observation(true);
+    crash.observed = observed;
     if (crash.trace !== undefined) return crash;
     const last = this.#unchanged(this.#world.step);
     if (this.#watched !== null) this.#see(last, this.#world.step, this.#watched);
-    crash.trace = traceOf(this.written(), [...this.#happened, last], this.#details);
+    crash.trace = traceOf(observed.written(), [...this.#happened, last], this.#details);
     return crash;
-  }
-
-  #turnOf(step: Step<RaftMessage, RaftDisk>): Turn {
-    const turn = this.#unchanged(step);
-    if (step.kind === 'crash' || step.kind === 'pause' || step.kind === 'resume') return turn;
-    const { node, received } = turn;
-    readState(turn, this.#instances[node.index] as unknown as Record<string, unknown>, this.#subject);
-    const adopted = received !== null && received.message.term > node.term && received.message.term === turn.term;
-    // A start that raises the term is an election only if the node says that it stood for it.
-    const starts = step.kind === 'start' || step.kind === 'restart';
-    turn.election = turn.term > node.term && !adopted && (!starts || turn.role !== 'Follower');
-    turn.wins = turn.role === 'Leader' && (node.role !== 'Leader' || turn.term !== node.term);
-    return turn;
   }
 
   /** Records which function handled the turn. A start runs two, the constructor and `start`: either may have broken the rule. */
@@ -244,14 +220,9 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#details.set(turn, { timers: world.timersOf(step.node), console: this.#subject.printed() });
   }
 
-  /** A step as a turn of a node that is as it was. */
-  #unchanged({ at, kind, node: index, received, sent }: Step<RaftMessage, RaftDisk>): Turn {
-    const node = this.#books.nodes[index] as NodeBook;
-    const { term, vote, role } = node;
-    return {
-      event: this.#happened.length, at, kind, node, received, sent,
-      disk: this.#world.slots[index]?.disk ?? null, term, vote, role, election: false, wins: false, malformed: null, reported: null,
-    }; // prettier-ignore
+  #unchanged(step: Step<RaftMessage, RaftDisk>): Turn {
+    const disk = this.#world.slots[step.node]?.disk ?? null;
+    return unchangedTurn(step, this.#happened.length, this.#books.nodes[step.node] as NodeBook, disk);
   }
 
   #broken({ id, found }: Broken, turn: Turn): void {
@@ -259,30 +230,6 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     if (this.#brokenAt !== Infinity) return;
     this.#brokenAt = turn.at;
     this.#brokenAfter = turn.event;
-  }
-
-  #remember(turn: Turn): void {
-    this.#happened.push(turn);
-    const { at, node, kind, received, term, vote, role, sent } = turn;
-    this.#log.event(
-      Math.round(at * 1000),
-      node.index,
-      codeOfKind(kind),
-      received?.id ?? -1,
-      term,
-      vote,
-      codeOfRole(role),
-      sent.length,
-    );
-  }
-
-  #count(turn: Turn): void {
-    const log = this.#log;
-    if (turn.election) log.reached('Elections');
-    if (turn.wins) log.reached('Leaders');
-    if (turn.kind === 'crash') log.reached('Crashes');
-    if (turn.kind === 'restart') log.reached('Restarts');
-    if (turn.kind === 'pause') log.reached('Pauses');
   }
 
   #watchCalm(turn: Turn): boolean {
@@ -327,34 +274,3 @@ const inOneShape = ({ id, title, explanation, source, on, reached, check }: Rule
   reached,
   check,
 });
-
-/** Switches, as a table that is read by ever other names is looked up anew each time. */
-function codeOfKind(kind: Turn['kind']): number {
-  switch (kind) {
-    case 'start':
-      return 1;
-    case 'receive':
-      return 2;
-    case 'timer':
-      return 3;
-    case 'crash':
-      return 4;
-    case 'restart':
-      return 5;
-    case 'pause':
-      return 6;
-    case 'resume':
-      return 7;
-  }
-}
-
-function codeOfRole(role: Role): number {
-  switch (role) {
-    case 'Follower':
-      return 1;
-    case 'Candidate':
-      return 2;
-    case 'Leader':
-      return 3;
-  }
-}

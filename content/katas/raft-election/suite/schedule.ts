@@ -1,4 +1,5 @@
 /** What a schedule of this kata says beyond the world's own: directed faults at their moment, and peers played by the judge. */
+import type { LastingKind, NodeFault } from '../../../../grader/sim/world/faults.ts';
 import type { WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 
@@ -9,7 +10,7 @@ export interface Trigger {
   nth: number;
   times: number;
   /** Strikes the node that did it: crash and restart, pause and resume, or cut off in one direction or both. */
-  then: 'crash' | 'pause' | 'mute' | 'deafen' | 'isolate';
+  then: (LastingKind & NodeFault['kind']) | 'mute' | 'deafen' | 'isolate';
   forMs: number;
 }
 
@@ -67,3 +68,9 @@ export interface RaftSchedule {
    */
   liveness: { connected: readonly number[]; rule: 'leader-elected' | 'partition-majority-elects' } | null;
 }
+
+/** A copy of the schedule with these settings of its world changed. */
+export const withWorld = (schedule: RaftSchedule, changes: Partial<RaftSchedule['world']>): RaftSchedule => ({
+  ...schedule,
+  world: { ...schedule.world, ...changes },
+});

@@ -1,6 +1,7 @@
 /** Random schedules. Fault rates are drawn anew for each ("swarm testing", Groce et al. 2012): extremes find what averages never reach. */
 import type { Random } from '../../../../grader/sim/random.ts';
-import type { Network, WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Network } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftDisk } from './protocol.ts';
 import type { Move, RaftSchedule, Trigger } from './schedule.ts';
 
@@ -108,11 +109,7 @@ function seededCrashes(random: Random, size: number, calmAt: number): WorldFault
       at += random.between(20, 300);
       const until = at + random.pick([2, 15, 60, 200]);
       if (until >= calmAt) break;
-      const pause = random.chance(0.4);
-      faults.push(
-        { kind: pause ? 'pause' : 'crash', at, node },
-        { kind: pause ? 'resume' : 'restart', at: until, node },
-      );
+      faults.push(...lasting({ kind: random.chance(0.4) ? 'pause' : 'crash', at, node }, until));
       at = until;
     }
   }
@@ -133,7 +130,7 @@ function seededCuts(random: Random, size: number, calmAt: number): WorldFault[] 
         const out = (group >> from) & 1;
         const into = (group >> to) & 1;
         if (out === into || (!both && out === 1)) continue;
-        faults.push({ kind: 'cut', at, node: from, to }, { kind: 'heal', at: until, node: from, to });
+        faults.push(...lasting({ kind: 'cut', at, node: from, to }, until));
       }
     }
   }

@@ -10,14 +10,15 @@ import { laterStart } from './later-start.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import { Player } from './player.ts';
 import type { RaftSchedule } from './schedule.ts';
-import { shorterSchedules, smallerSchedules } from './smaller.ts';
+import { shorterSchedules } from './shorter.ts';
+import { smallerSchedules } from './smaller.ts';
 import { toldOf } from './trace.ts';
 
 const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
   const source = readFileSync(join(import.meta.dirname, `../solutions/${solution}.ts`), 'utf8');
   const player = new Player([]);
-  const { happened } = player.play(schedule, subjectOf(inProcessGuest(source)), silent);
-  return { happened, written: player.written() };
+  const { happened, written } = player.play(schedule, subjectOf(inProcessGuest(source)), silent);
+  return { happened, written: written() };
 };
 const three = directedClusters.find(({ world }) => world.ids.length === 3) as RaftSchedule;
 const atMost = (until: number) => ({ ...three, world: { ...three.world, endAt: until }, liveness: null });

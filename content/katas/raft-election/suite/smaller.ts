@@ -1,12 +1,12 @@
 /** How a schedule of this kata shrinks: every decision written out, then fewer of them, fewer nodes, no delays. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
-import type { ScheduleEntry } from '../../../../contract/verdict.ts';
-import type { Fate, WorldFault } from '../../../../grader/sim/world/schedule.ts';
-import { laterStart } from './later-start.ts';
+import { renumbered, undoes, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import type { Turn } from './books.ts';
 import { beatMaxMs, electionMaxMs } from './election-timers.ts';
-import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
+import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
+import { laterStarts } from './shorter.ts';
 
 /** What playing a schedule showed of the rule in question. */
 export interface Broken {
@@ -101,56 +101,6 @@ function inLowerTerms(schedule: RaftSchedule, messages: readonly ScriptedMessage
   );
 }
 
-/** How many other draws are tried: other timeouts may lead there sooner. */
-const drawsTried = 6;
-/** How many of the last elections and restarts a later start is tried at. */
-const startsTried = 6;
-
-/** Candidates that are no smaller: a later start, messages lost that the failure does not need, nodes that are not there, other timeouts. */
-export function* shorterSchedules(schedule: RaftSchedule, broken: Broken | null): Generator<RaftSchedule> {
-  if (broken !== null) yield* laterStarts(schedule, broken);
-  if (broken !== null && !broken.liveness && schedule.peers.kind === 'submission')
-    yield* fewerMessages(schedule, broken);
-  yield* otherDraws(schedule);
-}
-
-function* laterStarts(schedule: RaftSchedule, { happened, liveness }: Broken): Generator<RaftSchedule> {
-  const starts = happened.filter(({ at, kind, election }) => (election || kind === 'restart') && at > 0 && (!liveness || at <= schedule.world.calmAt)); // prettier-ignore
-  for (const { event } of starts.slice(-startsTried).toReversed()) {
-    const later = laterStart(schedule, happened, event);
-    yield later;
-    // Two that were candidates at the same time may have to be so again.
-    yield* [1, 2, 3].map((seed) => withWorld(later, { seed, commonDraws: 1 }));
-  }
-}
-
-function* fewerMessages(schedule: RaftSchedule, { fates }: Broken): Generator<RaftSchedule> {
-  const { world } = schedule;
-  const arrived = fates.filter((fate) => fate.outcome !== 'drop');
-  for (const fewer of withoutChunks(arrived)) {
-    const lost = new Set(arrived);
-    for (const fate of fewer) lost.delete(fate);
-    const without = ({ from, to, nth }: Fate): Fate => ({ from, to, nth, outcome: 'drop' });
-    yield withWorld(schedule, { fates: fates.map((fate) => (lost.has(fate) ? without(fate) : fate)) });
-  }
-  for (const node of world.ids.keys()) {
-    const others = world.faults.filter((fault) => fault.node !== node || fault.kind === 'cut' || fault.kind === 'heal');
-    yield withWorld(schedule, { faults: [{ kind: 'crash', at: 0, node }, ...others] });
-  }
-}
-
-function* otherDraws(schedule: RaftSchedule): Generator<RaftSchedule> {
-  const { world, peers } = schedule;
-  const own = world.ids.map((_, index) => world.drawsOf?.[index] ?? index);
-  const nodes = peers.kind === 'submission' ? world.ids.length : 1;
-  for (let node = 0; node < nodes; node++)
-    for (let draws = 0; draws < drawsTried + nodes; draws++)
-      if (!own.includes(draws)) yield withWorld(schedule, { drawsOf: own.with(node, draws) });
-  if (nodes > 1)
-    for (const commonDraws of [1, 0])
-      for (let seed = 1; seed <= drawsTried; seed++) yield withWorld(schedule, { seed, commonDraws });
-}
-
 /** Waits between two decisions are cut, to nothing, to a quarter, to a half: most of what passes meanwhile is heartbeats. */
 function* sooner(schedule: RaftSchedule): Generator<RaftSchedule> {
   const { world, peers } = schedule;
@@ -165,66 +115,23 @@ function* sooner(schedule: RaftSchedule): Generator<RaftSchedule> {
       const faults = world.faults.map((fault) => ({ ...fault, at: moved(fault.at) }));
       // The calm begins, and the schedule ends, that much sooner, too.
       const shorter = withWorld(schedule, { faults, calmAt: moved(world.calmAt), endAt: moved(world.endAt) });
-      yield messages.length === 0
-        ? shorter
-        : withMessages(shorter, messages.map((message) => ({ ...message, at: moved(message.at) }))); // prettier-ignore
+      const said = messages.map((message) => ({ ...message, at: moved(message.at) }));
+      yield said.length === 0 ? shorter : withMessages(shorter, said);
     }
   }
 }
 
-/** The whole schedule as plain decisions, enough to replay it. */
-export function asData(schedule: RaftSchedule): ScheduleEntry[] {
-  const { world, peers } = schedule;
-  const fates = (world.fates ?? []).map((fate): ScheduleEntry => ({ kind: fate.outcome === 'drop' ? 'drop' : 'delay', from: fate.from, to: fate.to, nth: fate.nth, ...(fate.outcome === 'drop' ? {} : { ms: fate.outcome }), ...(fate.duplicate === undefined ? {} : { again: fate.duplicate }) })); // prettier-ignore
-  const disks = world.disks.flatMap((disk, node): ScheduleEntry[] =>
-    disk === null ? [] : [{ kind: 'disk', node, term: disk.term, vote: disk.vote, log: [...disk.log] }],
-  );
-  const said =
-    peers.kind === 'replayed'
-      ? peers.messages.map(({ at, from, message }): ScheduleEntry => ({ kind: 'message', at, from, ...message }))
-      : [];
-  return [
-    {
-      kind: 'world',
-      ids: [...world.ids],
-      seed: world.seed,
-      commonDraws: world.commonDraws,
-      ...(world.drawsOf === undefined ? {} : { drawsOf: [...world.drawsOf] }),
-      delayMs: world.network.delayMinMs,
-      calmAt: world.calmAt,
-      endAt: world.endAt,
-      scripted: peers.kind !== 'submission',
-    },
-    ...disks,
-    ...world.faults.map((fault): ScheduleEntry => ({ ...fault })),
-    ...said,
-    ...fates,
-  ];
-}
-
 /** A crash with its restart, a cut with its healing: taken out together, so that every fault still ends. */
 function faultPairs(faults: readonly WorldFault[]): WorldFault[][] {
-  const ends = { crash: 'restart', pause: 'resume', cut: 'heal' } as const;
   const rest = [...faults];
   const pairs: WorldFault[][] = [];
   while (rest.length > 0) {
     const begin = rest.shift() as WorldFault;
-    const end = begin.kind === 'crash' || begin.kind === 'pause' || begin.kind === 'cut' ? ends[begin.kind] : null;
-    const at = rest.findIndex(
-      (fault) =>
-        fault.kind === end &&
-        fault.node === begin.node &&
-        (fault.kind !== 'heal' || (begin.kind === 'cut' && fault.to === begin.to)),
-    );
+    const at = rest.findIndex((fault) => undoes(fault, begin));
     pairs.push(at === -1 ? [begin] : [begin, ...rest.splice(at, 1)]);
   }
   return pairs;
 }
-
-const withWorld = (schedule: RaftSchedule, changes: Partial<RaftSchedule['world']>): RaftSchedule => ({
-  ...schedule,
-  world: { ...schedule.world, ...changes },
-});
 
 function withMessages(schedule: RaftSchedule, messages: readonly ScriptedMessage[]): RaftSchedule {
   return {
@@ -237,11 +144,9 @@ function withMessages(schedule: RaftSchedule, messages: readonly ScriptedMessage
 function withoutNode(schedule: RaftSchedule, gone: number): RaftSchedule {
   const { world, peers, liveness } = schedule;
   const moved = (index: number) => (index > gone ? index - 1 : index);
-  const faults = world.faults.flatMap((fault): WorldFault[] => {
-    if (fault.node === gone) return [];
-    if (fault.kind !== 'cut' && fault.kind !== 'heal') return [{ ...fault, node: moved(fault.node) }];
-    return fault.to === gone ? [] : [{ ...fault, node: moved(fault.node), to: moved(fault.to) }];
-  });
+  const faults = world.faults.flatMap(
+    (fault) => renumbered(fault, (index) => (index === gone ? undefined : moved(index))) ?? [],
+  );
   const fates =
     world.fates
       ?.filter((fate) => fate.from !== gone && fate.to !== gone)

@@ -4,7 +4,8 @@ import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import type { Fate, WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
 import { Player } from './player.ts';
@@ -23,8 +24,8 @@ function played({ faults = [], fates = [], endAt = 400 }: { faults?: WorldFault[
     liveness: null,
   };
   const player = new Player([]);
-  const { happened } = player.play(schedule, subjectOf(inProcessGuest(source)), silent);
-  return traceOf(player.written(), happened);
+  const { happened, written } = player.play(schedule, subjectOf(inProcessGuest(source)), silent);
+  return traceOf(written(), happened);
 }
 
 const sentIn = ({ events }: Trace) => events.flatMap(({ at, sent = [] }) => sent.map((message) => ({ at, message })));

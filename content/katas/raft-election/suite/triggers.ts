@@ -1,5 +1,5 @@
 /** Faults that strike when something happens: a vote granted, an election started or won. */
-import type { WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Turn } from './books.ts';
 import { grantsVote } from './protocol.ts';
 import type { Trigger } from './schedule.ts';
@@ -51,17 +51,15 @@ function faultsOf(trigger: Trigger, turn: Turn, nodes: number): WorldFault[] {
   const at = turn.at + afterMs;
   const until = at + trigger.forMs;
   const others = range(nodes).filter((index) => index !== node);
-  const cuts = (from: number, to: number): WorldFault[] => [{ kind: 'cut', at, node: from, to }, { kind: 'heal', at: until, node: from, to }]; // prettier-ignore
+  const cuts = (from: number, to: number) => lasting({ kind: 'cut', at, node: from, to }, until);
   switch (trigger.then) {
-    case 'crash':
-      return [{ kind: 'crash', at, node }, { kind: 'restart', at: until, node }]; // prettier-ignore
-    case 'pause':
-      return [{ kind: 'pause', at, node }, { kind: 'resume', at: until, node }]; // prettier-ignore
     case 'mute':
       return others.flatMap((other) => cuts(node, other));
     case 'deafen':
       return others.flatMap((other) => cuts(other, node));
     case 'isolate':
       return others.flatMap((other) => [...cuts(node, other), ...cuts(other, node)]);
+    default:
+      return lasting({ kind: trigger.then, at, node }, until);
   }
 }

@@ -22,5 +22,5 @@ export function* visible(subject: Subject, seed: number): Steps<RunResult> {
   const observed = subject.promising
     ? yield* player.playing(schedule, subject, silent)
     : player.play(schedule, subject, silent);
-  return { kind: 'ran', trace: traceOf(player.written(), observed.happened), complaints: [] };
+  return { kind: 'ran', trace: traceOf(observed.written(), observed.happened), complaints: [] };
 }

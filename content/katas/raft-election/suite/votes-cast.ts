@@ -1,4 +1,5 @@
 /** The votes behind each event, for the viewer: counted once more from what nodes sent and received, as the books keep only where they stand last. */
+import { findFault } from '../../../../contract/faults.ts';
 import type { Turn } from './books.ts';
 import type { RaftDisk } from './protocol.ts';
 
@@ -34,12 +35,14 @@ export function votesAfter(
     cast(voter, turn, ids);
     count(voter, turn, ids);
     voter.term = turn.term;
-    voter.role = turn.kind === 'crash' ? 'Follower' : turn.role;
+    voter.role = isDownAfter(turn) ? 'Follower' : turn.role;
     const given = voter.given.get(turn.term) ?? [];
     const stands = voter.role !== 'Follower';
     return { given: [...given], held: stands ? [...(given.includes(id) ? [id] : []), ...voter.grants] : [] };
   });
 }
+
+const isDownAfter = ({ kind }: Turn): boolean => findFault(kind)?.leaves === 'down';
 
 /** Takes down the votes that the turn gave: by a reply, or by standing for election. */
 function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: readonly number[]): void {
@@ -55,8 +58,9 @@ function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: reado
 }
 
 /** Takes down the vote that the turn received, if it counts. */
-function count(voter: Voter, { kind, received, term, election }: Turn, ids: readonly number[]): void {
-  if (election || term !== voter.term || kind === 'crash' || kind === 'restart') voter.grants = [];
+function count(voter: Voter, turn: Turn, ids: readonly number[]): void {
+  const { received, term, election } = turn;
+  if (election || term !== voter.term || isDownAfter(turn) || turn.kind === 'restart') voter.grants = [];
   if (election || voter.role === 'Follower' || received?.message.type !== 'RequestVoteReply') return;
   const from = ids[received.from] as number;
   const counts = received.message.granted && received.message.term === voter.term && term === voter.term;

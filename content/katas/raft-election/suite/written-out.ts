@@ -1,5 +1,6 @@
 /** A schedule with every decision written out, as it was taken: what shrinking starts from, and what a counterexample replays. */
-import type { Fate, WorldFault } from '../../../../grader/sim/world/schedule.ts';
+import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 /** What an execution added to its schedule. */

@@ -1,4 +1,5 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { electionMaxMs, electionMinMs } from '../election-timers.ts';
 import { lastOf, temptationOf } from './looking-back.ts';
@@ -49,7 +50,7 @@ export const candidacyStartsNewTerm: Rule = {
 /** A start is no election: a node comes up as a follower, in the term that it was in. */
 function comesUpOtherwise(turn: Turn): Finding | null {
   const { node } = turn;
-  if (turn.kind !== 'start' && turn.kind !== 'restart') return null;
+  if (!isStart(turn.kind)) return null;
   if (turn.term > node.term)
     return finding`${Name(node)} was in term ${node.term} and came up ${when(turn)} in term ${turn.term}; only an election or a message raises the term.`;
   return null;
@@ -68,7 +69,7 @@ export const electionNotEarly: Rule = {
   check(turn) {
     const { node } = turn;
     if (!turn.election) return null;
-    if (turn.kind === 'start' || turn.kind === 'restart')
+    if (isStart(turn.kind))
       return finding`${Name(node)} started an election ${when(turn, electing(turn))}, in the same event in which it ${turn.kind}ed. It must wait at least ${electionMinMs} ms, even in a single-node cluster.`;
     if (node.role === 'Leader' || turn.at >= node.electableFrom - epsilon) return null;
     return finding`${Name(node)}’s election timer was reset ${when(node.reset)}, when ${node.resetCause}; ${when(turn, electing(turn))}, only ${milliseconds(turn.at - (node.electableFrom - electionMinMs))} later, it started an election. The minimum is ${electionMinMs} ms.`;

@@ -1,4 +1,5 @@
 /** Rules look back at what a node did once they suspect it, so that all other turns cost nothing. */
+import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';
 import { replyTo, size } from './rule.ts';
@@ -15,7 +16,7 @@ export function* presentLife(node: NodeBook, happened: readonly Turn[]): Generat
     const turn = happened[event] as Turn;
     if (turn.node !== node) continue;
     yield turn;
-    if (turn.kind === 'start' || turn.kind === 'restart') return;
+    if (isStart(turn.kind)) return;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Which rules a turn is shown to: those that it may have broken. */
+import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { MessageType } from '../protocol.ts';
 import type { Turn } from '../books.ts';
 import type { Occasion, Rule } from './rule.ts';
@@ -58,7 +59,7 @@ function occasionsOf(turn: Turn): number {
   }
   for (let index = 0; index < turn.sent.length; index++)
     occasions |= bitOf(turn.sent[index]!.message.type) << sentShift;
-  if (kind === 'start' || kind === 'restart') occasions |= bits.start;
+  if (isStart(kind)) occasions |= bits.start;
   if (turn.election) occasions |= bits.election;
   if (turn.wins) occasions |= bits.win;
   if (turn.term !== node.term) occasions |= bits['term-changed'];

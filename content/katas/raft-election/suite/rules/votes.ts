@@ -1,4 +1,5 @@
 import { finding } from '../../../../../grader/check/finding.ts';
+import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { grantsVote } from '../protocol.ts';
 import { lastOf, presentLife } from './looking-back.ts';
@@ -50,7 +51,7 @@ export const voteKeptWithinTerm: Rule = {
     before.vote !== -1 && turn.term === before.term && (turn.kind === 'restart' || turn.kind === 'receive'),
   check(turn) {
     const { node } = turn;
-    if (turn.kind === 'start' || turn.kind === 'restart') {
+    if (isStart(turn.kind)) {
       const kept = turn.disk?.vote ?? -1;
       if (turn.term !== (turn.disk?.term ?? 0) || turn.vote === kept) return null;
       return finding`${Name(node)} started ${when(turn)} with ${said(turn.vote)} in term ${turn.term}, but its disk has ${said(kept)}.`;

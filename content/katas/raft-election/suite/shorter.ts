@@ -1,0 +1,61 @@
+/** Schedules that are no smaller than a failing one, but may fail in fewer events. */
+import { withoutChunks } from '../../../../grader/check/shrink.ts';
+import { isOnLink } from '../../../../grader/sim/world/faults.ts';
+import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import { laterStart } from './later-start.ts';
+import { type RaftSchedule, withWorld } from './schedule.ts';
+import type { Broken } from './smaller.ts';
+
+/** How many other draws are tried: other timeouts may lead there sooner. */
+const drawsTried = 6;
+/** How many of the last elections and restarts a later start is tried at. */
+const startsTried = 6;
+
+/** Candidates that are no smaller: a later start, messages lost that the failure does not need, nodes that are not there, other timeouts. */
+export function* shorterSchedules(schedule: RaftSchedule, broken: Broken | null): Generator<RaftSchedule> {
+  if (broken !== null) yield* laterStarts(schedule, broken);
+  if (broken !== null && !broken.liveness && schedule.peers.kind === 'submission')
+    yield* fewerMessages(schedule, broken);
+  yield* otherDraws(schedule);
+}
+
+/** The schedule from each of its last elections and restarts onwards, latest first. */
+export function* laterStarts(schedule: RaftSchedule, { happened, liveness }: Broken): Generator<RaftSchedule> {
+  const latestAt = liveness ? schedule.world.calmAt : Infinity;
+  const starts = happened.filter(
+    ({ at, kind, election }) => (election || kind === 'restart') && at > 0 && at <= latestAt,
+  );
+  for (const { event } of starts.slice(-startsTried).toReversed()) {
+    const later = laterStart(schedule, happened, event);
+    yield later;
+    // Two that were candidates at the same time may have to be so again.
+    yield* [1, 2, 3].map((seed) => withWorld(later, { seed, commonDraws: 1 }));
+  }
+}
+
+function* fewerMessages(schedule: RaftSchedule, { fates }: Broken): Generator<RaftSchedule> {
+  const { world } = schedule;
+  const arrived = fates.filter((fate) => fate.outcome !== 'drop');
+  for (const fewer of withoutChunks(arrived)) {
+    const lost = new Set(arrived);
+    for (const fate of fewer) lost.delete(fate);
+    const without = ({ from, to, nth }: Fate): Fate => ({ from, to, nth, outcome: 'drop' });
+    yield withWorld(schedule, { fates: fates.map((fate) => (lost.has(fate) ? without(fate) : fate)) });
+  }
+  for (const node of world.ids.keys()) {
+    const others = world.faults.filter((fault) => fault.node !== node || isOnLink(fault));
+    yield withWorld(schedule, { faults: [{ kind: 'crash', at: 0, node }, ...others] });
+  }
+}
+
+function* otherDraws(schedule: RaftSchedule): Generator<RaftSchedule> {
+  const { world, peers } = schedule;
+  const own = world.ids.map((_, index) => world.drawsOf?.[index] ?? index);
+  const nodes = peers.kind === 'submission' ? world.ids.length : 1;
+  for (let node = 0; node < nodes; node++)
+    for (let draws = 0; draws < drawsTried + nodes; draws++)
+      if (!own.includes(draws)) yield withWorld(schedule, { drawsOf: own.with(node, draws) });
+  if (nodes > 1)
+    for (const commonDraws of [1, 0])
+      for (let seed = 1; seed <= drawsTried; seed++) yield withWorld(schedule, { seed, commonDraws });
+}
