@@ -7,7 +7,7 @@ const requestsMax = 26;
 const troublesMax = 100;
 const turnsMax = 1_000;
 const keyLengthMax = 1_000;
-/** A directed schedule may name a request that never arrives, to make a trouble last to the end. */
+/** For request numbers and call counts. A number that never comes up is harmless. */
 const index: Range = [0, 1_000];
 
 /** Null unless the first entry is a request. */

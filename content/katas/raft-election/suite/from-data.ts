@@ -1,9 +1,17 @@
 /** Rebuilds a schedule from a counterexample's data: the inverse of as-data.ts. */
 import { isLinkFault, isNodeFault } from '../../../../contract/faults.ts';
 import type { Hints } from '../../../../grader/kit/scenario.ts';
-import { atMost, cannotReplay, type Entry, type Range, uint32 } from '../../../../grader/kit/schedule-data.ts';
+import {
+  atMost,
+  cannotReplay,
+  type Entry,
+  type Range,
+  sameData,
+  uint32,
+} from '../../../../grader/kit/schedule-data.ts';
 import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import { asData } from './as-data.ts';
 import { cutsOf } from './links.ts';
 import type { RaftDisk } from './protocol.ts';
 import { leaderElected, leaderStays, partitionMajorityElects } from './rules/live.ts';
@@ -22,9 +30,24 @@ const count: Range = [0, 2 ** 48];
 const countOrNone: Range = [-1, count[1]];
 
 /** Null unless the first entry describes a world. */
-export function fromData([head, ...entries]: readonly Entry[], hints: Hints<RaftSchedule>): RaftSchedule | null {
+export function fromData(entries: readonly Entry[], hints: Hints<RaftSchedule>): RaftSchedule | null {
+  const [head, ...rest] = entries;
   if (head?.kind !== 'world') return null;
-  return withLiveness(readSchedule(head, entries), hints);
+  return unshrunk(entries, hints) ?? withLiveness(readSchedule(head, rest), hints);
+}
+
+const isLiveness = (invariant: string | undefined): boolean =>
+  [leaderElected, leaderStays, partitionMajorityElects].some(({ id }) => id === invariant);
+
+/**
+ * The origin, if the counterexample is that very schedule. That happens if it fails differently once it is written out,
+ * and its data then lacks the origin's triggers and moves.
+ */
+function unshrunk(entries: readonly Entry[], { invariant, origin }: Hints<RaftSchedule>): RaftSchedule | undefined {
+  if (origin === undefined || !sameData(entries, asData(origin))) return undefined;
+  // Shrinking keeps a cluster's end for a crash or a liveness rule, so there the same data usually means no fates left.
+  const keepsItsEnd = origin.liveness !== null && (invariant === undefined || isLiveness(invariant));
+  return keepsItsEnd ? undefined : origin;
 }
 
 function readSchedule(head: Entry, entries: readonly Entry[]): RaftSchedule {
@@ -105,12 +128,12 @@ function readFault(entry: Entry, node: Range): WorldFault {
 }
 
 /**
- * Adds the watch over the calm, if the counterexample broke a liveness rule. When that watch begins depends on the network's
- * longest delays, which only the origin has.
+ * Adds the watch over the calm, if the counterexample broke a liveness rule. When that watch begins depends on the
+ * network's longest delays, which only the origin has.
  */
 function withLiveness(schedule: RaftSchedule, { invariant, origin }: Hints<RaftSchedule>): RaftSchedule {
+  if (!isLiveness(invariant)) return schedule;
   const split = invariant === partitionMajorityElects.id;
-  if (!split && invariant !== leaderElected.id && invariant !== leaderStays.id) return schedule;
   const { ids, faults, network, calmAt, endAt } = schedule.world;
   if (schedule.peers.kind !== 'submission') cannotReplay(`${invariant} needs a cluster without scripted peers`);
   if (endAt < calmAt + 6_000 || faults.some(({ at }) => at > calmAt + 1))

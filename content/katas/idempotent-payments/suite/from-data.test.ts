@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { ScheduleEntry } from '../../../../contract/verdict.ts';
+import { Entry } from '../../../../grader/kit/schedule-data.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { expectToReplay, verdictSeed } from '../../../../grader/kit/testing/replaying.ts';
+import { randomOf } from '../../../../grader/sim/random.ts';
+import { mutantOf } from '../../../testing/mutants.ts';
+import * as directed from './directed.ts';
+import { fromData } from './from-data.ts';
+import suite from './index.ts';
+import { asData, type Schedule } from './schedule.ts';
+import { seededSchedule } from './seeded.ts';
+
+const solution = readFileSync(new URL('../solutions/key-trimmed.ts', import.meta.url), 'utf8');
+const mended = inProcessGuest(solution);
+/** A sample that covers each kind of schedule. All mutants would take too long. */
+const sample = ['amount-in-units', 'claims-another-first-answer', 'hedged-charge', 'third-time-out-is-a-decline'];
+
+test.each(sample)('the counterexamples of %s replay', async (name) => {
+  const { source } = await mutantOf('idempotent-payments', name);
+  await expectToReplay(suite, inProcessGuest(source), mended);
+});
+
+test('every directed schedule, and three hundred seeded ones, come back from their data', () => {
+  const random = randomOf(1);
+  const seeded = Array.from({ length: 300 }, () => seededSchedule(random));
+  const { alone, crashes, duplicates, expiry, otherBodies, otherKeys, retries, withoutAKey } = directed;
+  const groups = [alone, crashes, duplicates, expiry, otherBodies, otherKeys, retries, withoutAKey, seeded];
+  const schedules: Schedule[] = [...groups.flat(), ...directed.processorFailures, ...directed.storeFailures];
+  for (const schedule of schedules)
+    expect(fromData(asData(schedule).map((data, index) => new Entry(data, index)))).toEqual(schedule);
+});
+
+const request = { kind: 'request', arrives: 'together', key: 'order-81', body: 0, reordered: false, lost: false };
+
+test.each<[string, ScheduleEntry[]]>([
+  ['body must be an integer from 0 to', [{ ...request, body: 99 }]],
+  ['ms must be an integer from 0 to 864,000,000, but is missing', [{ ...request, arrives: 'after' }]],
+  ['key must be a string of at most 1,000 characters', [{ ...request, key: 'x'.repeat(1_001) }]],
+  ['has 27 requests', new Array<ScheduleEntry>(27).fill(request)],
+  ['ms must be an integer from 0 to 30,000', [request, { kind: 'slow', request: 0, on: 'store', nth: 0, ms: 1e6 }]],
+  ['expects no entry of that kind', [request, { kind: 'earthquake' }]],
+  ['cannot rebuild', [{ kind: 'claim', fault: 'earthquake' }]],
+])('a bad schedule is refused: %s', (why, schedule) => {
+  const open = () => suite.open(mended, { seed: verdictSeed, schedules: 1, replay: { seed: 1, schedule } });
+  expect(open).toThrow(/^Cannot replay: /);
+  expect(open).toThrow(why);
+});

@@ -1,0 +1,48 @@
+/** Judges and replays in this process, for the tests of a suite's `fromData`. */
+import { expect } from 'vitest';
+import type { Guest, SessionResult } from '../../../contract/judge-session.ts';
+import type { Replay } from '../../../contract/replay.ts';
+import type { Counterexample } from '../../../contract/verdict.ts';
+import type { Steps } from '../../check/steps.ts';
+import type { KitSuite } from '../suite.ts';
+
+/** The seed of every verdict here. */
+export const verdictSeed = 7301;
+
+/** A whole session. It lets microtasks run between steps, as the sandbox does. */
+export async function judged(suite: KitSuite, guest: Guest, replay?: Replay): Promise<SessionResult> {
+  const session = suite.open(guest, { seed: verdictSeed, schedules: 1_000, replay });
+  await finished(session.exploring(Infinity));
+  return finished(session.concluding());
+}
+
+/** Asserts that `wrong` fails, and that each counterexample replays identically on it and passes on `mended`. */
+export async function expectToReplay(suite: KitSuite, wrong: Guest, mended: Guest): Promise<void> {
+  const failures = failuresOf(await judged(suite, wrong));
+  expect(failures).not.toEqual([]);
+  for (const failure of failures) {
+    const { invariant, seed, schedule } = failure;
+    const replay = JSON.parse(JSON.stringify({ invariant, seed, schedule })) as Replay;
+    const again = failuresOf(await judged(suite, wrong, replay));
+    expect(again.find((other) => other.invariant === invariant)).toEqual(failure);
+    const passed = await judged(suite, mended, replay);
+    expect(passed).toMatchObject({ kind: 'explored', schedules: 1 });
+    expect(failuresOf(passed).filter((other) => !other.bonus)).toEqual([]);
+  }
+}
+
+/** Everything that a replay must repeat. `shrunkFrom` is left out: a replay starts from the shrunk schedule. */
+function failuresOf(result: SessionResult) {
+  const gist = ({ shrunkFrom: _, ...counterexample }: Counterexample) => counterexample;
+  if (result.kind === 'explored')
+    return result.violations.map(({ counterexample, ...violation }) => ({ ...violation, ...gist(counterexample) }));
+  const { error: message, counterexample } = result;
+  return counterexample ? [{ invariant: undefined, bonus: false, message, ...gist(counterexample) }] : [];
+}
+
+async function finished<Result>(steps: Steps<Result>): Promise<Result> {
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done) return step.value;
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}
