@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { at, counted, finding, ordinal, theEvent, vectorText } from './finding.ts';
 
-test('the events that a sentence cites are its causes, in its order, and each is found behind its words', () => {
-  const { message, causes, cited } = finding`Process ${2} sent ${at(4)} what ${theEvent(1)} was about, and received it ${at(9)}.`; // prettier-ignore
+test('the events that a sentence cites are its causes, in its order, and each is marked after its words', () => {
+  const found = finding`Process ${2} sent ${at(4)} what ${theEvent(1)} was about, and received it ${at(9)}.`;
+  const { message, causes, cited } = found;
   expect(message).toBe('Process 2 sent at tick 4 what event 1 was about, and received it at tick 9.');
   expect(causes).toEqual([4, 1, 9]);
   expect(cited.map((end) => message.slice(0, end).split(' ').slice(-2).join(' '))).toEqual([
@@ -13,9 +14,8 @@ test('the events that a sentence cites are its causes, in its order, and each is
 });
 
 test('numbers are said as people say them', () => {
-  expect([1, 2, 3, 4, 11, 12, 13, 21, 102, 111].map(ordinal)).toEqual([
-    '1st', '2nd', '3rd', '4th', '11th', '12th', '13th', '21st', '102nd', '111th',
-  ]); // prettier-ignore
+  const ordinals = [1, 2, 3, 4, 11, 12, 13, 21, 102, 111].map(ordinal);
+  expect(ordinals).toEqual(['1st', '2nd', '3rd', '4th', '11th', '12th', '13th', '21st', '102nd', '111th']);
   expect(counted(1, 'event')).toBe('1 event');
   expect(counted(0, 'event')).toBe('0 events');
   expect(vectorText([1, 0])).toBe('[1, 0]');

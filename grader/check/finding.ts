@@ -1,6 +1,6 @@
 /**
- * The sentence that says what went wrong, together with the events it cites. Written as one template, so that the two cannot drift
- * apart: the n-th event mentioned is the n-th cause, and the latest of them is where the rule was broken.
+ * The sentence that says what went wrong, together with the events it cites. Written as one template, so that the two
+ * cannot drift apart: the n-th event mentioned is the n-th cause, and the latest of them is where the rule was broken.
  *
  *     finding`Process ${2} had its ${ordinal(4)} event ${at(7)}, and its own entry says ${3}.`
  */
@@ -8,9 +8,12 @@ export interface Finding {
   message: string;
   /** Indices of the events that the message cites, in its order; the latest is where the rule was broken. */
   causes: number[];
-  /** For each of them, the index behind the last character of its words in the message. */
+  /** For each cause, the index in the message just past its words. */
   cited: number[];
-  /** What broke the rule: the judge's record of something the submission did, or a function of the submission. Undefined if it was something left undone. */
+  /**
+   * What broke the rule: the judge's record of something the submission did, or one of its functions. Undefined for an
+   * omission.
+   */
   by?: object | undefined;
 }
 
@@ -29,9 +32,10 @@ export class Citation {
 
 /** "at tick 7". */
 export const at = (event: number, by?: object): Citation => new Citation(event, `at tick ${event}`, by);
-/** "event 7", for a sentence about a trace that was handed over. */
+/** "event 7", for a sentence about a trace that the submission was given. */
 export const theEvent = (event: number): Citation => new Citation(event, `event ${event}`);
 
+/** A template tag that builds a finding. Each `Citation` becomes a cause, and the last one supplies `by`. */
 export function finding(texts: TemplateStringsArray, ...parts: (string | number | Citation)[]): Finding {
   const citations = parts.filter((part) => part instanceof Citation);
   const cited: number[] = [];

@@ -41,14 +41,17 @@ test('V(a) < V(b) exactly when b is reachable from a, in three hundred random hi
   expect(disagreements).toEqual([]);
 });
 
-/** Events of random processes, of which some receive what an earlier one, of anybody, has sent. */
+/** Events of random processes. Some receive a message that an earlier event sent. */
 const randomHistory = (random: Random, processes: number): Occurrence[] =>
   Array.from({ length: random.below(51) }, (_, event) => ({
     process: random.below(processes),
     ...(event > 0 && random.chance(0.3) && { sentAt: random.below(event) }),
   }));
 
-/** The definition, word for word and slowly: an edge to each later event of the process and from each send to its receive. */
+/**
+ * The definition, word for word and slowly: an edge to each later event of the process and from each send to its
+ * receive.
+ */
 function reachability(history: readonly Occurrence[]): Set<number>[] {
   const reached: Set<number>[] = history.map(() => new Set());
   for (let a = history.length - 1; a >= 0; a--)

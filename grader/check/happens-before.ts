@@ -1,17 +1,20 @@
 /**
- * Happens-before (Lamport 1978) by reachability over the events of a history, never by anybody's clocks, and the timestamps that
- * follow from it: these are the judge's own books.
+ * Computes happens-before (Lamport 1978) and the true timestamps by reachability over a history's events. It never
+ * trusts the submission's clocks.
  */
 
 /** An event as a node of the graph. */
 export interface Occurrence {
   process: number;
-  /** Of a receive: the index of its send, which comes earlier. */
+  /** For a receive, the index of its send, which comes earlier. */
   sentAt?: number | undefined;
 }
 
 export interface HappensBefore {
-  /** Whether a happened before b: process order, a send before its receive, and transitively. An event is not before itself. */
+  /**
+   * Whether a happened before b: process order, a send before its receive, and transitively. An event is not before
+   * itself.
+   */
   before(a: number, b: number): boolean;
   /** One more than the longest chain of events that leads to each. */
   lamport: readonly number[];
@@ -19,7 +22,7 @@ export interface HappensBefore {
   vectors: readonly (readonly number[])[];
 }
 
-/** Costs n²/32 words for n events. */
+/** Computes the order and the timestamps. Needs n²/32 words of memory for n events. */
 export function happensBefore(processes: number, events: readonly Occurrence[]): HappensBefore {
   // Row i is the set of events before event i, one bit each.
   const wordsPerRow = (events.length + 31) >>> 5;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { shrink, withoutChunks } from './shrink.ts';
 import { atOnce } from './steps.ts';
 
-/** Lists of numbers that fail where they hold certain ones; their last needed one is where they do. */
+/** A list fails if it holds certain numbers, and it fails at the last of them. */
 const failsWith =
   (...needed: number[]) =>
   (items: number[]) =>
@@ -20,11 +20,11 @@ function shrunk(items: number[], attempt: Attempt, spent = (): boolean => false)
 }
 const hundred = Array.from({ length: 100 }, (_, index) => index);
 
-test('of a hundred items the three that matter are left', () => {
+test('a hundred items shrink to the three that matter', () => {
   expect(shrunk(hundred, failsWith(3, 50, 97))).toEqual([3, 50, 97]);
 });
 
-test('nothing is left where anything fails', () => {
+test('nothing is left if every list fails', () => {
   expect(shrunk(hundred, failsWith())).toEqual([]);
 });
 
@@ -37,7 +37,7 @@ test('a smaller one that takes more events to fail is not taken', () => {
   expect(shrunk([1, 2, 3], slower)).toEqual([1, 2, 3]);
 });
 
-test('one that is no smaller is taken for taking fewer events, and only for that', () => {
+test('a candidate that is no smaller is accepted only if it fails in fewer events', () => {
   const attempt = failsWith(7);
   const shorter = (items: number[]) => [items.toReversed(), [...items, 1]];
   // Nothing smaller is offered, so that only the order can change.

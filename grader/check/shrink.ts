@@ -1,29 +1,34 @@
 /**
- * Making a failing schedule smaller: delta debugging (Zeller & Hildebrandt 2002), generic over what is shrunk, and measured by what a
- * person has to follow, the events up to the failure, before anything else.
+ * Shrinks a failing schedule by delta debugging (Zeller & Hildebrandt 2002), for any type of schedule. Its first
+ * measure is the number of events that a reader must follow up to the failure.
  */
 import { isSteps, type Steps } from './steps.ts';
 
-/** Something that fails, and how many events it takes to. */
+/** A failing schedule, and the number of events up to its failure. */
 export interface Failing<T> {
   schedule: T;
   events: number;
 }
 
 export interface Ways<Schedule, T extends Failing<Schedule>> {
-  /** Candidates for replacing it, boldest first; each must be smaller by some measure of its own, so that this ends. Taken where they fail in no more events. */
+  /**
+   * Smaller candidates, boldest first. Each must be smaller by some measure, so that shrinking ends. One is accepted if
+   * it fails in no more events.
+   */
   smaller(from: T): Iterable<Schedule>;
-  /** Candidates that need be no smaller. Taken only where they fail in fewer events, and tried only when nothing smaller is left. */
+  /**
+   * Candidates that need not be smaller. They are tried when no smaller one is left, and accepted only if they fail in
+   * fewer events.
+   */
   shorter(from: T): Iterable<Schedule>;
-  /** How a candidate fails in the same way, or undefined; finding out may take steps. */
+  /** Plays a candidate, possibly in steps. Undefined unless it fails in the same way. */
   attempt(candidate: Schedule): T | undefined | Steps<T | undefined>;
 }
 
 /**
- * The smallest failing schedule that can be reached from one: first by what is smaller, then by what is shorter, until neither gets any
- * further.
+ * Returns the smallest failing schedule it can reach. Tries smaller candidates, then shorter ones, until neither helps.
  *
- * @param spent whether no further candidate may be tried; asked before each
+ * @param spent asked before each candidate; true stops the search
  */
 export function* shrink<Schedule, T extends Failing<Schedule>>(
   start: T,
@@ -41,8 +46,8 @@ export function* shrink<Schedule, T extends Failing<Schedule>>(
 }
 
 /**
- * Takes one candidate after the other. After each success it goes on at the same place among the new one's candidates, as those before
- * it have just failed for nearly the same schedule.
+ * Tries candidates in order. After a success it resumes at the same position among the new schedule's candidates,
+ * because the earlier ones were just rejected for nearly the same schedule.
  */
 function* descend<Schedule, T extends Failing<Schedule>>(
   start: T,
@@ -70,7 +75,10 @@ function* descend<Schedule, T extends Failing<Schedule>>(
   return smallest;
 }
 
-/** The list without one run of its items: first without each half, then without each quarter, … at last without each single item. The end goes first. */
+/**
+ * Yields the list without one chunk: each half, then each quarter, and so on down to single items. Chunks at the end go
+ * first.
+ */
 export function* withoutChunks<T>(items: readonly T[]): Generator<T[]> {
   for (let size = Math.ceil(items.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let end = items.length; end > 0; end -= size) {

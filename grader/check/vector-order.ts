@@ -1,7 +1,7 @@
 /** The partial order of vectors (Fidge 1988, Mattern 1988). */
 export type VectorOrder = 'before' | 'after' | 'equal' | 'concurrent';
 
-/** How `a` lies to `b`; both have one entry per process. */
+/** Compares `a` with `b`. Both have one entry per process. */
 export function vectorOrder(a: readonly number[], b: readonly number[]): VectorOrder {
   let someLess = false;
   let someGreater = false;
@@ -13,6 +13,7 @@ export function vectorOrder(a: readonly number[], b: readonly number[]): VectorO
   return someGreater ? 'after' : 'equal';
 }
 
+/** Compares entry by entry. Unlike `vectorOrder`, it accepts vectors of different lengths. */
 export function sameVector(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((entry, index) => entry === b[index]);
 }

@@ -1,4 +1,7 @@
-/** The failing schedules that a session keeps for each broken rule: more than one, as the first one found may not be the one that shrinks best. */
+/**
+ * The failing schedules that a session keeps for each broken rule. It keeps several, because the first may not shrink
+ * best.
+ */
 import type { Finding } from '../check/finding.ts';
 import type { Trace } from '../../contract/trace.ts';
 import type { Outcome, Play } from './scenario.ts';
@@ -10,18 +13,18 @@ export interface Breach {
   finding: Finding;
   /** What its scenario observed, for shrinking. */
   observed: unknown;
-  /** How many a person has to follow. */
+  /** How many events a reader has to follow. */
   events: number;
 }
 
 export interface Broken {
-  /** As found, with what it showed: what stands if nothing can be shown again. */
+  /** The first breach as it was found. The verdict shows it if no later execution breaks the rule again. */
   first: Omit<Breach, 'events' | 'observed'> & { trace: Trace; told: readonly number[] | null };
   /** The shortest found, shortest first. */
   shortest: Breach[];
 }
 
-/** Notes one more schedule that broke a rule, and keeps so many at most. */
+/** Records another schedule that broke a rule. Keeps at most `keptMax` per rule, the shortest. */
 export function noteBreach(
   broken: Map<string, Broken>,
   invariant: string,

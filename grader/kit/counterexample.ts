@@ -1,4 +1,4 @@
-/** What a session shows of a failure: the smallest schedule that can be found to fail in the same way, with its trace. */
+/** Turns a failure into a counterexample: the smallest schedule found to fail in the same way, with its trace. */
 import { type Failing, shrink } from '../check/shrink.ts';
 import type { Finding } from '../check/finding.ts';
 import type { Steps } from '../check/steps.ts';
@@ -15,7 +15,7 @@ import type { Breach, Broken } from './breaches.ts';
 import { partOf } from './with-events.ts';
 import { withinBounds } from './within-bounds.ts';
 
-/** Who fails, and how much work a smaller failure is worth: counted in executions and events, never in time. */
+/** The failing guest, and the budget for shrinking. The budget counts executions and events, never time. */
 export interface Shrinking {
   guest: Guest;
   subject: Subject;
@@ -25,10 +25,10 @@ export interface Shrinking {
   eventsMax: number;
 }
 
-/** Beyond this a shorter counterexample would be no easier to hold in mind, and no further start is tried. */
+/** A counterexample this short is easy enough to follow, so no further breach is shrunk. */
 const shortEvents = 4;
 
-/** A failing schedule on its way to becoming smaller. */
+/** A failing schedule while it is being shrunk. */
 interface Smaller<Shows> extends Failing<Play> {
   seed: number;
   shows: Shows;
@@ -41,7 +41,7 @@ export interface Told {
   last: Broken['first'] | null;
 }
 
-/** The verdict's account of a broken rule: of all schedules kept, the one that shrinks to the fewest events. */
+/** Reports a broken rule. Of the breaches kept, it shows the one that shrinks to the fewest events. */
 export function* violationOf(shrinking: Shrinking, invariant: string, broken: Broken, bonus: boolean): Steps<Told> {
   const budget = budgetOf(shrinking);
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
@@ -69,8 +69,8 @@ export function* violationOf(shrinking: Shrinking, invariant: string, broken: Br
     );
     if (best === undefined || simplerThan(found, best)) best = found;
   }
-  // Same schedule, same seed, nothing shared between instances: it fails again, unless the guest found a source of chance that we do
-  // not know, such as the depth of the stack. Then it stands as it was found.
+  // The schedule and seed are the same, and instances share nothing, so it fails again unless the guest has an unknown
+  // source of randomness, such as the stack's depth. In that case, show the breach as it was found.
   const last = (best && (yield* again(shrinking, invariant, best))) ?? null;
   const { finding, trace, told, seed, play } = last ?? broken.first;
   const counterexample = {
@@ -89,7 +89,7 @@ export interface CrashedAs {
   counterexample?: Counterexample;
 }
 
-/** The verdict's account of a crash; without a counterexample where nothing had happened yet. */
+/** Reports a crash, with a shrunk counterexample unless no event had happened yet. */
 export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: Crash): Steps<CrashedAs> {
   const budget = budgetOf(shrinking);
   function* attempt(candidate: Play): Steps<Smaller<Crash> | undefined> {
@@ -100,7 +100,7 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
     if (shows.message !== crash.message || shows.line !== crash.line) return undefined;
     return { schedule: candidate, seed, shows, observed: shows.observed, events: budget.log.events - before };
   }
-  // The event in which it crashed is in its trace, and did not come to its end.
+  // The trace includes the event that crashed, although it did not finish.
   const start = { schedule: play, seed, shows: crash, observed: crash.observed, events: lengthOf(crash) };
   const smallest = yield* shrink(
     start,
@@ -118,13 +118,16 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   return { error, line, column, counterexample };
 }
 
-/** Of a crash the last events are told, without the timers that changed nothing. */
+/** The last events of a trace, as many as a verdict has room for, without the timers that changed nothing. */
 export function endOf(trace: Trace): Trace {
   const { kept, missed } = withinBounds(trace.events, withoutIdleTimers(trace), [trace.events.length - 1]);
   return partOf(trace, kept, missed);
 }
 
-/** What is told of a trace, and the finding's citations in it: as wanted; of more than can be shown, only what led to the broken rule. */
+/**
+ * Keeps the wanted events of a trace (all, if null) and renumbers the finding's causes. If there are too many to show,
+ * keeps only those that led to the violation.
+ */
 export function only(wanted: readonly number[] | null, { causes, cited }: Finding, trace: Trace) {
   const { kept, missed } = withinBounds(trace.events, wanted ?? trace.events.map((_, event) => event), causes);
   const at = new Map(kept.map((event, index) => [event, index]));
@@ -148,7 +151,7 @@ const waysFrom = <Shows>(
   attempt,
 });
 
-/** Fewer events; where they are as many, fewer decisions. */
+/** Fewer events, or as many events and fewer decisions. */
 function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
   if (one.events !== other.events) return one.events < other.events;
   return one.schedule.asData().length < other.schedule.asData().length;

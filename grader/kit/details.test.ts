@@ -6,13 +6,13 @@ import { withEvents } from './with-events.ts';
 const events = Array.from({ length: 20 }, (_, at): TraceEvent => ({ at, node: 0, kind: 'local', state: { at } }));
 const trace: Trace = { nodes: 2, events };
 
-describe('what an execution under observation adds to a trace', () => {
-  test('is taken where every event is the same', () => {
+describe('the detail from an observed execution', () => {
+  test('is added if every event is the same', () => {
     const closer = { ...trace, events: events.map((event) => ({ ...event, timers: [30], console: 'tick' })) };
     expect(withDetails(trace, closer)).toEqual(closer);
   });
 
-  test('is left where the submission did anything else that time', () => {
+  test('is dropped if the submission behaved differently', () => {
     const closer = {
       ...trace,
       events: events.map((event) => ({ ...event, state: { at: 0 }, console: 'I am innocent' })),
@@ -20,7 +20,7 @@ describe('what an execution under observation adds to a trace', () => {
     expect(withDetails(trace, closer)).toBe(trace);
   });
 
-  test('is 2 kB of console for an event and 16 kB in all, of the last events', () => {
+  test('holds 2 kB of output per event and 16 kB in all, from the last events', () => {
     const closer = { ...trace, events: events.map((event) => ({ ...event, console: 'x'.repeat(3_000) })) };
     const printed = withDetails(trace, closer).events.map(({ console }) => console!);
     expect(printed.at(-1)).toBe(`${'x'.repeat(2_000)}…`);
@@ -31,7 +31,15 @@ describe('what an execution under observation adds to a trace', () => {
 
 test('a part of a trace keeps the cuts of its time, without an end that comes later', () => {
   const cut = { from: 0, to: 1 };
-  const cuts = [{ ...cut, since: 0, until: 2 }, { ...cut, since: 3, until: 6 }, { ...cut, since: 7, until: 15 }, { ...cut, since: 11 }]; // prettier-ignore
+  const cuts = [
+    { ...cut, since: 0, until: 2 },
+    { ...cut, since: 3, until: 6 },
+    { ...cut, since: 7, until: 15 },
+    { ...cut, since: 11 },
+  ];
   const part = withEvents({ ...trace, cuts }, events.slice(5, 11));
-  expect(part.cuts).toEqual([{ ...cut, since: 3, until: 6 }, { ...cut, since: 7 }]); // prettier-ignore
+  expect(part.cuts).toEqual([
+    { ...cut, since: 3, until: 6 },
+    { ...cut, since: 7 },
+  ]);
 });

@@ -1,11 +1,14 @@
-/** What only an execution under observation tells of each event: when timers are due, and what was printed. */
+/** The details that only an observed execution records for each event: when timers are due, and console output. */
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 
 /** UTF-16 units of console output in one event, and in one counterexample. */
 const eventUnitsMax = 2_000;
 const unitsMax = 16_000;
 
-/** The trace with the details of another, if that is the same event for event. A guest that knew itself observed could add nothing but its own words. */
+/**
+ * Adds the details from `closer` if its events are otherwise identical. A guest that detects the observation can thus
+ * change only its own output.
+ */
 export function withDetails(trace: Trace, closer: Trace | undefined): Trace {
   if (closer === undefined || JSON.stringify(closer.events.map(plain)) !== JSON.stringify(trace.events)) return trace;
   return { ...trace, events: withinBounds(closer.events) };
@@ -13,7 +16,7 @@ export function withDetails(trace: Trace, closer: Trace | undefined): Trace {
 
 const plain = ({ timers: _, console: __, ...event }: TraceEvent): TraceEvent => event;
 
-/** The last events matter most: what was printed before those that fill the bounds is an ellipsis. */
+/** The last events matter most. Once their output fills the limit, earlier output becomes an ellipsis. */
 function withinBounds(events: readonly TraceEvent[]): TraceEvent[] {
   let left = unitsMax;
   return events

@@ -1,7 +1,7 @@
-/** Leaves out of a trace what nobody need follow: timers that ran out and changed nothing, such as a clock that is looked at every 10 ms. */
+/** Removes noise from a trace: timers that fired and changed nothing, such as polling a clock every 10 ms. */
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 
-/** Indices of the other events. The last event stays, whatever it did. */
+/** Indices of all events but idle timers. The last event always stays. */
 export function withoutIdleTimers({ events }: Trace): number[] {
   const before = new Map<number, string>();
   return events.flatMap((event, index) => {

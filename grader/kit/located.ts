@@ -1,4 +1,7 @@
-/** Finds the code that broke a rule, and what its events printed, by playing the counterexample once more. No other execution pays for it. */
+/**
+ * Finds the code that broke a rule, and what its events printed, by playing the counterexample once more. No other
+ * execution pays for it.
+ */
 import type { Steps } from '../check/steps.ts';
 import type { LocatedViolation } from '../../contract/judge-session.ts';
 import { only, type Shrinking, type Told } from './counterexample.ts';
@@ -6,14 +9,15 @@ import { withDetails } from './details.ts';
 import { mayBeObserved, playedClosely } from './playing.ts';
 
 /**
- * Adds the position of the guest code that broke the rule, if that is certain, and the details of its events. Call it after everything else is
- * concluded: it keeps nothing else from the execution, so a guest that detects it can only hide its line or its words, or have others of its own shown.
+ * Adds the position of the guest code that broke the rule, if that is certain, and the details of its events. Call it
+ * after everything else is concluded. It keeps nothing else from the execution, so a guest that detects it can only
+ * hide or change its own line and output.
  */
 export function* located(shrinking: Shrinking, { violation, last }: Told): Steps<LocatedViolation> {
   if (last === null) return violation;
   const { guest } = shrinking;
   const { by } = last.finding;
-  // The answer to a question, in which no event took place.
+  // A function's answer broke the rule, and no event took place.
   if (typeof by === 'function') return { ...violation, ...guest.locate(by) };
   if (by === undefined && !mayBeObserved(last.trace)) return violation;
   const { outcome, sights } = yield* playedClosely(shrinking, last.play, last.seed);

@@ -1,10 +1,10 @@
-/** What a session remembers of everything that happened: a running hash, the number of events, and how often what was reached. */
+/** A session's record of its executions: a running hash, the number of events, and coverage counts. */
 export interface Log {
-  /** Takes one event into the hash and counts it. Only integers that the judge has checked. */
+  /** Hashes and counts one event. Pass only integers that the judge has checked. */
   event(...words: readonly number[]): void;
-  /** Takes an answer that is no event into the hash. */
+  /** Hashes an answer without counting an event. */
   answer(...words: readonly number[]): void;
-  /** Counts something reached, in a learner's words: `Messages delivered`. */
+  /** Adds to a coverage count. Learners see its name: `Messages delivered`. */
   reached(what: string, times?: number): void;
 }
 
@@ -15,10 +15,10 @@ export interface SessionLog extends Log {
   coverage(): Record<string, number>;
 }
 
-/** Forgets everything: for executions that only look for a smaller counterexample. */
+/** Records nothing, for executions that do not count towards a verdict. */
 export const silent: Log = { event() {}, answer() {}, reached() {} };
 
-/** Forgets everything but how much there was. */
+/** A log that only counts events. */
 export function tallyLog(): Log & { readonly events: number } {
   let events = 0;
   return {
@@ -30,7 +30,10 @@ export function tallyLog(): Log & { readonly events: number } {
   };
 }
 
-/** The hash has two 32-bit lanes of FNV-1a over words, with a shift in each step so that high bits count, too. */
+/**
+ * A log that records everything. Its hash has two 32-bit lanes of FNV-1a over words, with a shift in each step so that
+ * high bits count, too.
+ */
 export function sessionLog(): SessionLog {
   let low = 0x811c9dc5 | 0;
   let high = 0x2f0b4f1d | 0;
@@ -46,7 +49,7 @@ export function sessionLog(): SessionLog {
       nextLow = foldLow(nextLow, word);
       nextHigh = foldHigh(nextHigh, word);
       if (word > 0x7fff_ffff) {
-        // Counts beyond 32 bits differ in what `^` drops.
+        // `^` drops the bits above 32, so fold them in separately.
         nextLow = foldLow(nextLow, word / 0x1_0000_0000);
         nextHigh = foldHigh(nextHigh, word / 0x1_0000_0000);
       }

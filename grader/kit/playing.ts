@@ -1,4 +1,4 @@
-/** Playing one schedule, in the usual way and under observation. */
+/** Plays one schedule, normally or under observation. */
 import type { Steps } from '../check/steps.ts';
 import type { Guest, Sights } from '../../contract/judge-session.ts';
 import type { Trace } from '../../contract/trace.ts';
@@ -11,16 +11,25 @@ interface Played {
   subject: Subject;
 }
 
-/** Plays a schedule with the virtual randomness and dates it always has, so that nothing depends on what was played before. */
+/**
+ * Reseeds the guest's virtual randomness and dates, then plays the schedule, so that earlier schedules cannot affect
+ * it.
+ */
 export function playOnce({ guest, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
   guest.reseed(seed);
   return play.attempt(subject, log);
 }
 
-/** Observing an execution takes memory for each message: of a flood, the details are not worth it. */
+/**
+ * Whether the trace is short enough to observe. Observing takes memory for each message, which a flood does not
+ * justify.
+ */
 export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_000;
 
-/** The same once more, with a record of which code did what, when timers are due, and what was printed. Only what is shown is played like this. */
+/**
+ * Plays a schedule and records which code did what, when timers are due, and console output. Use it only for executions
+ * that a verdict shows.
+ */
 export function* playedClosely(
   { guest, subject }: Played,
   play: Play,

@@ -45,7 +45,7 @@ describe('lists', () => {
       expect(() => readCounts(subject, 'it', value, 2)).toThrow(Malformed);
   });
 
-  test('a hole is no count', () => {
+  test('a hole is not a count', () => {
     expect(() => readCounts(subject, 'it', new Array(3), 3)).toThrow(/entry 0 of it is undefined/);
   });
 
@@ -73,8 +73,9 @@ describe('lists', () => {
   });
 });
 
-test('whatever the guest throws while it is read is its crash, and never an error of ours', () => {
-  expect(() => readParts(subject, 'it', { get lamport() { return bomb(); } }, ['lamport'])).toThrow(Crash); // prettier-ignore
+test('anything that the guest throws while it is read is its crash, never an error of ours', () => {
+  const mined = Object.defineProperty({}, 'lamport', { get: bomb });
+  expect(() => readParts(subject, 'it', mined, ['lamport'])).toThrow(Crash);
   expect(() => readList(subject, 'it', new Proxy([], { get: bomb }), 5)).toThrow(Crash);
   const { proxy, revoke } = Proxy.revocable([], {});
   revoke();
@@ -95,9 +96,9 @@ test('a value is described without running its code', () => {
   expect(described(Symbol('s'))).toBe('a symbol');
 });
 
-test('a promise where an answer is due is a crash that says so', () => {
+test('a promise in place of an answer is a crash that says so', () => {
   expect(() => subject.call('send()', () => Promise.resolve())).toThrow('send() returned a promise');
   expect(() => subject.call('send()', () => ({ then: bomb }))).toThrow(Crash);
-  expect(() => subject.call('send()', () => ({ get then() { return bomb(); } }))).toThrow('boom'); // prettier-ignore
+  expect(() => subject.call('send()', () => Object.defineProperty({}, 'then', { get: bomb }))).toThrow('boom');
   expect(subject.call('send()', () => ({ then: 3 }))).toEqual({ then: 3 });
 });

@@ -1,21 +1,21 @@
 /**
- * Reading what the guest hands out. Every value is hostile: a getter, a proxy, an array with holes or with two billion entries. Each is
- * read once, into primitives and arrays of the judge's own, and not looked at again.
+ * Reads values from the guest. Any of them may be hostile: a getter, a proxy, an array with holes or with two billion
+ * entries. Each is read exactly once, into the judge's own primitives and arrays.
  */
 import { described } from '../sim/described.ts';
 import type { Subject } from './subject.ts';
 
 export { described };
 
-/** What was read is not what the contract says. The message completes "…: " and names the part: "`vector` has 2 entries, not 3". */
+/** A value violates the contract. The message completes "…: " and names the part: "`vector` has 2 entries, not 3". */
 export class Malformed extends Error {}
 
-/** Entries beyond which an array that should be short is not even read. */
+/** An array that should be short is not read at all if it has more entries than this. */
 const longestRead = 4096;
 
 type Anything = Record<PropertyKey, unknown>;
 
-/** The parts of an object by name, each read once, in this order. `what` names the object in case it is none. */
+/** Reads the named properties once each, in order. Throws `Malformed`, naming `what`, if the value is not an object. */
 export function readParts<Name extends string>(
   subject: Subject,
   what: string,
@@ -33,13 +33,16 @@ export function readParts<Name extends string>(
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** A safe integer of at least 0; −0 counts as 0. */
+/** Reads a safe integer of at least 0, or throws `Malformed`. −0 counts as 0. */
 export function readCount(what: string, value: unknown): number {
   if (isCount(value)) return value + 0;
   throw new Malformed(`${what} is ${described(value)}, not a non-negative integer`);
 }
 
-/** The entries of an array or typed array, unread themselves. More than `most` are not read at all. */
+/**
+ * Copies an array or typed array without inspecting its entries. Throws `Malformed` for other values, or more than
+ * `most` entries.
+ */
 export function readList(subject: Subject, what: string, value: unknown, most: number): unknown[] {
   const listLike = subject.touch(() => Array.isArray(value) || ArrayBuffer.isView(value));
   if (!listLike) throw new Malformed(`${what} is ${described(value)}, not an array`);
@@ -53,7 +56,7 @@ export function readList(subject: Subject, what: string, value: unknown, most: n
   });
 }
 
-/** An array of exactly `length` counts. */
+/** Reads an array of exactly `length` counts, or throws `Malformed`. */
 export function readCounts(subject: Subject, what: string, value: unknown, length: number): number[] {
   const entries = readList(subject, what, value, longestRead);
   if (entries.length !== length) throw new Malformed(`${what} has ${entries.length} entries, not ${length}`);

@@ -22,7 +22,9 @@ interface Session {
   schedules: number;
 }
 
-/** Throws an error that starts with "Cannot replay: " if the rule is unknown or the schedule is malformed or too large. */
+/**
+ * Throws an error that starts with "Cannot replay: " if the rule is unknown or the schedule is malformed or too large.
+ */
 export function rebuilt(session: Session, { seed, schedule, invariant }: Replay): Scheduled {
   if (!Number.isInteger(seed) || seed < 0 || seed > uint32[1])
     cannotReplay(`the counterexample’s seed is ${described(seed)}, not a 32-bit integer`);
@@ -53,7 +55,9 @@ function originOf({ scenarios, seed: sessionSeed, schedules }: Session, seed: nu
   return schedulesOf(scenarios, sessionSeed)(index).play;
 }
 
-/** Without an origin, all scenarios that can read the data must play it alike. A guess could pass code that still fails. */
+/**
+ * Without an origin, all scenarios that can read the data must play it alike. A guess could pass code that still fails.
+ */
 function theOnly([first, ...others]: readonly Play[], entries: readonly Entry[]): Play {
   if (first === undefined)
     cannotReplay(`this kata cannot rebuild this schedule, which starts with ${described(entries[0]?.kind)}`);

@@ -18,7 +18,7 @@ const rule = (id: string, breaks: (number: number) => boolean, reached?: (number
   });
 const never = () => false;
 
-/** A schedule is a number, and shows itself: 1, 2 and 3 come first, then only 4. */
+/** Each schedule is a number, which is also its observation: 1, 2 and 3 come first, then only 4. */
 function judge(invariants: Invariant<number>[], differs: Partial<Plan<number, number>> = {}) {
   const numbers = scenario<number, number>({
     id: 'numbers',

@@ -5,13 +5,14 @@ import type { Outcome } from './scenario.ts';
 export type ListedRule = Omit<RuleResult, 'outcome'>;
 
 export interface RuleSheet {
-  /** Takes in an explored schedule. The executions that shrink a counterexample don't count. */
+  /** Records an explored schedule. The executions that shrink a counterexample don't count. */
   note(outcome: Outcome): void;
   results(): RuleResult[];
 }
 
+/** Starts with every rule not reached. Results keep the order of `rules`. */
 export function ruleSheet(rules: readonly ListedRule[]): RuleSheet {
-  // Only these are asked about. The first schedules reach nearly all, so the others cost nothing.
+  // Only these rules are asked. The first schedules reach nearly all rules, so later schedules cost nothing.
   const unreached = new Set(rules.map(({ id }) => id));
   const broken = new Set<string>();
   const outcomeOf = (id: string): RuleResult['outcome'] => {
@@ -20,7 +21,7 @@ export function ruleSheet(rules: readonly ListedRule[]): RuleSheet {
   };
   return {
     note(outcome) {
-      // An execution that crashed may have broken a rule, but it shows of none that it holds.
+      // An execution that crashed may have broken a rule, but it cannot show that one holds.
       for (const id of outcome.kind === 'crashed' ? outcome.crash.broken : outcome.findings.keys()) {
         broken.add(id);
         unreached.delete(id);

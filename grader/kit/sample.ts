@@ -1,4 +1,7 @@
-/** The execution that a pass shows. It is played after the exploration, so it changes neither the verdict nor its trace hash. */
+/**
+ * The execution that a pass shows. It is played after the exploration, so it changes neither the verdict nor its trace
+ * hash.
+ */
 import type { Steps } from '../check/steps.ts';
 import type { Guest } from '../../contract/judge-session.ts';
 import type { Trace } from '../../contract/trace.ts';
@@ -17,7 +20,7 @@ interface Sampling {
 /** The first typical schedule that keeps every rule and that its scenario wants to show; null if there is none. */
 export function* typicalSample(sampling: Sampling): Steps<Trace | null> {
   for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {
-    // Each has a seed of its own, or code that draws from Math.random would do the same in all of them.
+    // Each gets its own seed, or code that draws from Math.random would do the same in all of them.
     const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog());
     const sample = outcome.kind === 'played' && outcome.findings.size === 0 ? outcome.sample() : null;
     if (sample) return sample;

@@ -21,50 +21,56 @@ export interface Hints<Schedule> {
   origin: Schedule | undefined;
 }
 
-/** One way of putting a submission to the test: which schedules there are, what playing one shows, and which rules it must keep. */
+/** One way to test a submission: its schedules, how to play one, and the rules that it must keep. */
 export interface Plan<Schedule, Observed> {
   /** Kebab case. */
   id: string;
   /** What it does, in a few words. */
   title: string;
-  /** Schedules written by hand, played first: each names a bug that chance finds late. */
+  /** Fixed schedules, played first. Each targets a bug that random schedules find late. */
   directed: readonly Schedule[];
-  /** How many of every hundred seeded schedules are of this scenario; 0 where the directed ones are all. */
+  /** This scenario's weight among the seeded schedules. 0 if it has only directed ones. */
   share: number;
   seeded(random: Random): Schedule;
   /**
-   * Plays one schedule. Touches the guest through the subject alone; a `Crash` may escape, nothing else does. Where the guest is
-   * asynchronous this is a generator that yields wherever the guest's microtasks have to run before it goes on.
+   * Plays one schedule. It must touch the guest only through the subject, and throw nothing but a `Crash`. For an
+   * asynchronous guest it is a generator that yields whenever the guest's microtasks must run.
    */
   play(schedule: Schedule, subject: Subject, log: Log): Observed | Steps<Observed>;
   invariants: readonly Invariant<Observed>[];
-  /** The guest function whose answer is all that was observed, if there is one: it broke every rule that is broken. */
+  /**
+   * If the scenario observes only one guest function's answer, returns that function. It is blamed for every broken
+   * rule.
+   */
   asked?(observed: Observed): unknown;
-  /** Smaller schedules that might show the same, boldest first. */
+  /** Smaller schedules that might fail in the same way, boldest first. */
   smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
-  /** Other schedules that might show the same in fewer events, and are no smaller by themselves. */
+  /** Schedules that are no smaller, but might fail in the same way in fewer events. */
   shorter?(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
   /** The schedule as plain decisions, enough to replay it. */
   asData(schedule: Schedule): ScheduleEntry[];
   /**
-   * The inverse of `asData`. Returns null if the first entry shows that the data is another scenario's, and throws through
-   * `cannotReplay` if it is malformed. Without this, only unshrunk directed schedules can be replayed.
+   * The inverse of `asData`. Returns null if the first entry shows that the data is another scenario's, and throws
+   * through `cannotReplay` if it is malformed. Without this, only unshrunk directed schedules can be replayed.
    */
   fromData?(entries: readonly Entry[], hints: Hints<Schedule>): Schedule | null;
-  /** What was observed, to be drawn: at least one event. */
+  /** The observation as a trace to draw. It must have at least one event. */
   trace(observed: Observed): Trace;
   /**
-   * The events of the trace that a counterexample tells, by index, in order; all where absent. Everything that the finding cites is among
-   * them; what comes after the rule was broken, or changed nothing, need not be.
+   * Indices of the events that a counterexample shows, in order. Default: all. They must include every event that the
+   * finding cites, and may omit events that came after the violation or changed nothing.
    */
   told?(observed: Observed, finding: Finding): readonly number[];
-  /** Schedules that show the kata at its most typical. They count for nothing: after a pass, one is played to be its sample. */
+  /**
+   * Schedules that show the kata at its most typical. They do not affect the verdict: after a pass, one becomes its
+   * sample.
+   */
   typical?: readonly Schedule[];
   /** The part of a typical execution to show, or null to try the next. Default: its whole trace. */
   sample?(observed: Observed): Trace | null;
 }
 
-/** What playing a schedule led to. */
+/** The result of playing a schedule. */
 export type Outcome =
   | {
       kind: 'played';
@@ -75,7 +81,7 @@ export type Outcome =
       reached(among: ReadonlySet<string>): string[];
       trace(): Trace;
       sample(): Trace | null;
-      /** Null: all. */
+      /** Null means all events. */
       told(finding: Finding): readonly number[] | null;
     }
   | { kind: 'crashed'; crash: Crash };

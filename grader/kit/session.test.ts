@@ -79,12 +79,13 @@ function judge(
   return session.conclude();
 }
 
-test('whoever spends all events on a few schedules is shown a thousand all the same', () => {
-  const session = suite(false, doubles, 1).open(guestOf((number) => 2 * number), { seed: 1, schedules: 3_000 }); // prettier-ignore
+test('a guest that spends its events early still gets a thousand schedules', () => {
+  const guest = guestOf((number) => 2 * number);
+  const session = suite(false, doubles, 1).open(guest, { seed: 1, schedules: 3_000 });
   expect(session.explore(3_000)).toEqual({ schedules: 1_000, broken: 0, finished: true });
 });
 
-test('what keeps every rule is explored to the end', () => {
+test('a guest that keeps every rule is explored to the end', () => {
   expect(judge((number) => 2 * number)).toMatchObject({
     kind: 'explored',
     schedules: 100,
@@ -113,7 +114,7 @@ test('each broken rule is shown once, worst first, by its smallest schedule', ()
   expect(counterexample.trace.events).toHaveLength(1);
 });
 
-test('whoever breaks a bonus first and then throws has not passed', () => {
+test('a guest that breaks a bonus first and then throws has not passed', () => {
   const isNumber = rule('is-number', (answer) => typeof answer === 'number');
   const once = (number: number) => {
     if (number > 3) throw new Error('later');
@@ -140,7 +141,7 @@ describe('a guest that throws', () => {
     expect(result).toMatchObject({ kind: 'crashed', error: 'Error: no true', line: 3 });
   });
 
-  test('has failed where it broke a rule before', () => {
+  test('has failed if it broke a rule before', () => {
     const result = judge((number) => {
       if (number > 90) throw new Error('too large');
       return number;

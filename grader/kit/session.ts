@@ -1,6 +1,6 @@
 /**
- * One judging from its first schedule to its verdict. What it does depends on suite, guest, seed and number of schedules alone, never
- * on how many of them are asked for at a time.
+ * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite, guest,
+ * seed and number of schedules, never on how many are explored at a time.
  */
 import { atOnce, type Steps } from '../check/steps.ts';
 import type { Explored, Guest, JudgeSession, LocatedViolation, SessionResult } from '../../contract/judge-session.ts';
@@ -30,15 +30,21 @@ export interface SessionOptions {
   /** 32 bits. */
   seed: number;
   schedules: number;
-  /** How many times as much work as usual goes into short counterexamples: for measuring what there is to find. Default: 1. */
+  /** Multiplies the effort spent on short counterexamples, to measure how short they can get. Default: 1. */
   effort?: number;
   /** A counterexample to play instead of exploring. `seed` is then the seed of the verdict that it comes from. */
   replay?: Replay;
 }
 
-/** Whoever spends the events on fewer schedules than this, and breaks no rule in them, has not shown enough: time decides, then. */
+/**
+ * A submission that breaks no rule must pass at least this many schedules, even after its events are spent. Only the
+ * time limit stops it sooner.
+ */
 const schedulesMin = 1_000;
-/** How long a session goes on looking for further broken rules once it has one and the directed schedules are done. */
+/**
+ * How many more schedules a session searches for other broken rules, once it has one and the directed schedules are
+ * done.
+ */
 const schedulesAfterFailure = 200;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
@@ -89,7 +95,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     explored += 1;
     sheet.note(outcome);
     if (outcome.kind === 'crashed') {
-      // A crash after a broken rule is more likely its consequence, and says less; after a broken bonus it is all that there is to say.
+      // A crash after a broken rule is probably its consequence, and says less. After only a broken bonus, the crash is
+      // the verdict.
       if (firstFailure === undefined) crashed = { play, seed, crash: outcome.crash };
       return;
     }

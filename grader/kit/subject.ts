@@ -1,15 +1,15 @@
 /**
- * The one gap in the wall between the judge's code and the guest's, seen from inside the isolate. Guest code runs only within `touch`,
- * and everything it throws, also from inside a getter that the judge reads, comes out as a `Crash`: an outcome, never an error of ours.
+ * The only way for a suite to run guest code inside the isolate. Guest code runs only within `touch`. Everything it
+ * throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
 import type { Guest, GuestRealm, Sights } from '../../contract/judge-session.ts';
 import type { Trace } from '../../contract/trace.ts';
 
-/** The submission ended the execution. Line and column are of the generated module, as `Guest.describe` gives them. */
+/** The submission ended the execution. Line and column refer to the generated module, as in `Guest.describe`. */
 export class Crash extends Error {
   readonly line: number | undefined;
   readonly column: number | undefined;
-  /** What had happened until then, where the scenario can tell. The last event is the one that did not come to its end. */
+  /** The execution so far, if the scenario can provide it. The last event is the one that did not finish. */
   trace: Trace | undefined = undefined;
   /** Ids of the rules that the execution had broken by then, if the scenario checks them event by event. */
   broken: readonly string[] = [];
@@ -27,22 +27,23 @@ export class Crash extends Error {
 export interface Subject extends GuestRealm {
   /** One more instance of the module, sharing no state with the others. Its exports are hostile until read. */
   load(): Readonly<Record<string, unknown>>;
-  /** Runs code of the guest: a call, or the reading of a property. The action does this and nothing else. */
+  /** Runs guest code: a call or a property read. The action must do nothing else. */
   touch<T>(action: () => T): T;
-  /** What the guest's code threw, as an outcome: for a `try` of one's own around what is touched a million times. */
+  /** Converts a value that the guest threw. For hot paths, which use their own `try` instead of `touch`. */
   crash(thrown: unknown): Crash;
-  /** `touch`, for a call whose answer must be there at once. `name` is as the learner knows it: `receive()`. */
+  /** Like `touch`, but also crashes if the call returns a promise. `name` is as the learner knows it: `receive()`. */
   call(name: string, action: () => unknown): unknown;
-  /** An error of the contract's kind: what was done, and who did it, as in `Sights`. */
+  /** A crash for something that the contract calls an error. `by` is the code that did it, as in `Sights`. */
   misuse(message: string, by: unknown): Crash;
-  /** Whether the guest may leave work in promises, for which its handlers have to be waited for. */
+  /** Whether the guest may leave work in promises, so that the suite must wait after each handler. */
   readonly promising: boolean;
   /** Collects which guest code did what. Null except in the one execution that looks for the line of a violation. */
   sights: Sights | null;
-  /** What the guest has printed since this was last asked: in that same execution, '' in all others. */
+  /** The guest's output since the last call. Always '' unless `sights` is set. */
   printed(): string;
 }
 
+/** Wraps a guest for one session or run, so that everything it throws becomes a `Crash`. */
 export function subjectOf(guest: Guest): Subject {
   const crash = (thrown: unknown): Crash => {
     const { error, line, column } = guest.describe(thrown);
@@ -80,7 +81,10 @@ export function subjectOf(guest: Guest): Subject {
   };
 }
 
-/** Wraps a guest object so that each method call records which function ran. Looks the method up once per call, as a plain call does. */
+/**
+ * Wraps a guest object so that each method call records which function ran. Looks the method up once per call, as a
+ * plain call does.
+ */
 export function seen<Name extends string>(
   sights: Sights,
   key: object,

@@ -12,26 +12,32 @@ export interface SuiteDefinition {
   instead?: Readonly<Record<string, string>>;
   promises?: string;
   reset?: () => void;
-  /** In the order in which their directed schedules are played. */
+  /** Their directed schedules are played in this order. */
   scenarios: readonly Scenario[];
   /**
-   * Events that a session spends for each schedule it was asked for (for a thousand of them at least). When all are spent, and a thousand
-   * schedules are played, no further one is begun. A fifth of them is spent on looking further once a rule is broken, and another fifth on
-   * making each counterexample smaller. For katas whose submissions decide how many events there are, by polling. Default: no limit.
+   * The budget of events per requested schedule, counting at least 1,000 schedules. Once it is spent and 1,000
+   * schedules are played, the session stops. It spends a fifth of the budget on searching further after a broken rule,
+   * and another fifth on shrinking each counterexample. Set it if submissions control the number of events, by polling.
+   * Default: no limit.
    */
   eventsPerSchedule?: number;
-  /** Worst first: this order decides which violation is named first. A cause stands before its consequences. */
+  /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
   invariants: readonly { id: string; bonus?: boolean }[];
-  /** The visible scenario, compared with no rule. A `Crash` may escape. In steps where the guest is asynchronous. */
+  /**
+   * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
+   * guest.
+   */
   visible(subject: Subject, seed: number): RunResult | Steps<RunResult>;
 }
 
-/** A suite of the kit: it has every optional part of the contract, except perhaps `reset`. */
+/** A suite built by the kit. It has every optional part of the contract, except perhaps `reset`. */
 export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'reset'> {
   open(guest: Guest, options: Parameters<Suite['open']>[1]): Required<JudgeSession>;
 }
 
-/** Throws where the definition contradicts itself: an author's mistake, found when the suite is loaded. */
+/**
+ * Builds a suite. Throws if the listed and the checked rules differ, so that the author finds out when the suite loads.
+ */
 export function defineSuite(definition: SuiteDefinition): KitSuite {
   const ids = definition.invariants.map((rule) => rule.id);
   const checked = new Map(

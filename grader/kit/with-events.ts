@@ -1,7 +1,7 @@
 import { omittedAmong } from '../../contract/omitted.ts';
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 
-/** The trace with some of its events alone, in their order; of its cuts, what overlaps their time. */
+/** The trace with only the given events, which must be in order, and the cuts that overlap their time. */
 export function withEvents(trace: Trace, events: TraceEvent[]): Trace {
   const { cuts, ...rest } = trace;
   const first = events[0]?.at ?? 0;
@@ -12,7 +12,7 @@ export function withEvents(trace: Trace, events: TraceEvent[]): Trace {
   return { ...rest, events, ...(within && within.length > 0 ? { cuts: within } : {}) };
 }
 
-/** The same by index. `missed`: those of the others that a reader has to know of, as they were left out for want of room. */
+/** Like `withEvents`, by index. `missed` lists events omitted for lack of room, which the reader must be told about. */
 export function partOf(trace: Trace, kept: readonly number[], missed: readonly number[] = []): Trace {
   const events = kept.map((event) => trace.events[event]!);
   const { omitted: _, ...part } = withEvents(trace, events);

@@ -11,17 +11,17 @@ const events = Array.from({ length: 5_000 }, (_, index): TraceEvent => ({
 }));
 const all = events.map((_, index) => index);
 
-test('of a long execution the end is kept, what is cited, and how things stood before', () => {
+test('a long execution keeps its end, its cited events and its earlier state', () => {
   const { kept, missed } = withinBounds(events, all, [5, 4_500]);
   expect(kept.slice(0, 9)).toEqual([0, 5, 10, 3_500, 3_501, 3_502, 3_503, 3_504, 3_505]);
   expect(kept.at(-1)).toBe(4_500);
   expect([...kept, ...missed].sort((a, b) => a - b)).toEqual(all.slice(0, 4_501));
 });
 
-test('a gap of three events is none', () => {
+test('a gap of three events is shown, not omitted', () => {
   expect(withinBounds(events, all, [3, 4_500]).kept.slice(0, 5)).toEqual([0, 1, 2, 3, 10]);
 });
 
-test('what has room is kept whole', () => {
+test('a short execution is kept whole', () => {
   expect(withinBounds(events, all.slice(0, 900), [3])).toEqual({ kept: all.slice(0, 900), missed: [] });
 });

@@ -1,23 +1,23 @@
-/** Which events a counterexample shows of an execution that has more than a verdict may hold, as a handler has that tries again for ever. */
+/** Chooses the events to show if an execution has too many for a verdict, such as when a handler retries for ever. */
 import type { TraceEvent } from '../../contract/trace.ts';
 
-/** Of the end, where the rule was broken. */
+/** How many events to show from the end, where the rule was broken. */
 const lastShown = 1_000;
-/** Of what came before, on each lane. */
+/** How many earlier changes of state to show per lane. */
 const turnsShown = 20;
-/** Fewer are sooner shown than said to be missing. */
+/** A gap of fewer events is shown instead of reported as missing. */
 const leastMissed = 4;
 
 export interface Bounded {
   /** Indices, in order. */
   kept: readonly number[];
-  /** What else a reader would look for before the last of them. */
+  /** The omitted events before the last kept one, which a reader would look for. */
   missed: readonly number[];
 }
 
 /**
- * Of `told`, indices: up to the last that is cited the last events, whatever is cited, and the few without which nobody could say how
- * things stood when they began, such as who had voted and what had been charged.
+ * Chooses among the indices in `told`, up to the last cited one. Keeps the last events, every cited event, and the few
+ * that explain the earlier state, such as who had voted and what had been charged.
  */
 export function withinBounds(
   events: readonly TraceEvent[],
@@ -44,7 +44,7 @@ export function withinBounds(
   return { kept: [...kept, ...led.slice(1 - lastShown)], missed };
 }
 
-/** On each lane the last event, and the latest after which it stood as it never had before. */
+/** For each lane: its last event, and the latest events that left it in a state that it had not been in before. */
 function turnsOf(events: readonly TraceEvent[], early: readonly number[]): number[] {
   const lanes = new Map<number, { seen: Set<string>; turns: number[]; last: number }>();
   for (const index of early) {

@@ -1,4 +1,4 @@
-/** A value in a few words of ours, without running any code of its own. */
+/** Describes a value in a few words, without running any of its code. */
 export function described(value: unknown): string {
   switch (typeof value) {
     case 'string':

@@ -1,9 +1,9 @@
 /**
  * All the randomness the judge has: seeded, splittable, the same on every machine.
  *
- * The generator is sfc32 (Chris Doty-Humphrey's "small fast counting" generator with 32-bit words, from PractRand). Keys are mixed
- * with the finaliser of MurmurHash3. Splitting depends on the key and the label alone, never on how many numbers were drawn before,
- * so that one more draw in one place moves nothing in another.
+ * The generator is sfc32 (Chris Doty-Humphrey's "small fast counting" generator with 32-bit words, from PractRand).
+ * Keys are mixed with the finaliser of MurmurHash3. Splitting depends on the key and the label alone, never on how many
+ * numbers were drawn before, so that one more draw in one place moves nothing in another.
  */
 export interface Random {
   /** An integer, 0 … 2³² − 1. */
@@ -16,7 +16,7 @@ export interface Random {
   between(low: number, high: number): number;
   /** True with this probability. */
   chance(probability: number): boolean;
-  /** One of the items, of which there must be one. */
+  /** One of the items. The list must not be empty. */
   pick<T>(items: readonly T[]): T;
   /** An independent stream; the same label always gives the same stream. */
   split(label: number): Random;

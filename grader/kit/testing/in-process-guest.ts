@@ -1,4 +1,7 @@
-/** A guest without walls, for tests of suites: the module as a function in this very process, evaluated anew by each call. */
+/**
+ * An unsandboxed guest for testing suites. The module becomes a function in this process, and each call evaluates it
+ * anew.
+ */
 import { format } from 'node:util';
 import { transformSync } from 'esbuild';
 import type { Guest } from '../../../contract/judge-session.ts';
@@ -7,8 +10,8 @@ import { isPromising } from '../../sandbox/guest-module.ts';
 type Instantiate = (module: { exports: Record<string, unknown> }) => void;
 
 /**
- * Only for sources of our own. Not for performance, either: the sandbox has frozen intrinsics, this has none.
- * `inSteps`: the caller lets microtasks run between steps, so the suite may wait for the promises that a handler leaves.
+ * Use it only for trusted sources, and not for benchmarks: unlike the sandbox, it does not freeze intrinsics. Set
+ * `inSteps` if the caller runs microtasks between steps, so that the suite may wait for a handler's promises.
  */
 export function inProcessGuest(source: string, { inSteps = false } = {}): Guest {
   const { code } = transformSync(source, { loader: 'ts', format: 'cjs', target: 'es2024' });

@@ -1,25 +1,26 @@
 /**
- * What the schedule itself decides: starts, faults and the observer's moments, in order of time, and those of one moment in the order in
- * which they went in. Beside the event queue, as a sorted list costs nothing to take from.
+ * The events that the schedule fixes in advance: starts, faults and the observer's moments. They are ordered by time,
+ * then by insertion. They stay out of the event queue because taking from a sorted list costs nothing.
  */
 import type { WorldSchedule } from './schedule.ts';
 import type { Due } from './slot.ts';
 
+/** One schedule's fixed events. `reset` loads the next schedule. */
 export class Agenda {
   #items: Due[] = [];
   #next = 0;
 
-  /** When the next item is due, in virtual milliseconds; Infinity where there is none. */
+  /** When the next item is due, in virtual milliseconds. Infinity if there is none. */
   nextAt(): number {
     return this.#next === this.#items.length ? Infinity : (this.#items[this.#next] as Due).at;
   }
 
-  /** The next item, removed. There must be one. */
+  /** Removes and returns the next item. There must be one. */
   take(): Due {
     return this.#items[this.#next++] as Due;
   }
 
-  /** Begins anew. Nodes start at 0, before all else. */
+  /** Loads a schedule. Nodes start at time 0, before everything else. */
   reset({ ids, faults, moments }: WorldSchedule<unknown>, scripted: readonly boolean[]): void {
     const items: Due[] = [];
     for (let index = 0; index < ids.length; index++)

@@ -1,8 +1,8 @@
 /**
- * What a node holds of the world: frozen, and answering only while a handler of that node runs. Everything handed over is hostile: it is
- * read once, by the protocol, into a record of ours, and handed on as a fresh copy.
+ * A node's interface to the world. It is frozen, and answers only while one of that node's handlers runs. Its arguments
+ * are hostile: the protocol reads each once into the judge's own record, and passes on fresh copies.
  *
- * Schedules are short and many, so environments are made once for each place in a cluster and handed out again: being frozen, they carry
+ * Schedules are short and many, so each place in a cluster reuses its environments. They are frozen, so they carry
  * nothing from one node or schedule to the next.
  */
 import type { GuestRealm } from '../../../contract/judge-session.ts';
@@ -12,7 +12,7 @@ import type { Guard } from './guard.ts';
 import { Misuse, type Protocol, type WorldSchedule } from './schedule.ts';
 import type { Slot } from './slot.ts';
 
-/** Where a node's own draws begin among the places of `draw`; links have the places below. */
+/** The first of the nodes' places in `draw`. Links have the places below it. */
 const nodePlace = 1 << 16;
 const commonPlace = 1 << 17;
 
@@ -28,12 +28,16 @@ export interface Host<M, D> {
   save(slot: Slot<M, D>, state: D): void;
 }
 
-/** The environments of one place in a cluster: its calls are always the same, its id and peers are the schedule's. */
+/**
+ * Makes the environments for one place in a cluster. Their functions are shared, and their id and peers come from the
+ * schedule.
+ */
 export type EnvironmentMaker = (ids: readonly number[]) => object;
 
+/** Creates and freezes a slot's functions once, in the host's current realm. */
 export function environmentsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): EnvironmentMaker {
   const calls = callsOf(host, slot);
-  /** Of clusters whose nodes are called by their indexes, by size: most are. */
+  /** Cached by cluster size, for the usual case in which ids equal indexes. */
   const usual: (object | undefined)[] = [];
   return (ids) => {
     if (ids.some((id, index) => id !== index)) return made(host.realm, calls, ids, slot.index);
@@ -51,7 +55,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
   const { guard, protocol } = host;
   const { index } = slot;
 
-  /** What was handed over could not be read. */
+  /** Handles an argument that could not be read. */
   const unread = (thrown: unknown): never => {
     if (thrown instanceof Misuse) guard.refuse(thrown.message);
     guard.inside = false;
@@ -137,7 +141,7 @@ const noDelayMessage = (milliseconds: unknown, callback: unknown): string =>
     ? 'setTimer was called with a function first: pass the delay in milliseconds, then the callback.'
     : `setTimer was called with ${described(milliseconds)} as its delay: pass a non-negative number of milliseconds.`;
 
-/** Where an id stands; -1 for anything else. */
+/** The index of an id, or -1 for any other value. */
 function indexOf(ids: readonly number[], id: unknown): number {
   for (let index = 0; index < ids.length; index++) if (ids[index] === id) return index;
   return -1;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { randomOf } from '../random.ts';
 import { EventQueue } from './event-queue.ts';
 
-test('events come out by time, and those of one moment in the order in which they went in', () => {
+test('events come out by time, and ties in insertion order', () => {
   const random = randomOf(7301);
   const queue = new EventQueue<{ at: number; order: number }>();
   const expected: { at: number; order: number }[] = [];

@@ -1,18 +1,18 @@
 /**
- * The order in which a world's events take place: a binary heap over typed arrays, so that a million events leave little to collect.
- * Events at the same moment come out in the order in which they went in: a schedule has one order and no ties.
+ * Orders a world's events. It is a binary heap over typed arrays, so that a million events leave little garbage. Events
+ * with the same time come out in insertion order, so a schedule has no ties.
  *
- * The heap moves numbers alone. An item stays in its place from when it goes in until it comes out: moving it along tells the collector of
- * each step, which took a thirtieth of the judge's time.
+ * The heap moves only numbers, and an item stays in its slot until it is popped. Moving items triggered the garbage
+ * collector's write barrier at each step, which took a thirtieth of the judge's time.
  */
 export class EventQueue<T> {
-  /** By position in the heap: when, as the how-manieth, and where the item is. */
+  /** Parallel arrays, indexed by heap position: time, insertion order, item slot. */
   #times = new Float64Array(256);
   #orders = new Int32Array(256);
   #heap = new Int32Array(256);
-  /** By place. */
+  /** By slot. */
   readonly #items: (T | undefined)[] = [];
-  /** Places that are free: the first so many of these are none. */
+  /** The free slots, from index `size` onwards. */
   #free = new Int32Array(256);
   #size = 0;
   #pushed = 0;
@@ -21,7 +21,7 @@ export class EventQueue<T> {
     return this.#size;
   }
 
-  /** When the next event is due, in virtual milliseconds; Infinity where there is none. */
+  /** When the next event is due, in virtual milliseconds. Infinity if there is none. */
   nextAt(): number {
     return this.#size === 0 ? Infinity : (this.#times[0] as number);
   }
@@ -48,7 +48,7 @@ export class EventQueue<T> {
     heap[hole] = place;
   }
 
-  /** The earliest event, removed; undefined where there is none. */
+  /** Removes and returns the earliest event. Undefined if there is none. */
   pop(): T | undefined {
     if (this.#size === 0) return undefined;
     const times = this.#times;

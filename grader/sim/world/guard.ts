@@ -1,22 +1,25 @@
 /**
- * Who may call the environment, and when: a node while its own handler runs, one call at a time. Anything else is misuse, which is
- * remembered here and ends the execution, whether or not the node hides the error from itself.
+ * A node may call its environment only while its own handler runs, and one call at a time. Anything else is misuse. The
+ * guard remembers it and ends the execution, even if the node catches the error.
  */
 
-/** What was done that the contract calls an error. */
+/** An action that the contract calls an error. */
 export interface Misused {
   /** In a sentence. */
   message: string;
-  /** As in `Sights`: the function that did it, or an Error made within its call. Undefined where neither is known. */
+  /** As in `Sights`: the function that did it, or an Error made within its call. Undefined if neither is known. */
   by: unknown;
 }
 
+/** Tracks which node is running, and keeps the first misuse of an execution. */
 export class Guard {
   /** The node whose handler is running; -1 outside. */
   active = -1;
-  /** Set at the beginning of every environment call and cleared at its end: still set afterwards, a call was cut short. */
+  /**
+   * Set when an environment call begins, and cleared when it ends. If it is still set afterwards, a call was cut short.
+   */
   inside = false;
-  /** The first one. */
+  /** The first misuse. */
   misuse: Misused | null = null;
 
   reset(): void {
@@ -25,15 +28,18 @@ export class Guard {
     this.misuse = null;
   }
 
-  /** A node calls its environment. Throws where it may not. */
+  /** Begins a node's call to its environment. Throws if the call is not allowed. */
   enter(node: number, call: string): void {
     if (this.active !== node) this.refuse(`${call} was called outside the node’s handlers.`);
-    // By a getter of what that call was reading, or after the stack had run out within it.
+    // This happens in a getter that the other call was reading, or after the stack overflowed within that call.
     if (this.inside) this.refuse(`${call} was called before another call to the environment had returned.`);
     this.inside = true;
   }
 
-  /** A handler has returned. `handler` is what the learner calls it, and `holder` has it under `key`. */
+  /**
+   * Notes misuse if a handler returned a promise. `handler` is its name for the learner, and `holder[key]` is the
+   * function.
+   */
   returned(value: unknown, handler: string, holder: object, key: string): void {
     if (!isThenable(value)) return;
     const by = Reflect.get(holder, key) as unknown;
@@ -43,7 +49,7 @@ export class Guard {
     };
   }
 
-  /** No handler runs any more: what the last one did wrong, or null. */
+  /** Call once no handler is running. Returns the last handler's misuse, or null. */
   verdict(): Misused | null {
     if (this.inside) this.misuse ??= { message: 'A call to the environment was interrupted.', by: undefined };
     return this.misuse;

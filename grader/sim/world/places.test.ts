@@ -1,9 +1,17 @@
-/** Environments are handed out again: a node must find in one nothing of whoever had it before, nor be able to leave anything. */
+/**
+ * Environments are reused, so a node must neither find anything from an earlier node in one, nor be able to leave
+ * anything.
+ */
 import { expect, test } from 'vitest';
 import type { Observer, Protocol, WorldSchedule } from './schedule.ts';
 import { World } from './world.ts';
 
-const texts: Protocol<string, string> = { readMessage: String, copyMessage: (text) => text, readDisk: String, copyDisk: (text) => text }; // prettier-ignore
+const texts: Protocol<string, string> = {
+  readMessage: String,
+  copyMessage: (text) => text,
+  readDisk: String,
+  copyDisk: (text) => text,
+};
 const network = { delayMinMs: 1, delayMaxMs: 1, loss: 0, duplication: 0, spike: 0, spikeMs: 0 };
 
 interface Environment {
@@ -24,12 +32,11 @@ function inOneWorld(schedules: readonly Partial<WorldSchedule<string>>[], node: 
     moment: () => undefined,
   };
   const world = new World(texts, observer);
-  return schedules.map((changes) =>
-    world.execute({ ids: [0, 1], disks: [], seed: 1, commonDraws: 0, network, faults: [], moments: [], fates: null, calmAt: 0, endAt: 50, ...changes }, []),
-  ); // prettier-ignore
+  const calm = { seed: 1, commonDraws: 0, network, faults: [], moments: [], fates: null, calmAt: 0, endAt: 50 };
+  return schedules.map((changes) => world.execute({ ids: [0, 1], disks: [], ...calm, ...changes }, []));
 }
 
-test('everything of an environment is frozen', () => {
+test('every part of an environment is frozen', () => {
   const unfrozen: string[] = [];
   const look = (path: string, value: unknown): void => {
     if (typeof value !== 'function' && (typeof value !== 'object' || value === null)) return;
@@ -49,9 +56,8 @@ test('id, peers, draws, clock, timers and disk are the present schedule’s', ()
   });
   const first = seen.slice(0, 2);
   expect(seen.slice(-2)).toEqual(first);
-  expect(seen.map((line) => (line as unknown[]).slice(0, 2))).toEqual([
-    [0, [1]], [1, [0]], [1, [0]], [0, [1]], [0, [1, 2]], [1, [0, 2]], [2, [0, 1]], [0, [1]], [1, [0]],
-  ]); // prettier-ignore
+  const places = seen.map((line) => JSON.stringify((line as unknown[]).slice(0, 2)));
+  expect(places.join(' ')).toBe('[0,[1]] [1,[0]] [1,[0]] [0,[1]] [0,[1,2]] [1,[0,2]] [2,[0,1]] [0,[1]] [1,[0]]');
   expect(new Set(seen.slice(0, 7).map((line) => (line as unknown[])[2])).size).toBe(5);
   expect(seen.every((line) => (line as unknown[])[3] === 0 && (line as unknown[])[4] === null)).toBe(true);
   expect(seen.every((line) => (line as unknown[])[5] === 1)).toBe(true);

@@ -2,6 +2,7 @@
 import { type EnvironmentMaker, environmentsOf, type Host } from './environment.ts';
 import { renewed, type Slot, slotAt } from './slot.ts';
 
+/** Bound to the host's realm: make a new one when the realm changes. */
 export class Places<M, D> {
   readonly #host: Host<M, D>;
   readonly #places: { slot: Slot<M, D>; environment: EnvironmentMaker }[] = [];
@@ -10,7 +11,7 @@ export class Places<M, D> {
     this.#host = host;
   }
 
-  /** The slot at a place, as the host's schedule begins. Places are asked for in order. */
+  /** Resets and returns the slot at an index, for the host's schedule. Call it with indexes in ascending order. */
   settle(index: number, scripted: boolean): Slot<M, D> {
     let place = this.#places[index];
     if (place === undefined) {

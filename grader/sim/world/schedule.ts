@@ -1,15 +1,15 @@
-/** The words of the world: what a schedule says, what a step records, and who watches. */
+/** The world's types: schedules, steps and observers. */
 
 import type { NodeFaultKind } from '../../../contract/faults.ts';
 import type { WorldFault } from './faults.ts';
 import type { Misused } from './guard.ts';
 
-/** What a kata's protocol tells the world of its messages (M) and of its stable storage (D). */
+/** How the world reads and copies a kata's messages (M) and stable storage (D). */
 export interface Protocol<M, D> {
-  /** Reads a message once. Throws `Misuse` where it is none. */
+  /** Reads a message once. Throws `Misuse` if it is malformed. */
   readMessage(raw: unknown): M;
   copyMessage(message: M): M;
-  /** Reads what a node saves, once. Throws `Misuse` where the contract does not know it. */
+  /** Reads the state that a node saves, once. Throws `Misuse` if it is malformed. */
   readDisk(raw: unknown): D;
   copyDisk(state: D): D;
 }
@@ -23,12 +23,15 @@ export interface Instance<M> {
   receive(from: number, message: M): unknown;
 }
 
-/** What a node holds of the world. Calls are answered while one of its handlers runs, and are read as if they were hostile. */
+/**
+ * A node's interface to the world. It answers only while one of the node's handlers runs, and treats arguments as
+ * hostile.
+ */
 export interface Environment<M, D> {
   readonly id: number;
   readonly peers: readonly number[];
   send(to: number, message: M): void;
-  /** Calls back after so many virtual milliseconds; what it returns is the timer's number, from 1. */
+  /** Calls back after this many virtual milliseconds. Returns the timer's number, from 1. */
   setTimer(milliseconds: number, callback: () => unknown): number;
   clearTimer(timer: number): void;
   /** In [0, 1). */
@@ -38,13 +41,16 @@ export interface Environment<M, D> {
   readonly disk: { load(): D | null; save(state: D): void };
 }
 
-/** Links are numbered from × nodes + to; fates count the messages of a link, so that a lost one does not shift those of another. */
+/**
+ * What happens to one message. Messages are counted per link, so that losing one does not shift the fates on other
+ * links.
+ */
 export interface Fate {
   from: number;
   to: number;
-  /** The how-manieth message of that link, from 0. */
+  /** The message's number on that link, from 0. */
   nth: number;
-  /** `drop`, or the delay in virtual milliseconds; a second delay is that of a duplicate. */
+  /** `drop`, or the delay in virtual milliseconds. `duplicate` is the delay of a second copy. */
   outcome: 'drop' | number;
   duplicate?: number;
 }
@@ -65,19 +71,22 @@ export interface WorldSchedule<D> {
   ids: readonly number[];
   /** What is on each node's disk at the beginning. */
   disks: readonly (D | null)[];
-  /** Of the nodes' own `random()` and of the messages' fates. */
+  /** Seeds the nodes' `random()` and the messages' fates. */
   seed: number;
-  /** Nodes whose first `random()` values are all the same: two that must diverge later. 0 = none. */
+  /** How many of the first `random()` values are the same on all nodes, so that they tie and must diverge later. */
   commonDraws: number;
-  /** By index: whose draws each node has. Its own index where absent; so a node keeps its draws when another is left out. */
+  /**
+   * The stream of draws for each node, by index. Default: its own index. It lets a node keep its draws when another is
+   * removed.
+   */
   drawsOf?: readonly number[];
   network: Network;
   faults: readonly WorldFault[];
-  /** When the observer is to do something of its own, in order: what scripted nodes send. */
+  /** The times at which the observer acts, in order, such as to send a scripted node's message. */
   moments: readonly number[];
-  /** Where given, these are the fates of the messages named, and all others take `network.delayMinMs`: a counterexample's list. */
+  /** A counterexample's list of fates. If it is given, all other messages take `network.delayMinMs`. */
   fates: readonly Fate[] | null;
-  /** From here on nothing is lost, doubled or late, and every link is whole. */
+  /** From this time on, the network draws no losses, duplicates or spikes. */
   calmAt: number;
   endAt: number;
 }
@@ -98,18 +107,20 @@ export type StepKind = 'start' | 'receive' | 'timer' | NodeFaultKind;
 /** Whether the step creates the node's instance and calls its `start`. */
 export const isStart = (kind: StepKind): kind is 'start' | 'restart' => kind === 'start' || kind === 'restart';
 
-/** The event that has just taken place; one object, overwritten by the next. What it points to is not. */
+/**
+ * The event that has just taken place. The next event overwrites this object, but not the objects that it points to.
+ */
 export interface Step<M, D> {
   at: number;
   node: number;
   kind: StepKind;
-  /** The message received, where kind is receive. */
+  /** The message received, if `kind` is `receive`. */
   received: Flight<M, D> | null;
   /** What the handler sent, in order. */
   sent: readonly Flight<M, D>[];
 }
 
-/** Who watches: the kata's books and invariants. Returning false ends the execution. */
+/** The kata's books and rules, which watch an execution. `afterStep` returns false to end it. */
 export interface Observer<M, D> {
   /** Makes a node's instance; throws what the submission throws. */
   create(node: number, environment: object): Instance<M>;

@@ -2,7 +2,7 @@
 import type { WorldFault } from './faults.ts';
 import type { Flight, Instance, WorldSchedule } from './schedule.ts';
 
-/** A timer, until it is cleared or has fired; one of an earlier life than its node's is dead, too. */
+/** A timer is live until it is cleared or fires. A timer from an earlier life of its node is dead, too. */
 export interface Timer {
   readonly what: 'timer';
   readonly node: number;
@@ -11,7 +11,10 @@ export interface Timer {
   live: boolean;
 }
 
-/** What the schedule decides, or the observer: rare beside the other two, so one shape is enough for all. */
+/**
+ * An event that the schedule or the observer decides. These are rarer than messages and timers, so they share one
+ * shape.
+ */
 export interface Due {
   readonly what: 'fault' | 'start' | 'moment';
   /** Virtual milliseconds. */
@@ -29,7 +32,7 @@ export interface Slot<M, D> {
   up: boolean;
   paused: boolean;
   scripted: boolean;
-  /** Raised by every crash, so that the timers of an earlier life are known. */
+  /** Every crash raises it, which identifies the timers of an earlier life. */
   life: number;
   startedAt: number;
   draws: number;
@@ -37,20 +40,31 @@ export interface Slot<M, D> {
   disk: D | null;
   /** Deliveries and timers that fell due during a pause. */
   backlog: Item<M, D>[];
-  /** Of this life, in the order of their numbers, which begin at 1. */
+  /** This life's timers, in the order of their numbers, which begin at 1. */
   timers: Timer[];
   environment: object;
 }
 
-/** A place without a node. */
+/** Creates an empty slot. */
 export function slotAt<M, D>(index: number): Slot<M, D> {
   return {
-    index, id: index, up: false, paused: false, scripted: false, life: 0, startedAt: 0, draws: 0,
-    instance: null, disk: null, backlog: [], timers: [], environment: {},
-  }; // prettier-ignore
+    index,
+    id: index,
+    up: false,
+    paused: false,
+    scripted: false,
+    life: 0,
+    startedAt: 0,
+    draws: 0,
+    instance: null,
+    disk: null,
+    backlog: [],
+    timers: [],
+    environment: {},
+  };
 }
 
-/** Makes a slot what a schedule begins with. */
+/** Resets a slot for the beginning of a schedule. */
 export function renewed<M, D>(slot: Slot<M, D>, { ids, disks }: WorldSchedule<D>, scripted: boolean): void {
   slot.id = ids[slot.index] as number;
   slot.up = scripted;
@@ -65,7 +79,7 @@ export function renewed<M, D>(slot: Slot<M, D>, { ids, disks }: WorldSchedule<D>
   slot.timers = [];
 }
 
-/** Nothing but the disk is left. */
+/** Crashes the slot's node, which keeps only its disk. */
 export function crashed(slot: Slot<unknown, unknown>): void {
   slot.up = false;
   slot.life++;
@@ -73,7 +87,7 @@ export function crashed(slot: Slot<unknown, unknown>): void {
   emptied(slot.backlog);
 }
 
-/** Setting a length takes the engine's long way, even where nothing changes. */
+/** Setting `length` takes V8's slow path, even if nothing changes. */
 function emptied(list: unknown[]): void {
   if (list.length > 0) list.length = 0;
 }

@@ -1,6 +1,6 @@
 /**
- * A world that records which code of the nodes did what, to find the line that broke a rule. Nodes run on the same stack as ever while their
- * messages and states are read: a call is recorded after that.
+ * A world that records which guest code did what, to find the line that broke a rule. It records a call only after
+ * reading its message or state, so that nodes run with the same stack as usual.
  */
 import type { Sights } from '../../../contract/judge-session.ts';
 import type { Flight, Observer, Protocol } from './schedule.ts';
@@ -12,18 +12,18 @@ interface Due {
   timer: Timer;
 }
 
-/** Timers of one node that are kept track of, the next ones due: whoever leaves more behind is not helped by a longer list. */
+/** How many of a node's next timers are tracked. A longer list would not help a learner who leaks more. */
 const timersTracked = 200;
 /** Timers that are shown at once. */
 const timersShown = 10;
 
 /**
- * Records the call behind each message and each saved state and, under the current step, the function that a timer called. Knows when each
- * node's timers are due, too.
+ * Records the call behind each message and each saved state and, under the current step, the function that a timer
+ * called. Knows when each node's timers are due, too.
  */
 export class WatchedWorld<M, D> extends World<M, D> {
   readonly #sights: Sights;
-  /** By node: its timers, some of them dead by now. */
+  /** Each node's timers, including some that have since died. */
   readonly #timers: Due[][] = [];
 
   constructor(protocol: Protocol<M, D>, observer: Observer<M, D>, sights: Sights) {

@@ -1,13 +1,13 @@
 /**
- * The network's decisions: what becomes of each message, and a log of them that replays the same execution. A fate is a hash of seed,
- * link and the message's number on that link, so that leaving one message out changes no other's.
+ * Decides each message's fate, and keeps a log that replays the same execution. A fate is a hash of the seed, the link
+ * and the message's number on that link, so removing one message changes no other fate.
  */
 import { draw } from './draw.ts';
 import type { Fate, WorldSchedule } from './schedule.ts';
 
 /** A cluster has no more nodes than this. */
 const nodesMax = 16;
-/** What became of a message: its delay in virtual milliseconds, or that it was lost; and the delay of its duplicate, or none. */
+/** Sentinel delays, for a lost message and for a message without a duplicate. */
 const lost = -1;
 const none = -1;
 
@@ -15,9 +15,9 @@ type Logged = [link: number, nth: number, delayMs: number, secondMs: number];
 
 /** Decides each message's fate, from the seed or from the schedule's list, and logs it. */
 export class Wire {
-  /** Of the message decided last; -1 = lost. */
+  /** The delay of the message decided last; -1 = lost. */
   delayMs = 0;
-  /** The duplicate's; -1 = none. */
+  /** The delay of its duplicate; -1 = none. */
   secondMs = none;
 
   #schedule!: WorldSchedule<unknown>;
@@ -26,7 +26,7 @@ export class Wire {
   /** Messages sent so far over each link, and whether it is cut (1), by from × nodes + to. */
   readonly #sent = new Int32Array(nodesMax * nodesMax);
   readonly #cut = new Uint8Array(nodesMax * nodesMax);
-  /** Of every message so far: link, nth, delay, second delay. */
+  /** Four numbers per message so far: link, nth, delay, second delay. */
   #log = new Float64Array(4096);
   #logSize = 0;
 
@@ -48,7 +48,7 @@ export class Wire {
     this.#cut[from * this.#nodes + to] = cut ? 1 : 0;
   }
 
-  /** Decides about the next message of a link: `delayMs` and `secondMs` say what. */
+  /** Decides the fate of a link's next message, and leaves it in `delayMs` and `secondMs`. */
   decide(from: number, to: number, now: number): void {
     const link = from * this.#nodes + to;
     const nth = this.#sent[link] as number;
@@ -62,7 +62,7 @@ export class Wire {
     this.#remember(link, nth);
   }
 
-  /** What became of every message sent so far, as a list that replays it. */
+  /** The fate of every message sent so far, as a list that replays them. */
   fates(): Fate[] {
     const fates: Fate[] = [];
     for (let index = 0; index < this.#logSize; index += 4) {
@@ -95,7 +95,7 @@ export class Wire {
     if (fate?.duplicate !== undefined) this.secondMs = fate.duplicate;
   }
 
-  /** Whole milliseconds, as people read them; a spike overtakes what is sent after. */
+  /** Whole milliseconds, which are easier to read. Later messages overtake one with a spike. */
   #delay(link: number, nth: number, calm: boolean): number {
     const { delayMinMs, delayMaxMs, spike, spikeMs } = this.#schedule.network;
     const value = draw(this.#schedule.seed, link, nth);

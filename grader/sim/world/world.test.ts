@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { lasting } from './faults.ts';
 import { Misuse, type Instance, type Observer, type Protocol, type Step, type WorldSchedule } from './schedule.ts';
 import { World } from './world.ts';
 
@@ -30,8 +31,18 @@ const calm = { delayMinMs: 5, delayMaxMs: 5, loss: 0, duplication: 0, spike: 0, 
 function play(make: Make, changes: Partial<WorldSchedule<number>> = {}) {
   const lines: string[] = [];
   const schedule: WorldSchedule<number> = {
-    ids: [0, 1], disks: [null, null], seed: 1, commonDraws: 0, network: calm, faults: [], moments: [], fates: null, calmAt: Infinity, endAt: 100, ...changes,
-  }; // prettier-ignore
+    ids: [0, 1],
+    disks: [null, null],
+    seed: 1,
+    commonDraws: 0,
+    network: calm,
+    faults: [],
+    moments: [],
+    fates: null,
+    calmAt: Infinity,
+    endAt: 100,
+    ...changes,
+  };
   const observer: Observer<number, number> = {
     create(node, environment) {
       const handlers = make(environment as Environment, (line) => lines.push(`${world.now} node ${node} ${line}`));
@@ -50,7 +61,7 @@ function play(make: Make, changes: Partial<WorldSchedule<number>> = {}) {
   return { lines, ending, fates: world.fates() };
 }
 
-/** Node 0 sends 1, 2, 3, …, one every 10 ms; both tell what they receive. */
+/** Node 0 sends 1, 2, 3, …, one every 10 ms. Both nodes log what they receive. */
 const counting: Make = (environment, log) => ({
   start() {
     let count = 0;
@@ -73,13 +84,13 @@ describe('the network', () => {
   });
 
   test('loses what is sent over a cut link, in that direction alone, until it heals', () => {
-    const faults = [{ kind: 'cut', at: 5, node: 0, to: 1 }, { kind: 'heal', at: 15, node: 0, to: 1 }] as const; // prettier-ignore
+    const faults = lasting({ kind: 'cut', at: 5, node: 0, to: 1 }, 15);
     expect(play(counting, { faults, endAt: 30 }).lines).toEqual(['5 node 1 got 1 from 0', '25 node 1 got 3 from 0']);
     const other = faults.map((fault) => ({ ...fault, node: 1, to: 0 }));
     expect(play(counting, { faults: other, endAt: 30 }).lines).toHaveLength(3);
   });
 
-  test('loses, doubles and overtakes by chance, and the fates it tells replay the same execution', () => {
+  test('loses, doubles and overtakes by chance, and the fates it logs replay the same execution', () => {
     const network = { ...calm, loss: 0.3, duplication: 0.3, spike: 0.3, spikeMs: 60 };
     const found = play(counting, { network, endAt: 400 });
     expect(found.fates.filter(({ outcome }) => outcome === 'drop').length).toBeGreaterThan(3);
@@ -106,22 +117,32 @@ describe('a node', () => {
   });
 
   test('that crashes keeps its disk and nothing else: not its timers, not its clock', () => {
-    const faults = [{ kind: 'crash', at: 10, node: 1 }, { kind: 'restart', at: 15, node: 1 }] as const; // prettier-ignore
+    const faults = lasting({ kind: 'crash', at: 10, node: 1 }, 15);
     expect(play(patient, { faults, endAt: 60 }).lines.filter((line) => line.includes('node 1'))).toEqual([
-      '0 node 1 starts with null at its 0', '10 node 1 crash', '15 node 1 starts with 1 at its 0', '35 node 1 timer at its 20',
-    ]); // prettier-ignore
+      '0 node 1 starts with null at its 0',
+      '10 node 1 crash',
+      '15 node 1 starts with 1 at its 0',
+      '35 node 1 timer at its 20',
+    ]);
   });
 
   test('that is paused gets everything late, in order, while its clock goes on', () => {
-    const faults = [{ kind: 'pause', at: 10, node: 1 }, { kind: 'resume', at: 40, node: 1 }] as const; // prettier-ignore
+    const faults = lasting({ kind: 'pause', at: 10, node: 1 }, 40);
     const make: Make = (environment, log) => ({
       ...patient(environment, log),
       ...(environment.id === 0 ? counting(environment, log) : {}),
     });
     expect(play(make, { faults, endAt: 45 }).lines).toEqual([
-      '0 node 1 starts with null at its 0', '5 node 1 got 1', '10 node 1 pause', '40 node 1 resume',
-      '40 node 1 got 2', '40 node 1 timer at its 40', '40 node 1 got 3', '40 node 1 got 4', '45 node 1 got 5',
-    ]); // prettier-ignore
+      '0 node 1 starts with null at its 0',
+      '5 node 1 got 1',
+      '10 node 1 pause',
+      '40 node 1 resume',
+      '40 node 1 got 2',
+      '40 node 1 timer at its 40',
+      '40 node 1 got 3',
+      '40 node 1 got 4',
+      '45 node 1 got 5',
+    ]);
   });
 
   test('hears nothing of a timer that it cleared', () => {
@@ -148,10 +169,13 @@ describe('a node', () => {
         },
       };
     };
-    const faults = [{ kind: 'crash', at: 20, node: 1 }, { kind: 'restart', at: 25, node: 1 }] as const; // prettier-ignore
+    const faults = lasting({ kind: 'crash', at: 20, node: 1 }, 25);
     expect(play(make, { faults }).lines).toEqual([
-      '10 node 0 the second timer', '10 node 1 the second timer', '20 node 1 crash', '35 node 1 the second timer',
-    ]); // prettier-ignore
+      '10 node 0 the second timer',
+      '10 node 1 the second timer',
+      '20 node 1 crash',
+      '35 node 1 the second timer',
+    ]);
   });
 
   test('draws its own numbers, or the same first ones as the others where the schedule says so', () => {
@@ -166,21 +190,68 @@ describe('a node', () => {
 });
 
 describe('misuse of the environment ends the execution with a sentence', () => {
+  const noPeer = 'send was called with 7 as the receiver, which is not a peer. Its peers are 1.';
   let kept: Environment | undefined;
-  test.each<[string, Make, string]>([
-    ['a receiver that is no peer', (environment) => ({ start: () => environment.send(7, 1) }), 'send was called with 7 as the receiver, which is not a peer. Its peers are 1.'],
-    ['the node itself', (environment) => ({ start: () => environment.send(environment.id, 1) }), 'send was called with 0 as the receiver, which is the node’s own id: a node can only send to its peers. Its peers are 1.'],
-    ['no message', (environment) => ({ start: () => environment.send(environment.peers[0]!, 'hello') }), 'send was called with something that is no number.'],
-    ['caught or not', (environment) => ({ start: () => { try { environment.send(7, 1); } catch { /* hidden */ } } }), 'send was called with 7 as the receiver, which is not a peer. Its peers are 1.'],
-    ['a promise', () => ({ start: async () => undefined }), 'start() returned a promise. Handlers in this kata are synchronous: remove async and await.'],
-    ['somebody else’s environment', (environment) => ({ start: () => void (kept ? kept.now() : (kept = environment)) }), 'now was called outside the node’s handlers.'],
-    ['a call from within what another call reads', (environment) => ({ start: () => environment.disk.save({ valueOf: () => environment.now() } as never) }), 'now was called before another call to the environment had returned.'],
-    ['a delay that is none', (environment) => ({ start: () => void environment.setTimer(undefined as never, () => undefined) }), 'setTimer was called with undefined as its delay: pass a non-negative number of milliseconds.'],
-    ['a callback before its delay', (environment) => ({ start: () => void environment.setTimer((() => undefined) as never, 150 as never) }), 'setTimer was called with a function first: pass the delay in milliseconds, then the callback.'],
-    ['timers without end', (environment) => ({ start() { const again = (): void => void environment.setTimer(0, again); again(); } }), 'More than 60,000 events within 0 virtual ms: your code sets timers too often.'],
-  ])('%s', (_, make, message) => {
-    expect(play(make).ending).toMatchObject({ kind: 'misused', message });
-  }); // prettier-ignore
+
+  /** Each node does `act` when it starts. */
+  function refuses(what: string, act: (environment: Environment) => unknown, message: string): void {
+    test(what, () => {
+      const { ending } = play((environment) => ({ start: () => act(environment) }));
+      expect(ending).toMatchObject({ kind: 'misused', message });
+    });
+  }
+
+  function hidingTheError({ send }: Environment): void {
+    try {
+      send(7, 1);
+    } catch {
+      // Hidden.
+    }
+  }
+
+  function flooding({ setTimer }: Environment): void {
+    const again = (): void => void setTimer(0, again);
+    again();
+  }
+
+  refuses('a receiver that is not a peer', ({ send }) => send(7, 1), noPeer);
+  refuses('an error that the node catches', hidingTheError, noPeer);
+  refuses(
+    'the node itself as receiver',
+    ({ send, id }) => send(id, 1),
+    'send was called with 0 as the receiver, which is the node’s own id: a node can only send to its peers. Its peers are 1.',
+  );
+  refuses(
+    'a malformed message',
+    ({ send, peers }) => send(peers[0]!, 'hello'),
+    'send was called with something that is no number.',
+  );
+  refuses(
+    'a promise',
+    async () => undefined,
+    'start() returned a promise. Handlers in this kata are synchronous: remove async and await.',
+  );
+  refuses(
+    'another node’s environment',
+    (environment) => void (kept ? kept.now() : (kept = environment)),
+    'now was called outside the node’s handlers.',
+  );
+  refuses(
+    'a call from a value that another call reads',
+    ({ disk, now }) => disk.save({ valueOf: () => now() } as never),
+    'now was called before another call to the environment had returned.',
+  );
+  refuses(
+    'a delay that is not a number',
+    ({ setTimer }) => setTimer(undefined as never, () => undefined),
+    'setTimer was called with undefined as its delay: pass a non-negative number of milliseconds.',
+  );
+  refuses(
+    'a callback before its delay',
+    ({ setTimer }) => setTimer((() => undefined) as never, 150 as never),
+    'setTimer was called with a function first: pass the delay in milliseconds, then the callback.',
+  );
+  refuses('endless timers', flooding, 'More than 60,000 events within 0 virtual ms: your code sets timers too often.');
 
   test('a message that was written down leaves, however little stack its sender had left', () => {
     let received = 0;
@@ -192,12 +263,12 @@ describe('misuse of the environment ends the execution with a sentence', () => {
           try {
             down();
           } catch {
-            // Hardly any stack is left here: a call may be cut short anywhere, and another one after it come to its end.
+            // Hardly any stack is left here: one call may be cut short anywhere, and the next may still finish.
           }
           try {
             if (left-- > 0) environment.send(1, left);
           } catch {
-            // Nor may hiding it help.
+            // Catching the error must not help either.
           }
           try {
             environment.now();
@@ -214,8 +285,11 @@ describe('misuse of the environment ends the execution with a sentence', () => {
     else expect(ending).toMatchObject({ kind: 'misused' });
   });
 
-  test('what a handler throws is told as it was thrown', () => {
+  test('what a handler throws is reported as it was thrown', () => {
     const thrown = new Error('boom');
-    expect(play(() => ({ start: () => { throw thrown; } })).ending).toEqual({ kind: 'threw', thrown }); // prettier-ignore
+    const start = () => {
+      throw thrown;
+    };
+    expect(play(() => ({ start })).ending).toEqual({ kind: 'threw', thrown });
   });
 });

@@ -1,8 +1,10 @@
 /**
- * The world in which a cluster's nodes live: one virtual clock, a network that loses, delays, doubles and reorders, nodes that
- * crash, restart with only their disk, pause and resume. Values in, values out: one schedule gives one execution, byte for byte.
+ * The world of a cluster's nodes: one virtual clock, a network that loses, delays, duplicates and reorders, and nodes
+ * that crash, restart with only their disk, pause and resume. It is deterministic: one schedule gives one execution,
+ * byte for byte.
  *
- * Nodes are the submission's. What they call only appends to `step`; nothing is checked before the handler has returned.
+ * The nodes are the submission's. Their calls only append to `step`, and nothing is checked until the handler has
+ * returned.
  */
 import type { GuestRealm } from '../../../contract/judge-session.ts';
 import { Agenda } from './agenda.ts';
@@ -10,7 +12,7 @@ import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
 import type { WorldFault } from './faults.ts';
 import { Guard } from './guard.ts';
-import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts'; // prettier-ignore
+import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts';
 import { Places } from './places.ts';
 import { crashed, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
@@ -18,6 +20,7 @@ import { Wire } from './wire.ts';
 /** More events than this within one schedule is a flood: a timer of 0 ms that arms itself again. */
 const eventsMax = 60_000;
 
+/** Executes schedules one at a time and reuses its buffers, so read `fates()` before the next one. */
 export class World<M, D> implements Host<M, D> {
   /** The virtual clock, in milliseconds. */
   now = 0;
@@ -37,13 +40,13 @@ export class World<M, D> implements Host<M, D> {
   readonly #wire = new Wire();
   #places = new Places(this);
   #flights = 0;
-  /** What the running handler has sent: `step.sent`, once that is more than nothing. */
+  /** The messages that the running handler has sent. This is `step.sent` once it has sent one. */
   #outbox: Flight<M, D>[] = [];
-  /** Whether a node is looked at only when the promises that its handler left have been seen to. */
+  /** Whether to wait for a handler's promises before the observer inspects its node. */
   #patient = false;
-  /** A handler has returned, and nobody has looked at its node yet. */
+  /** A handler has returned, and the observer has not yet inspected its node. */
   #returned = false;
-  /** What the last timer called: of a flood, the one that floods. */
+  /** The last timer's callback, which is blamed for a flood. */
   #lastCallback: unknown = undefined;
 
   constructor(protocol: Protocol<M, D>, observer: Observer<M, D>) {
@@ -58,7 +61,7 @@ export class World<M, D> implements Host<M, D> {
     this.#places = new Places(this);
   }
 
-  /** Executes one schedule to its end. `scripted` nodes are played by the observer. */
+  /** Executes one schedule to its end. The observer plays the `scripted` nodes. */
   execute(schedule: WorldSchedule<D>, scripted: readonly boolean[]): Ending {
     this.#reset(schedule, scripted);
     for (;;) {
@@ -67,7 +70,10 @@ export class World<M, D> implements Host<M, D> {
     }
   }
 
-  /** As `execute`, for nodes that may leave work in promises: what a handler leaves there is done before anybody looks at the node. */
+  /**
+   * Like `execute`, for nodes that may leave work in promises. Yields after each handler, before the observer inspects
+   * the node.
+   */
   *executing(schedule: WorldSchedule<D>, scripted: readonly boolean[]): Generator<void, Ending> {
     this.#reset(schedule, scripted);
     this.#patient = true;
@@ -82,7 +88,7 @@ export class World<M, D> implements Host<M, D> {
     }
   }
 
-  /** Makes a fault happen now, after the event that is being watched: what a directed schedule does at its moment. */
+  /** Schedules a fault during an execution, in response to the event that the observer is watching. */
   inject(fault: WorldFault): void {
     this.#queue.push(fault.at, { what: 'fault', at: fault.at, index: 0, fault });
   }
@@ -92,17 +98,17 @@ export class World<M, D> implements Host<M, D> {
     this.#queue.push(this.now + delayMs, { what: 'deliver', id: this.#flights++, from, to, message, disk: null });
   }
 
-  /** Asks for a further moment: the observer is called with that index, plus the number of the schedule's own. */
+  /** Schedules another moment. The observer receives `index` plus the number of the schedule's own moments. */
   moment(at: number, index: number): void {
     this.#queue.push(at, { what: 'moment', at, index: this.schedule.moments.length + index, fault: null });
   }
 
-  /** What became of every message sent so far, as a list that replays it. */
+  /** The fate of every message sent so far, as a list that replays them. */
   fates(): Fate[] {
     return this.#wire.fates();
   }
 
-  /** A node's message leaves it. For its environment alone. */
+  /** Sends a node's message. Only its environment may call this. */
   send(slot: Slot<M, D>, to: number, message: M): void {
     const { index, disk } = slot;
     const flight: Flight<M, D> = { what: 'deliver', id: this.#flights++, from: index, to, message, disk };
@@ -114,21 +120,24 @@ export class World<M, D> implements Host<M, D> {
     if (wire.secondMs !== -1) this.#queue.push(this.now + wire.secondMs, flight);
   }
 
-  /** A node sets a timer, and gets its number: 1 for its first, since `if (timer)` is how people ask whether they have one. For its environment alone. */
+  /**
+   * Sets a node's timer and returns its number. Numbers begin at 1, because people test for a timer with `if (timer)`.
+   * Only its environment may call this.
+   */
   setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {
     const timer: Timer = { what: 'timer', node: slot.index, life: slot.life, callback, live: true };
     this.#queue.push(this.now + milliseconds, timer);
     return slot.timers.push(timer);
   }
 
-  /** A node's state is on its disk from now on. For its environment alone. */
+  /** Writes a node's state to its disk. Only its environment may call this. */
   save(slot: Slot<M, D>, state: D): void {
     slot.disk = state;
   }
 
-  /** The next event; null where there may be more. */
+  /** Runs the next event. Returns null if the execution continues. */
   #next(): Ending | null {
-    // Of one moment, what the schedule decided comes first: it was there before all that happened since.
+    // On a tie, the schedule's own events come first, because they were decided before everything in the queue.
     const decidedAt = this.#agenda.nextAt();
     const queuedAt = this.#queue.nextAt();
     const at = Math.min(decidedAt, queuedAt);
@@ -267,21 +276,21 @@ export class World<M, D> implements Host<M, D> {
     this.guard.active = slot.index;
   }
 
-  /** Something that happens to a node without its doing. */
+  /** Reports a step in which none of the node's code runs. */
   #note(slot: Slot<M, D>, kind: Step<M, D>['kind']): Ending | null {
     this.#begin(slot, kind, null);
     this.guard.active = -1;
     return this.#observer.afterStep(this.step) ? null : stopped;
   }
 
-  /** A handler has come to its end. */
+  /** Called when a handler has returned. */
   #finish(): Ending | null {
     if (!this.#patient) return this.#settle();
     this.#returned = true;
     return null;
   }
 
-  /** Nothing of the handler runs any more. */
+  /** Called once the handler and its promises have finished. */
   #settle(): Ending | null {
     this.guard.active = -1;
     const misuse = this.guard.verdict();
@@ -289,7 +298,7 @@ export class World<M, D> implements Host<M, D> {
     return this.#observer.afterStep(this.step) ? null : stopped;
   }
 
-  /** A handler has thrown: of its own, or what a refusal threw at it. */
+  /** Called when a handler has thrown, either its own error or the guard's refusal. */
   #threw(thrown: unknown): Ending | null {
     if (this.guard.misuse !== null) return this.#settle();
     this.guard.active = -1;
@@ -297,7 +306,10 @@ export class World<M, D> implements Host<M, D> {
   }
 }
 
-/** An empty array that has held an object. V8 types a plain `[]` as integers, and every loop over `sent` would then see two kinds. */
+/**
+ * An empty array that has held an object. V8 types a plain `[]` as integers, and every loop over `sent` would then see
+ * two kinds.
+ */
 const nothing: readonly never[] = [{} as never].slice(1);
 const stopped: Ending = { kind: 'stopped' };
 

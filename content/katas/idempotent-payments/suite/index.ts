@@ -16,7 +16,7 @@ import { toldOf, traceOf } from './trace.ts';
 import { visible } from './visible.ts';
 import { playSchedule } from './world.ts';
 
-/** Worst first; a cause stands before its consequences. */
+/** Worst first, and causes before their consequences. */
 const rules = [
   processing.chargedWithAClaim,
   keys.keysLiveForADay,

@@ -1,9 +1,9 @@
-/** A schedule with every arrival written out, as the network decided: what shrinking starts from, and what a counterexample replays. */
+/** Writes out every arrival as the network decided it. Shrinking starts from this form, and a replay plays it. */
 import type { ScheduleEntry } from '../../../../contract/verdict.ts';
 import { historyOf } from './execution.ts';
 import { type Move, type Schedule, written } from './schedule.ts';
 
-/** One event a millisecond, as of times only their order counts: every event's is its tick. */
+/** Only the order of events matters, so each gets its tick as its time: one event per millisecond. */
 export function writtenOut(seeded: Schedule): Schedule {
   if (seeded.network === null) return seeded;
   const history = historyOf(seeded);
@@ -17,7 +17,7 @@ export function writtenOut(seeded: Schedule): Schedule {
   return written(seeded.processes, moves);
 }
 
-/** The schedule as a flat list of plain decisions, enough to replay it. */
+/** The schedule as a counterexample stores it. from-data.ts has the inverse. */
 export function asData(seeded: Schedule): ScheduleEntry[] {
   const { processes, moves, claims } = writtenOut(seeded);
   return [

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that answer a request wrongly, or not at all: one bug each, and the invariant that must kill it. */
+/** Mutants that answer a request wrongly, or not at all. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

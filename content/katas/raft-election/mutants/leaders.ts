@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that lead wrongly, or beside another leader: one bug each, and the invariant that must kill it. */
+/** Mutants that lead wrongly, or beside another leader. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

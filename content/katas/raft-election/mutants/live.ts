@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that never come to a leader, or do not keep it: one bug each, and the invariant that must kill it. */
+/** Mutants that never elect a leader, or do not keep it. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that take a role, or give it up, without a reason: one bug each, and the invariant that must kill it. */
+/** Mutants that take or give up a role without a reason. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

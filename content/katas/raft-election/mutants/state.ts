@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that show a state that is none: one bug each, and the invariant that must kill it. */
+/** Mutants that report a malformed state. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

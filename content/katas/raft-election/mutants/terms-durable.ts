@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that send what they have not saved: one bug each, and the invariant that must kill it. */
+/** Mutants that send before they save. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that go back in terms, or ignore higher ones: one bug each, and the invariant that must kill it. */
+/** Mutants that lower their term, or ignore a higher one. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Wrong versions of the solutions that compare logs as something else than two pairs of numbers: one bug each, and the invariant that must kill it. */
+/** Mutants that do not compare logs as pairs of numbers. Each has one bug and names the rule that must kill it. */
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({

@@ -3,7 +3,10 @@ import type { ScheduleEntry } from '../../../../contract/verdict.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftSchedule } from './schedule.ts';
 
-/** Omits liveness, the network's rates, triggers and scripted moves: `fromData` gets those from the rule and the origin. */
+/**
+ * Omits liveness and the network's rates, which `fromData` gets from the rule and the origin. It also omits triggers
+ * and scripted moves: a schedule that is written out has none.
+ */
 export function asData({ world, peers }: RaftSchedule): ScheduleEntry[] {
   const disks = world.disks.flatMap((disk, node): ScheduleEntry[] =>
     disk === null ? [] : [{ kind: 'disk', node, term: disk.term, vote: disk.vote, log: [...disk.log] }],

@@ -1,15 +1,15 @@
 /**
- * The judge's own books: votes, leaders, terms and timers, kept from what nodes sent and received, never from what they say of
- * themselves. Rules compare a turn with the books; only then does the turn go into them.
+ * The judge's own books of votes, leaders, terms and timers. They follow the messages that nodes send and receive, not
+ * what nodes claim. Rules compare a turn with the books before the books record it.
  */
-import { faults, type NodeFaultKind } from '../../../../contract/faults.ts';
 import type { Flight, StepKind } from '../../../../grader/sim/world/schedule.ts';
-import { catchUpMs, forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
+import { forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
+import { nodeBook, recordFault } from './node-book.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 
 export type Role = 'Follower' | 'Candidate' | 'Leader';
 
-/** Something that happened to somebody: which event of the trace, and when. */
+/** An event's index in the trace, and its time. */
 export interface Entry {
   event: number;
   at: number;
@@ -28,9 +28,9 @@ export interface NodeBook {
   role: Role;
   lastLogIndex: number;
   lastLogTerm: number;
-  /** Grants of the node's own term that reached it while it was a candidate: a bit for each sender's index. */
+  /** The votes it received as a candidate in its current term: one bit per sender index. */
   grants: number;
-  /** The next election may start from here, and must have started by there; Infinity for a leader. */
+  /** The earliest and the latest time for the next election. The latest is Infinity for a leader. */
   electableFrom: number;
   electableBy: number;
   /** What last reset the election timer. */
@@ -40,9 +40,9 @@ export interface NodeBook {
   beats: number[];
   pausedAt: number;
   resumedAt: number;
-  /** The term of the last AppendEntries that it received and took for current. */
+  /** The term of the last AppendEntries that it accepted as current. */
   heardTerm: number;
-  /** Delays of elections that followed one another without anything between them. */
+  /** The delays between consecutive elections with no other timer reset between them. */
   rounds: number[];
   crash: Entry | null;
 }
@@ -52,7 +52,7 @@ export interface Turn {
   event: number;
   at: number;
   kind: StepKind;
-  /** As it was before. */
+  /** The node's state before the turn. */
   node: NodeBook;
   received: Flight<RaftMessage, RaftDisk> | null;
   sent: readonly Flight<RaftMessage, RaftDisk>[];
@@ -65,13 +65,13 @@ export interface Turn {
   election: boolean;
   /** This event makes the node leader of its term. */
   wins: boolean;
-  /** What the node reports that is not as the contract types it, or null. */
+  /** How the reported state violates the contract's types, or null. */
   malformed: string | null;
-  /** If so, what it reports of term, vote and role, to be shown as it is. */
+  /** If the state is malformed, the raw term, vote and role for the trace. */
   reported: Record<string, string | number | boolean | null> | null;
 }
 
-/** What only an execution under observation tells of a turn. */
+/** The details of a turn that only an observed execution records. */
 export interface Details {
   /** When the node's timers are due after it. */
   timers: readonly number[];
@@ -87,15 +87,16 @@ export interface Leadership extends Entry {
   node: number;
 }
 
+/** The books of one execution. Nodes are given by index unless a method says id. */
 export class Books {
   readonly nodes: NodeBook[];
   readonly majority: number;
-  /** Every turn until now, in order. Only a rule that is broken, or nearly so, looks back. */
+  /** Every turn so far, in order. A rule looks back only if it is broken, or nearly so. */
   readonly happened: readonly Turn[];
-  /** By term, then by voter's index: whom it voted for first. */
+  /** Each voter's first vote in each term, by `voteKey`. */
   readonly #votes = new Map<number, Vote>();
   readonly #twice = new Map<number, readonly [Vote, Vote]>();
-  /** By term: who led it first. */
+  /** The first leader of each term. */
   readonly #leaders = new Map<number, Leadership>();
 
   constructor(
@@ -112,7 +113,7 @@ export class Books {
     }
   }
 
-  /** Whom a node voted for first in a term, by id; its own candidacy counts. */
+  /** A node's first vote in a term. Its own candidacy counts. */
   vote(term: number, voter: number): Vote | undefined {
     return this.#votes.get(voteKey(term, voter));
   }
@@ -121,7 +122,7 @@ export class Books {
     return this.#leaders.get(term);
   }
 
-  /** A vote that a node has cast, for a candidate by its id. */
+  /** Records a vote. `voter` is an index, and `candidate` is an id. */
   recordVote(term: number, voter: number, candidate: number, { event, at }: Entry): void {
     const key = voteKey(term, voter);
     const first = this.#votes.get(key);
@@ -130,12 +131,12 @@ export class Books {
       this.#twice.set(key, [first, { candidate, event, at }]);
   }
 
-  /** The two votes of a node that voted twice in a term: what explains two leaders. */
+  /** Both votes of a node that voted twice in a term, which explain two leaders. */
   twice(term: number, voter: number): readonly [Vote, Vote] | undefined {
     return this.#twice.get(voteKey(term, voter));
   }
 
-  /** How many nodes voted for one in a term, itself included. */
+  /** How many nodes voted for this node in a term, itself included. */
   votesFor({ id }: NodeBook, term: number): number {
     const votedFor = ({ index }: NodeBook) =>
       this.vote(term, index)?.candidate === id || this.twice(term, index)?.[1].candidate === id;
@@ -146,7 +147,7 @@ export class Books {
     if (!this.#leaders.has(term)) this.#leaders.set(term, { node, event, at });
   }
 
-  /** Takes a turn in, after the rules have seen it. */
+  /** Records a turn, after the rules have seen it. */
   record(turn: Turn): void {
     const { node } = turn;
     switch (turn.kind) {
@@ -207,57 +208,6 @@ export class Books {
     }
     if (turn.election) this.recordVote(turn.term, node.index, node.id, turn);
   }
-}
-
-/** Records a fault that ran none of the node's code, by the condition that it leaves the node in. */
-function recordFault(turn: Turn, kind: NodeFaultKind): void {
-  const { node, at } = turn;
-  switch (faults[kind].leaves) {
-    case 'down':
-      node.up = false;
-      node.paused = false;
-      node.role = 'Follower';
-      node.grants = 0;
-      node.crash = turn;
-      node.electableBy = Infinity;
-      return;
-    case 'paused':
-      node.paused = true;
-      node.pausedAt = at;
-      return;
-    case 'up':
-      if (!node.paused) return;
-      node.paused = false;
-      node.resumedAt = at;
-      // A node that counts ticks has counted none during the pause.
-      node.electableBy = Math.max(node.electableBy + at - node.pausedAt, at + catchUpMs);
-  }
-}
-
-function nodeBook(ids: readonly number[], index: number, disk: RaftDisk | null, scripted: boolean): NodeBook {
-  return {
-    index,
-    id: ids[index] as number,
-    scripted,
-    up: false,
-    paused: false,
-    term: disk?.term ?? 0,
-    vote: disk?.vote ?? -1,
-    role: 'Follower',
-    lastLogIndex: disk?.log.length ?? 0,
-    lastLogTerm: disk?.log.at(-1) ?? 0,
-    grants: 0,
-    electableFrom: 0,
-    electableBy: Infinity,
-    reset: { event: 0, at: 0 },
-    resetCause: 'it started',
-    beats: ids.map(() => -Infinity),
-    pausedAt: 0,
-    resumedAt: -Infinity,
-    heardTerm: -1,
-    rounds: [],
-    crash: null,
-  };
 }
 
 const voteKey = (term: number, voter: number): number => term * 16 + voter;

@@ -5,18 +5,29 @@ import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.
 import { Player } from './player.ts';
 import type { RaftSchedule } from './schedule.ts';
 
-/** One node without peers, whom nothing happens to: calm from the beginning. */
+/** One node, with no peers and no faults. */
 const alone: RaftSchedule = {
   world: {
-    ids: [4], disks: [null], seed: 1, commonDraws: 0, faults: [], moments: [], fates: null, calmAt: 300, endAt: 6_300,
+    ids: [4],
+    disks: [null],
+    seed: 1,
+    commonDraws: 0,
+    faults: [],
+    moments: [],
+    fates: null,
+    calmAt: 300,
+    endAt: 6_300,
     network: { delayMinMs: 1, delayMaxMs: 5, loss: 0, duplication: 0, spike: 0, spikeMs: 80 },
   },
   triggers: [],
   peers: { kind: 'submission' },
   liveness: { connected: [0], rule: 'leader-elected' },
-}; // prettier-ignore
+};
 
-/** What the calm shows of a node that does this when it starts; `lead` and `follow` are its two roles, and it has no others. */
+/**
+ * Returns the findings for a node that runs `start` when it starts. It can call `lead` and `follow`, its only two
+ * roles.
+ */
 function found(start: string) {
   const source = `export class Node {
     constructor(environment) { Object.assign(this, { environment, id: environment.id, currentTerm: 0, votedFor: null, state: 'Follower', log: [] }); }
@@ -34,14 +45,14 @@ test('a leader without peers may have nothing left to do, from before the calm o
   expect(found('after(900, this.lead);')).toEqual({});
 });
 
-test('the first thing that happens in the calm may be what must not', () => {
+test('the very first event of the calm may break the rule', () => {
   expect(found('after(200, this.lead); after(3_000, this.follow); after(3_200, this.lead);')).toEqual({
     'leader-stays':
       'Node 4 led term 1 and everyone followed it at 385 ms. Nothing failed after that, but node 4 became a follower at 3000 ms.',
   });
 });
 
-test('who has led and does so no longer is no leader, nor is who never did', () => {
+test('neither a former leader nor a node that never led counts as a leader', () => {
   for (const start of ['after(100, this.lead); after(200, this.follow);', ''])
     expect(found(start)).toEqual({ 'leader-elected': expect.stringContaining('After 6,000 ms, there was no leader') });
 });

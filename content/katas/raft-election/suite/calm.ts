@@ -10,11 +10,12 @@ export interface Broken {
   found: Finding;
 }
 
+/** Checks the liveness rules in one execution, from the time at which its faults have stopped. */
 export class Calm {
   readonly #books: Books;
   readonly #liveness: NonNullable<RaftSchedule['liveness']>;
   readonly #watch: Watch;
-  /** Who can reach one another once nothing is down. */
+  /** The nodes that can reach one another once all are up. */
   readonly #side: readonly NodeBook[];
   /** Whether `quietAt` has passed. */
   #quiet = false;
@@ -30,7 +31,10 @@ export class Calm {
     this.#watch = new Watch(calmAt, network, liveness.rule);
   }
 
-  /** Before each turn, and at the schedule's end, while the books are as the last turn left them: how the quiet found them. */
+  /**
+   * Call before each turn and at the schedule's end. Once `quietAt` has passed, notes the state that the last turn
+   * left.
+   */
   until(at: number, last: Turn): void {
     const { quietAt } = this.#watch;
     if (this.#quiet || at < quietAt) return;
@@ -39,7 +43,7 @@ export class Calm {
     if (connected) this.#watch.settle({ event: last.event, at: quietAt }, connected);
   }
 
-  /** After each turn, when the books have it: what it broke, or whether enough was seen. */
+  /** Call after the books record a turn. Returns the rule that it broke, 'seen' if the watch is over, or null. */
   look(turn: Turn): Broken | 'seen' | null {
     if (!this.#quiet) return null;
     const connected = this.#connected();
@@ -49,7 +53,7 @@ export class Calm {
     return { id, found: seen };
   }
 
-  /** At the schedule's end: nobody led. */
+  /** Call at the schedule's end. Returns the broken rule if no leader emerged. */
   missed(last: Turn, endAt: number): Broken | null {
     this.until(endAt, last);
     const connected = this.#connected();
@@ -66,9 +70,12 @@ export class Calm {
     return settledMs >= watchedMs && rule !== partitionMajorityElects.id ? [rule, leaderStays.id] : [rule];
   }
 
-  /** The nodes that can reach one another in the calm; null where they are no majority, or where some fault was never ended. */
+  /**
+   * The nodes that can reach one another in the calm. Null if they are not a majority, or if one of them is still
+   * paused.
+   */
   #connected(): readonly NodeBook[] | null {
-    // Asked after every event of the calm, when nearly always all nodes are running.
+    // This runs after every event of the calm, and nearly always all nodes are running.
     if (this.#side.every(isRunning)) return this.#side.length < this.#books.majority ? null : this.#side;
     const up = this.#side.filter((node) => node.up);
     return up.length < this.#books.majority || up.some(({ paused }) => paused) ? null : up;

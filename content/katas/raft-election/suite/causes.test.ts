@@ -1,4 +1,4 @@
-/** A verdict begins with the mistake, not with what became of it. */
+/** A verdict begins with the mistake, not with its consequences. */
 import { expect, test } from 'vitest';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
@@ -31,7 +31,7 @@ test.each([
   expect(first?.message).toMatch(cause);
 });
 
-test('an election that comes late is shown from the right reset over the wrong one to where it was missing', async () => {
+test('an election that comes late cites the valid reset, the invalid one and the missed deadline', async () => {
   const [late] = await verdictOn('any-request-resets-the-timer');
   expect(late?.message).toMatch(/refused node \d a vote.* at .* ms, which must not reset the timer, but it /);
   const { trace, causes, violatedAt } = late!.counterexample;

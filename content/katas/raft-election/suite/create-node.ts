@@ -3,8 +3,8 @@ import type { Instance } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftMessage } from './protocol.ts';
 
 /**
- * Constructs the submission's node from a fresh module instance. Throws a `Crash` if that fails or a handler is missing. It
- * runs for every start and restart, so it has its own `try` and allocates no closures for `touch`.
+ * Constructs the submission's node from a fresh module instance. Throws a `Crash` if that fails or a handler is
+ * missing. It runs for every start and restart, so it has its own `try` and allocates no closures for `touch`.
  */
 export function createNode(subject: Subject, environment: object): Instance<RaftMessage> {
   const make = subject.load()['Node'] as new (environment: object) => Instance<RaftMessage>;

@@ -1,4 +1,7 @@
-/** When each node's next election may start, and by when it must have started, in virtual milliseconds: the books' account of its timer, kept from its events. */
+/**
+ * The books' account of each node's election timer: the earliest and the latest time for its next election, in virtual
+ * milliseconds.
+ */
 import type { NodeBook, Turn } from './books.ts';
 import { grantsVote } from './protocol.ts';
 
@@ -7,13 +10,13 @@ export const electionMinMs = 150;
 export const electionMaxMs = 320;
 /** Heartbeats to one peer come at most this far apart. */
 export const beatMaxMs = 60;
-/** A node that was paused is given this long at least to catch up. */
+/** A node gets at least this long to catch up after a pause. */
 export const catchUpMs = 20;
 
 export const electionCause = 'it started its last election';
 export const heartbeatCause = 'it heard from the leader';
 
-/** Takes in what a message or a timer did to a node's election timer. The node is as it was before. */
+/** Records how a message or timer affected a node's election timer. `turn.node` must still hold the earlier state. */
 export function recordTimers(turn: Turn): void {
   const { node, at } = turn;
   if (turn.election) {
@@ -28,7 +31,7 @@ export function recordTimers(turn: Turn): void {
     return;
   }
   if (node.role === 'Candidate' && turn.role === 'Follower') {
-    // A candidate that steps down may keep its own timer or start it anew: the earliest moment stays, the latest moves.
+    // A candidate that steps down may keep its timer or restart it, so only the latest time moves.
     node.electableBy = at + electionMaxMs;
     node.reset = turn;
     node.resetCause = 'it stepped down';
@@ -41,7 +44,7 @@ export function recordTimers(turn: Turn): void {
   forgetRounds(node);
 }
 
-/** Setting a length takes the engine's long way, even where nothing changes: nearly always. */
+/** Clears a node's rounds. The list is nearly always empty, and setting `length` takes V8's slow path even then. */
 export function forgetRounds({ rounds }: NodeBook): void {
   if (rounds.length > 0) rounds.length = 0;
 }
@@ -54,6 +57,7 @@ function causeOfReset(turn: Turn): string | null {
   return node.role === 'Leader' ? 'it stepped down' : null;
 }
 
+/** Restarts the node's election window at this turn. Messages quote `cause`: "it granted its vote". */
 export function resetTimer(turn: Turn, cause: string): void {
   const { node, at } = turn;
   node.electableFrom = at + electionMinMs;

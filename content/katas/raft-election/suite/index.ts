@@ -7,7 +7,8 @@ import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { asData } from './as-data.ts';
-import { directedClusters, directedNodes, splits, typicalClusters } from './directed.ts';
+import { directedClusters, splits, typicalClusters } from './directed-clusters.ts';
+import { directedNodes } from './directed-nodes.ts';
 import { fromData } from './from-data.ts';
 import { type Observed, Player } from './player.ts';
 import * as answers from './rules/answers.ts';
@@ -26,7 +27,9 @@ import { type Broken, smallerSchedules } from './smaller.ts';
 import { reElectionOf, toldOf, traceOf } from './trace.ts';
 import { visible } from './visible.ts';
 
-/** A verdict tells causes before consequences: first what one event of one node shows to be wrong, last what becomes of the cluster. */
+/**
+ * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
+ */
 const rules: readonly Rule[] = [
   state.stateWellFormed,
   terms.durableBeforeSend,
@@ -58,7 +61,7 @@ const rules: readonly Rule[] = [
 ];
 const liveness = [live.leaderElected, live.leaderStays, live.partitionMajorityElects];
 
-/** What each rule found is in the observation already: rules look at every event as it happens. */
+/** The player checks rules event by event, so the observation already holds their findings. */
 const asInvariant = (
   { id, title, explanation, source }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source'>,
   reached: (observed: Observed) => boolean,

@@ -1,9 +1,12 @@
-/** A schedule that begins later: what happened before is left out, and all nodes start with the terms and logs they had on disk by then, free to vote. */
+/**
+ * Cuts off a schedule's beginning. All nodes start with the terms and logs that they had on disk by then, and are free
+ * to vote.
+ */
 import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Turn } from './books.ts';
 import type { RaftSchedule } from './schedule.ts';
 
-/** Whoever was down or paused is up; messages that were on their way are lost; links that were cut still are. */
+/** Starts at event `from`. Crashed and paused nodes are up, messages in flight are lost, and cut links stay cut. */
 export function laterStart(schedule: RaftSchedule, happened: readonly Turn[], from: number): RaftSchedule {
   const { world, peers } = schedule;
   const start = (happened[from] as Turn).at;

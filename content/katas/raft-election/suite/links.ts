@@ -1,13 +1,13 @@
-/** What the network did, as a trace tells it: when each message arrives, and which links were cut. */
+/** The network's part of a trace: when each message arrives, and which links were cut. */
 import type { Cut } from '../../../../contract/trace.ts';
 import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import type { Turn } from './books.ts';
 
-/** As sentences round it, so that table, diagram and sentence show the same figure. */
+/** Rounds a time as messages do, so that the table, the diagram and the message show the same figure. */
 export const shownMs = (at: number): number => Math.round(at * 10) / 10;
 
-/** When each message arrives, by its id: twice where it is doubled, never where it is lost. Fates are in the order in which nodes sent. */
+/** Arrival times by message id: two for a duplicated message, none for a lost one. `fates` must be in sending order. */
 export function arrivalsOf(happened: readonly Turn[], fates: readonly Fate[]): ReadonlyMap<number, number[]> {
   const arrivals = new Map<number, number[]>();
   let next = 0;
@@ -25,7 +25,7 @@ export function arrivalsOf(happened: readonly Turn[], fates: readonly Fate[]): R
   return arrivals;
 }
 
-/** Each direction of a link from when it was cut until it healed. Faults are in the order in which they struck. */
+/** When each direction of a link was cut and healed. `faults` must be in order of time. */
 export function cutsOf(faults: readonly WorldFault[]): Cut[] {
   const cuts: Cut[] = [];
   const open = new Map<string, Cut>();

@@ -1,4 +1,4 @@
-/** What a node says of itself, read once after each of its events, as hostile data. */
+/** Reads the state that a node reports, once after each of its events, and treats it as hostile. */
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { described } from '../../../../grader/sim/described.ts';
 import { isStart, Misuse } from '../../../../grader/sim/world/schedule.ts';
@@ -6,7 +6,10 @@ import type { Role, Turn } from './books.ts';
 import { count, readLog, readVote } from './protocol.ts';
 import { logEnd } from './rules/rule.ts';
 
-/** Reads term, vote and role into the turn; at a start, compares id and log with the books. What is malformed, the turn says. */
+/**
+ * Reads term, vote and role into the turn. At a start, also compares id and log with the books. Sets `turn.malformed`
+ * if a value is invalid.
+ */
 export function readState(turn: Turn, instance: Record<string, unknown>, subject: Subject): void {
   let term: unknown;
   let vote: unknown;
@@ -30,7 +33,7 @@ export function readState(turn: Turn, instance: Record<string, unknown>, subject
   }
 }
 
-/** A value as a trace shows it: plain ones as they are, all others in words. */
+/** A value for the trace: plain values as they are, others described in words. */
 function printable(raw: unknown): string | number | boolean | null {
   if (typeof raw === 'string') return raw.slice(0, 24);
   return raw === null || typeof raw === 'boolean' || Number.isFinite(raw) ? (raw as number) : described(raw);
@@ -53,7 +56,7 @@ function readIdentity({ node }: Turn, instance: Record<string, unknown>, { touch
     );
 }
 
-/** Within `touch`, where everything thrown counts as the guest's: what we throw ourselves comes out as a value. */
+/** `touch` blames the guest for everything thrown inside it, so this returns our own `Misuse` as a value. */
 function orMisuse<T>(read: () => T): T | Misuse {
   try {
     return read();

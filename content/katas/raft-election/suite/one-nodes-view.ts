@@ -1,11 +1,14 @@
-/** A cluster's execution as one of its nodes saw it: what it received, when, and what befell it; all others are played by the judge. */
+/**
+ * Reduces a cluster's execution to one node's view: the messages it received and the faults that struck it. The judge
+ * plays all other nodes.
+ */
 import { renumbered } from '../../../../grader/sim/world/faults.ts';
 import type { Turn } from './books.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 /**
- * Most rules are broken by one node at one event. Then the events of the others explain nothing but the messages it received. The node
- * keeps its own draws, so that its timers run out when they did.
+ * One node breaks most rules in a single event, and then the other nodes matter only for the messages that it received.
+ * The node keeps its draws, so that its timers fire at the same times.
  *
  * @param until virtual milliseconds
  */

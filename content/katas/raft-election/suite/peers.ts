@@ -1,7 +1,8 @@
 /**
- * Peers played by the judge, around one node of the submission's: they ask for votes, claim leadership and answer as some history of
- * correct nodes on a slow network could have it. They vote once per term, say the same each time they are asked, ask with one log per
- * term, and lead only what they could have won: a node may rely on its peers, and whatever it sees is something that Raft allows.
+ * The peers that the judge plays around one of the submission's nodes. They ask for votes, claim leadership and answer
+ * as correct nodes on a slow network could. They vote once per term, always repeat the same answer, ask with one log
+ * per term, and lead only terms that they could have won. So the node may rely on its peers: it sees only what Raft
+ * allows.
  */
 import { draw } from '../../../../grader/sim/world/draw.ts';
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
@@ -9,9 +10,10 @@ import type { Books, Entry, NodeBook } from './books.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { LogEnd, Manners, Move } from './schedule.ts';
 
-/** Where a director's draws begin among the places of `draw`. */
+/** The director's place in `draw`, above those of links and nodes. */
 const directorPlace = 1 << 18;
 
+/** Decides what the scripted peers may say in one execution. The node under test has index 0. */
 export class Director {
   readonly #books: Books;
   readonly #seed: number;
@@ -20,11 +22,11 @@ export class Director {
   /** By peer, the first of those terms, and the first in which the node under test has sent it a heartbeat. */
   readonly #firstAsked: number[] = [];
   readonly #firstBeat: number[] = [];
-  /** What a peer answers whoever asks for its vote: term × 16 + peer. */
+  /** Each peer's answer to a request for its vote, by term × 16 + peer. */
   readonly #answers = new Map<number, boolean>();
-  /** With which log a peer is a candidate: its last index and term, by term × 16 + peer. */
+  /** The last log index and term with which a peer stands for election, by term × 16 + peer. */
   readonly #candidacies = new Map<number, LogEnd>();
-  /** By peer, the highest term that it has spoken of. */
+  /** The highest term that each peer has used. */
   readonly #terms: number[] = [];
   #drawn = 0;
 
@@ -33,7 +35,7 @@ export class Director {
     this.#seed = seed;
   }
 
-  /** The message of a move, as the moment allows it, or null. */
+  /** The message for a move, given the node's current state. Null if there is none. */
   resolve(move: Move): RaftMessage | null {
     const node = this.#books.nodes[0] as NodeBook;
     const term = node.term + move.termOffset;
@@ -55,7 +57,7 @@ export class Director {
     return asked ? { type: 'RequestVoteReply', ...refusal } : null;
   }
 
-  /** Whether a peer may say this now; if so, it goes into the books. */
+  /** Whether a peer may send this message now. If so, records it in the books. */
   allows(from: number, message: RaftMessage, entry: Entry): boolean {
     const allowed = this.#allows(from, message, entry);
     const { type, term, lastLogIndex, lastLogTerm } = message;
@@ -85,7 +87,9 @@ export class Director {
     }
   }
 
-  /** A vote is granted once it was asked for; whoever grants it refuses in that term at most what was asked in an earlier one. */
+  /**
+   * A peer grants a vote only after it was asked. It may then refuse in that term only a request from an earlier term.
+   */
   #mayAnswer(from: number, { term, granted }: RaftMessage): boolean {
     const key = term * 16 + from;
     const given = this.#books.vote(term, from)?.candidate === (this.#books.nodes[0] as NodeBook).id;
@@ -104,7 +108,7 @@ export class Director {
     return (this.#firstBeat[peer] ?? Infinity) < term;
   }
 
-  /** How a peer answers, and when: none, one or two messages. */
+  /** A peer's answers to a message, with their delays: none, one, or one and its duplicate. */
   answer(
     flight: Flight<RaftMessage, RaftDisk>,
     manners: Manners,
@@ -133,7 +137,7 @@ export class Director {
     return answers;
   }
 
-  /** The node under test has asked a peer for its vote. */
+  /** Notes a vote request or heartbeat that the node under test sent to a peer. */
   hears(flight: Flight<RaftMessage, RaftDisk>): void {
     const { message, to } = flight;
     if (message.type === 'AppendEntries') this.#firstBeat[to] ??= message.term;
@@ -142,7 +146,7 @@ export class Director {
     this.#firstAsked[to] ??= message.term;
   }
 
-  /** In a replay, a grant that was given once is given again: the books need to know. */
+  /** Records the vote behind a replayed grant, so that the books allow the grant. */
   regrant(peer: number, term: number, entry: Entry): void {
     if (
       this.#asked.has(term * 16 + peer) &&
@@ -156,7 +160,7 @@ export class Director {
     const vote = this.#books.vote(message.term, peer);
     const free = vote === undefined && this.#books.leader(message.term) === undefined;
     if (!free && vote?.candidate !== message.sender) return false;
-    // A vote that is refused stays refused: by a log that is ahead, which it still is when it is asked again.
+    // A refusal is final: it means that the peer's log is ahead, and that does not change.
     const key = message.term * 16 + peer;
     const before = this.#answers.get(key);
     const granted = before ?? this.#draw() < manners.grant;
@@ -185,7 +189,7 @@ export class Director {
   }
 }
 
-/** The candidate's last index and term; a last entry is never of a later term than the candidate's. */
+/** The candidate's last index and term. The last entry's term never exceeds the candidate's. */
 function logOf({ log }: Move, node: NodeBook, term: number): LogEnd {
   const { lastLogIndex: index, lastLogTerm: last } = node;
   if (typeof log !== 'string') return log;

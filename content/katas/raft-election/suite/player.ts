@@ -1,4 +1,7 @@
-/** Plays one schedule: the world acts, each event becomes a turn, every rule looks at it, and then it goes into the books. */
+/**
+ * Plays one schedule: the world acts, each event becomes a turn, every rule looks at it, and then it goes into the
+ * books.
+ */
 import type { Finding } from '../../../../grader/check/finding.ts';
 import type { Sights } from '../../../../contract/judge-session.ts';
 import type { Steps } from '../../../../grader/check/steps.ts';
@@ -25,23 +28,29 @@ import { writtenOut } from './written-out.ts';
 
 export interface Observed {
   /**
-   * The schedule with every decision written out. If the execution neither broke a rule nor crashed, call this before the
-   * player plays again: writing out every schedule would be too slow.
+   * The schedule with every decision written out. If the execution neither broke a rule nor crashed, call this before
+   * the player plays again: writing out every schedule would be too slow.
    */
   written(): RaftSchedule;
   findings: ReadonlyMap<string, Finding>;
   happened: readonly Turn[];
   /** Ids of the liveness rules that its calm put to the test. */
   reachedInCalm: readonly string[];
-  /** By turn; of an execution under observation. */
+  /** Filled only in an observed execution. */
   details: ReadonlyMap<Turn, Details>;
 }
 
-/** A schedule in which a rule was broken goes on for this long, as consequences say more than causes: two votes, then two leaders. */
+/**
+ * An execution continues this long after it breaks a rule, because the consequences are instructive: two votes, then
+ * two leaders.
+ */
 const goOnMs = 600;
-/** And for no more events than this: some broken rules end in a storm of messages. */
+/** It continues for at most this many events, because some broken rules end in a storm of messages. */
 const goOnEvents = 300;
 
+/**
+ * Plays schedules one at a time, and reuses its world. `play` throws a `Crash` if the submission ends the execution.
+ */
 export class Player implements Observer<RaftMessage, RaftDisk> {
   readonly #rules: readonly Rule[];
   readonly #rulesFor: (turn: Turn) => readonly Rule[];
@@ -50,7 +59,10 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   readonly #world: World<RaftMessage, RaftDisk>;
   /** The same world, if it is under observation. */
   readonly #watched: WatchedWorld<RaftMessage, RaftDisk> | null;
-  /** Collects which code handled each turn, sent each message and saved each state; null unless somebody looks for a line. */
+  /**
+   * Collects which code handled each turn, sent each message and saved each state. Null unless the kit is locating a
+   * line.
+   */
   readonly #sights: Sights | null;
   #subject!: Subject;
   #log!: Log;
@@ -67,7 +79,10 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #brokenAt = Infinity;
   #brokenAfter = Infinity;
   #foundAtEnd = false;
-  /** What ended the making of a node: known by itself, as a thrown value of the guest's must not be looked at. */
+  /**
+   * The crash from constructing a node. It is kept here because the judge must not inspect a value that the guest may
+   * have thrown.
+   */
   #crash: Crash | null = null;
 
   constructor(rules: readonly Rule[], sights: Sights | null = null) {
@@ -145,7 +160,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#stage.moment(index, this.#entry());
   }
 
-  /** Which nodes the judge plays. */
+  /** Returns which nodes the judge plays. */
   #reset(schedule: RaftSchedule, subject: Subject, log: Log): boolean[] {
     const { world, liveness } = schedule;
     const scripted = world.ids.map((_, index) => schedule.peers.kind !== 'submission' && index > 0);
@@ -197,10 +212,11 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return writtenOut(this.#schedule, { fates, injected: this.#injected, said: this.#stage.said, endedAt });
   }
 
-  /** A crash carries what had happened until then; its last event is the one that did not come to its end. */
+  /** Adds the execution so far to a crash. The last event of its trace is the one that did not finish. */
   #told(thrown: unknown): unknown {
     if (!(thrown instanceof Crash)) return thrown;
-    // A call refused to a getter that the judge was reading comes back as the guest's error: say what it was.
+    // If the environment refused a call from a getter that the judge was reading, report that misuse, not the guest's
+    // error.
     const { misuse } = this.#world.guard;
     const crash = misuse === null ? thrown : this.#subject.misuse(misuse.message, misuse.by);
     crash.broken = [...this.#findings.keys()];
@@ -213,7 +229,10 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return crash;
   }
 
-  /** Records which function handled the turn. A start runs two, the constructor and `start`: either may have broken the rule. */
+  /**
+   * Records which function handled the turn. A start runs two, the constructor and `start`: either may have broken the
+   * rule.
+   */
   #see(turn: Turn, step: Step<RaftMessage, RaftDisk>, world: WatchedWorld<RaftMessage, RaftDisk>): void {
     const sights = this.#sights;
     if (sights !== null && (step.kind === 'receive' || step.kind === 'timer')) sights.set(turn, sights.get(step));
@@ -238,7 +257,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return seen === null;
   }
 
-  /** What no event shows: that nobody led, or that a node fell silent with something due. */
+  /** Checks what no event can show: that no leader emerged, or that a node fell silent while something was due. */
   #atEnd(at: number): void {
     const last = this.#happened.at(-1);
     if (last === undefined || this.#findings.size > 0) return;

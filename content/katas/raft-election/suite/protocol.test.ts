@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Misuse } from '../../../../grader/sim/world/schedule.ts';
 import { raft, readLog } from './protocol.ts';
 
-/** A message or state whose every part counts how often it is looked at, and answers otherwise from the second time on. */
+/** A message or state whose fields count their reads, and give another value from the second read on. */
 function changing(parts: Record<string, unknown>) {
   const reads: Record<string, number> = {};
   const value = new Proxy(parts, {
@@ -14,7 +14,7 @@ function changing(parts: Record<string, unknown>) {
   return { value, reads };
 }
 
-/** An array to `Array.isArray`, with a length that is what the guest likes. */
+/** Passes `Array.isArray`, but reports any length that the guest likes. */
 const withLength = (length: unknown) => new Proxy([], { get: (_, key) => (key === 'length' ? length : { term: 1 }) });
 
 test('a message is read once, part by part, and what is kept is ours', () => {
@@ -40,7 +40,7 @@ test('what is saved is read once, and what is loaded is a copy', () => {
   expect(raft.copyDisk(disk)).not.toBe(raft.copyDisk(disk));
 });
 
-describe('what only looks like a number is none', () => {
+describe('a value that only looks like a number is refused', () => {
   const number = { valueOf: () => 1, toString: () => '1', [Symbol.toPrimitive]: () => 1 };
 
   test.each([[number], ['1'], [1n], [1.5], [-1], [NaN], [Infinity], [null], [undefined], [[1]]])('%s', (term) => {
@@ -50,8 +50,8 @@ describe('what only looks like a number is none', () => {
 
   test.each([[number], ['0'], [NaN], [-1], [0.5], [2 ** 31]])('the length of a proxy that says %s', (length) => {
     expect(() => readLog(withLength(length), 'log')).toThrow(Misuse);
-    if (length !== 2 ** 31)
-      expect(() => raft.readMessage({ type: 'AppendEntries', term: 1, leaderId: 0, entries: withLength(length) })).toThrow(Misuse); // prettier-ignore
+    const message = { type: 'AppendEntries', term: 1, leaderId: 0, entries: withLength(length) };
+    if (length !== 2 ** 31) expect(() => raft.readMessage(message)).toThrow(Misuse);
   });
 
   test('truth', () => {

@@ -1,4 +1,7 @@
-/** Raft's four messages and what it keeps on disk, read from the submission's hands into records of ours. */
+/**
+ * Raft's four messages and its persistent state, and how the judge copies them from the submission into its own
+ * records.
+ */
 import { described } from '../../../../grader/sim/described.ts';
 import { Misuse } from '../../../../grader/sim/world/schedule.ts';
 import type { Protocol } from '../../../../grader/sim/world/schedule.ts';
@@ -107,13 +110,15 @@ export const raft: Protocol<RaftMessage, RaftDisk> = {
     }) as unknown as RaftDisk,
 };
 
-/** Whether a vote is among what was sent. */
+/** Whether any of the messages grants a vote. */
 export function grantsVote(sent: readonly { message: RaftMessage }[]): boolean {
   for (const { message } of sent) if (message.type === 'RequestVoteReply' && message.granted) return true;
   return false;
 }
 
-/** A message as the contract writes it, fresh for each delivery: what a node does to it stays with that node. */
+/**
+ * A message in the contract's shape. Each delivery gets a fresh copy, so a node's changes to it affect no other node.
+ */
 export function toGuest(message: RaftMessage): object {
   switch (message.type) {
     case 'RequestVote':
@@ -151,19 +156,20 @@ export function readLog(raw: unknown, what: string): number[] {
 
 function length(raw: unknown, what: string): number {
   if (!Array.isArray(raw)) throw new Misuse(`${what} is ${described(raw)}, not an array.`);
-  // A proxy of an array is one, too, and may say anything: an object whose value changes with each comparison.
+  // A proxy passes as an array, and its length may be anything, such as an object whose value changes with each
+  // comparison.
   const size: unknown = raw.length;
   return isCount(size) ? size : count(size, `length of the ${what}`);
 }
 
-/** Whom a node voted for; -1 = null. */
+/** Returns the id that a node voted for, or -1 for null. Throws `Misuse` for any other value. */
 export function readVote(raw: unknown, what: string): number {
   if (raw === null) return -1;
   if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not null or a node id.`);
   return raw;
 }
 
-/** An integer ≥ 0 that arithmetic can be trusted with: terms, ids and indexes. */
+/** Reads a term, id or index. Throws `Misuse` unless it is a safe integer of at least 0. */
 export function count(raw: unknown, what: string): number {
   if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not a non-negative integer.`);
   return raw;

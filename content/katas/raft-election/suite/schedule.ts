@@ -1,4 +1,4 @@
-/** What a schedule of this kata says beyond the world's own: directed faults at their moment, and peers played by the judge. */
+/** What Raft's schedules add to the world's: faults that events trigger, and peers that the judge plays. */
 import type { LastingKind, NodeFault } from '../../../../grader/sim/world/faults.ts';
 import type { WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
@@ -6,7 +6,7 @@ import type { RaftDisk, RaftMessage } from './protocol.ts';
 /** A fault that strikes when something happens: a vote granted, an election won or started. */
 export interface Trigger {
   on: 'grant' | 'win' | 'election';
-  /** The how-manieth such event, from 1; every one from there on while `times` lasts. */
+  /** Strikes at the nth such event, counted from 1, and at the following ones: `times` times in all. */
   nth: number;
   times: number;
   /** Strikes the node that did it: crash and restart, pause and resume, or cut off in one direction or both. */
@@ -22,13 +22,13 @@ export interface Move {
   /** Index of the scripted peer. */
   from: number;
   /**
-   * `Refusal`: its answer to a request or a heartbeat of an earlier term, which came late: in the present term of the node, that it has voted
-   * for meanwhile or not.
+   * `Refusal` is a late answer to a request or heartbeat from an earlier term. It carries the node's current term,
+   * whether or not the peer has since voted for the node.
    */
   type: 'RequestVote' | 'AppendEntries' | 'Refusal';
-  /** Added to the node's term of that moment. */
+  /** Added to the node's term at that moment. */
   termOffset: number;
-  /** The candidate's log against the node's: shorter, equal, longer, or decided by the last entry's term. Or how it ends. */
+  /** The candidate's log relative to the node's, by length or by last term. Or its exact last index and term. */
   log: 'shorter' | 'equal' | 'longer' | 'older-term' | 'newer-term' | LogEnd;
 }
 
@@ -44,7 +44,7 @@ export interface Manners {
   delayMaxMs: number;
 }
 
-/** A message of a scripted peer as it was sent: what a counterexample replays. */
+/** A scripted peer's message exactly as it was sent, for a counterexample to replay. */
 export interface ScriptedMessage {
   at: number;
   from: number;
@@ -63,8 +63,8 @@ export interface RaftSchedule {
   triggers: readonly Trigger[];
   peers: Peers;
   /**
-   * Whether a leader must emerge once the faults have stopped: who can then reach one another, by index, and the rule that it is.
-   * In the bonus the cut between the two sides never heals.
+   * Set if a leader must emerge once faults have stopped: the indexes of the nodes that can then reach one another, and
+   * the rule to check. For the bonus, the partition never heals.
    */
   liveness: { connected: readonly number[]; rule: 'leader-elected' | 'partition-majority-elects' } | null;
 }

@@ -1,4 +1,7 @@
-/** Random schedules. Fault rates are drawn anew for each ("swarm testing", Groce et al. 2012): extremes find what averages never reach. */
+/**
+ * Random schedules. Each draws its own fault rates ("swarm testing", Groce et al. 2012), because extremes find bugs
+ * that averages never reach.
+ */
 import type { Random } from '../../../../grader/sim/random.ts';
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Network } from '../../../../grader/sim/world/schedule.ts';
@@ -32,7 +35,7 @@ export function seededCluster(random: Random): RaftSchedule {
   };
 }
 
-/** One node of the submission's among peers that the judge plays. */
+/** One of the submission's nodes, among peers that the judge plays. */
 export function seededNode(random: Random): RaftSchedule {
   const size = random.pick([2, 3, 3, 4, 5]);
   const endAt = random.pick([500, 900, 1_500]);
@@ -54,7 +57,7 @@ export function seededNode(random: Random): RaftSchedule {
       log: random.pick(['equal', 'equal', 'longer', 'shorter', 'older-term', 'newer-term']),
     };
     moves.push(move);
-    // The network hands over a request twice, or a candidate asks again.
+    // The network delivers a request twice, or a candidate asks again.
     if (random.chance(0.2))
       moves.push({ ...move, at: at + random.between(0, 30), termOffset: Math.min(move.termOffset, 0) });
   }
@@ -172,7 +175,7 @@ export function seededDisks(random: Random, size: number): (RaftDisk | null)[] {
   });
 }
 
-/** 0, 1, … size − 1. Some ten for each schedule: `Array.from` takes many times as long. */
+/** 0, 1, … size − 1. Each schedule needs about ten of these, and `Array.from` is many times slower. */
 export function range(size: number): number[] {
   const numbers: number[] = [];
   for (let index = 0; index < size; index++) numbers.push(index);

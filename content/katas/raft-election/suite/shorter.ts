@@ -6,12 +6,15 @@ import { laterStart } from './later-start.ts';
 import { type RaftSchedule, withWorld } from './schedule.ts';
 import type { Broken } from './smaller.ts';
 
-/** How many other draws are tried: other timeouts may lead there sooner. */
+/** How many other draws to try: other timeouts may fail sooner. */
 const drawsTried = 6;
-/** How many of the last elections and restarts a later start is tried at. */
+/** How many of the last elections and restarts to try as a later start. */
 const startsTried = 6;
 
-/** Candidates that are no smaller: a later start, messages lost that the failure does not need, nodes that are not there, other timeouts. */
+/**
+ * Tries a later start, losing messages that the failure does not need, keeping a node down, and other timeouts.
+ * `broken` is null after a crash.
+ */
 export function* shorterSchedules(schedule: RaftSchedule, broken: Broken | null): Generator<RaftSchedule> {
   if (broken !== null) yield* laterStarts(schedule, broken);
   if (broken !== null && !broken.liveness && schedule.peers.kind === 'submission')
@@ -28,7 +31,7 @@ export function* laterStarts(schedule: RaftSchedule, { happened, liveness }: Bro
   for (const { event } of starts.slice(-startsTried).toReversed()) {
     const later = laterStart(schedule, happened, event);
     yield later;
-    // Two that were candidates at the same time may have to be so again.
+    // The failure may need two nodes to be candidates at the same time again.
     yield* [1, 2, 3].map((seed) => withWorld(later, { seed, commonDraws: 1 }));
   }
 }

@@ -1,11 +1,11 @@
-/** The ways in which a counterexample becomes smaller: each leaves what it is about as it was. */
+/** Each way of shrinking a counterexample preserves the part that matters. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { silent } from '../../../../grader/kit/log.ts';
 import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { directedClusters } from './directed.ts';
+import { directedClusters } from './directed-clusters.ts';
 import { laterStart } from './later-start.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import { Player } from './player.ts';
@@ -51,7 +51,7 @@ test('a later start keeps terms and logs, frees the votes, and counts messages a
   }
 });
 
-test('nothing that comes after the break, and no timer that changed nothing, is told', () => {
+test('a counterexample omits idle timers and everything after the violation', () => {
   const { happened } = play(atMost(900), 'ticker');
   const win = happened.findIndex(({ wins }) => wins);
   const told = toldOf(happened, [win]);

@@ -5,29 +5,30 @@ import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import type { Turn } from './books.ts';
 import { beatMaxMs, electionMaxMs } from './election-timers.ts';
+import type { RaftMessage } from './protocol.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
 import { laterStarts } from './shorter.ts';
 
-/** What playing a schedule showed of the rule in question. */
+/** How an execution broke the rule that is being shrunk. */
 export interface Broken {
   happened: readonly Turn[];
   /** Index of the event that broke it. */
   event: number;
-  /** Whether it is one that no single event breaks: then its end and its calm are part of it. */
+  /** Whether it is a liveness rule. No single event breaks those, so the calm and the end must stay. */
   liveness: boolean;
-  /** The fate of every message, as it was. */
+  /** The fate that each message had. */
   fates: readonly Fate[];
 }
 
-/** Of so many, most can be left out only all at once: one by one, each try would cost too much. */
+/** With this many events, most must go in one step: removing them one by one would cost too much. */
 const manyEvents = 100;
-/** From a later start timeouts are others, and the same number of elections may take longer. */
+/** A later start changes the timeouts, so the same number of elections may take longer. */
 const slackMs = 2 * electionMaxMs;
 
-/** Candidates for replacing a schedule whose decisions are all written out; boldest first. `broken` is null where it ended in a crash. */
+/** Smaller candidates for a schedule that is written out, boldest first. `broken` is null after a crash. */
 export function* smallerSchedules(schedule: RaftSchedule, broken: Broken | null): Generator<RaftSchedule> {
   const { world, peers } = schedule;
-  // A split that never heals is what that rule is about: half of it would be another network.
+  // That rule is about a partition that never heals, and half of the partition would be a different network.
   const whole = schedule.liveness?.rule === 'partition-majority-elects' && broken?.liveness !== false;
   if (broken !== null && !broken.liveness) yield* uptoThere(schedule, broken);
   if (broken !== null && broken.event >= manyEvents)
@@ -49,18 +50,18 @@ export function* smallerSchedules(schedule: RaftSchedule, broken: Broken | null)
   yield* plainer(schedule);
 }
 
-/** What came after the rule was broken is left out, and what only others saw. */
+/** Leaves out everything after the violation, and everything that only other nodes saw. */
 function* uptoThere(schedule: RaftSchedule, { happened, event }: Broken): Generator<RaftSchedule> {
   const { at, node } = happened[event] as Turn;
   if (schedule.peers.kind === 'submission' && schedule.world.ids.length > 1)
     yield oneNodesView(schedule, happened, node.index, at);
   const ends = (endAt: number): RaftSchedule => ({ ...withWorld(schedule, { calmAt: endAt, endAt }), liveness: null });
   if (at < schedule.world.endAt || schedule.liveness !== null) yield ends(at);
-  // What is found at the end alone was due some time after the event that is cited.
+  // A violation found only at the end was due some time after the event that it cites.
   for (const due of [beatMaxMs, 2 * electionMaxMs]) if (at + due + 1 < schedule.world.endAt) yield ends(at + due + 1);
 }
 
-/** Fresh disks, ids from 0, whole milliseconds, low terms. */
+/** Tries fresh disks, lower terms, and ids from 0. */
 function* plainer(schedule: RaftSchedule): Generator<RaftSchedule> {
   const { world, peers } = schedule;
   const terms = world.disks.flatMap((disk) => disk?.term ?? []);
@@ -85,7 +86,8 @@ function calledByIndex(schedule: RaftSchedule): RaftSchedule {
     disks: world.disks.map((disk) => disk && { ...disk, vote: renamed(disk.vote) }),
   });
   if (peers.kind !== 'replayed') return called;
-  const messages = peers.messages.map((said) => ({ ...said, message: { ...said.message, sender: renamed(said.message.sender) } })); // prettier-ignore
+  const signed = (message: RaftMessage): RaftMessage => ({ ...message, sender: renamed(message.sender) });
+  const messages = peers.messages.map((said) => ({ ...said, message: signed(said.message) }));
   return withMessages(called, messages);
 }
 
@@ -101,7 +103,7 @@ function inLowerTerms(schedule: RaftSchedule, messages: readonly ScriptedMessage
   );
 }
 
-/** Waits between two decisions are cut, to nothing, to a quarter, to a half: most of what passes meanwhile is heartbeats. */
+/** Cuts each wait between two decisions to 1 ms, a quarter or a half. Waits are mostly filled with heartbeats. */
 function* sooner(schedule: RaftSchedule): Generator<RaftSchedule> {
   const { world, peers } = schedule;
   const messages = peers.kind === 'replayed' ? peers.messages : [];
@@ -121,7 +123,7 @@ function* sooner(schedule: RaftSchedule): Generator<RaftSchedule> {
   }
 }
 
-/** A crash with its restart, a cut with its healing: taken out together, so that every fault still ends. */
+/** Pairs each fault with its repair. Shrinking removes them together, so that every fault still ends. */
 function faultPairs(faults: readonly WorldFault[]): WorldFault[][] {
   const rest = [...faults];
   const pairs: WorldFault[][] = [];
@@ -140,7 +142,7 @@ function withMessages(schedule: RaftSchedule, messages: readonly ScriptedMessage
   };
 }
 
-/** Everything the node did, was sent and suffered is gone; those after it move down by one. */
+/** Removes a node with its messages and faults. Later nodes move down by one index. */
 function withoutNode(schedule: RaftSchedule, gone: number): RaftSchedule {
   const { world, peers, liveness } = schedule;
   const moved = (index: number) => (index > gone ? index - 1 : index);

@@ -1,4 +1,7 @@
-/** What scripted peers say, and when: by their moves, in answer to the node under test, or word for word as in a counterexample. */
+/**
+ * Sends the scripted peers' messages: their moves, their answers to the node under test, or a counterexample's exact
+ * messages.
+ */
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import type { World } from '../../../../grader/sim/world/world.ts';
 import type { Books, Entry } from './books.ts';
@@ -11,13 +14,14 @@ interface Line {
   message: RaftMessage;
 }
 
+/** Connects the director to the world for one execution. It drops any message that the director does not allow. */
 export class Stage {
-  /** What was said, to be replayed. */
+  /** The messages sent so far, for replaying. */
   readonly said: ScriptedMessage[] = [];
   readonly #peers: RaftSchedule['peers'];
   readonly #director: Director;
   readonly #world: World<RaftMessage, RaftDisk>;
-  /** Answers that have not been given yet, by the number of their moment. */
+  /** Scheduled answers, by the number of their moment. */
   readonly #pending: Line[] = [];
 
   constructor({ peers, world: { seed } }: RaftSchedule, books: Books, world: World<RaftMessage, RaftDisk>) {
@@ -26,7 +30,7 @@ export class Stage {
     this.#world = world;
   }
 
-  /** A message has reached a scripted peer. `entry` is the moment, for the books. */
+  /** Handles a message that reached a scripted peer. `entry` dates it for the books. */
   hear(flight: Flight<RaftMessage, RaftDisk>, entry: Entry): void {
     this.#director.hears(flight);
     if (this.#peers.kind !== 'scripted') return;
@@ -34,7 +38,7 @@ export class Stage {
       this.#world.moment(this.#world.now + delayMs, this.#pending.push({ from: flight.to, message }) - 1);
   }
 
-  /** One of the schedule's moments has come, or one that was asked for. */
+  /** Handles one of the schedule's moments, or the moment of a pending answer. */
   moment(index: number, entry: Entry): void {
     const peers = this.#peers;
     switch (peers.kind) {

@@ -1,4 +1,7 @@
-/** The suite itself, with guests in this process: what it pins, what it makes of hostile nodes, and how small its counterexamples are. */
+/**
+ * Tests the suite with in-process guests: its pinned hash, its answers to hostile nodes, and the size of its
+ * counterexamples.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -72,7 +75,7 @@ describe('a counterexample is what a person can hold in mind', () => {
   });
 });
 
-test('a node may rely on its peers: a vote given once is given again, whatever the log it is asked with', () => {
+test('a node may rely on its peers: a vote given once is given again, regardless of the candidate’s log', () => {
   const taken = '    if (rivalHasIt) return false;\n';
   const ticker = sourceOf('solutions/ticker.ts');
   expect(ticker.split(taken)).toHaveLength(2);
@@ -117,7 +120,7 @@ test('a leader that has lost its majority may step down, whether it counts by pe
 });
 
 describe('a node that falls silent for good is found out, though no event of its own follows', () => {
-  test('as a follower: what it is told of ends where the election was due', () => {
+  test('as a follower: its counterexample ends where the election was due', () => {
     const { message, counterexample } = violationOf(
       altered(
         '    this.resetElectionTimer();\n    if (',
@@ -145,19 +148,61 @@ describe('a node that falls silent for good is found out, though no event of its
 
 describe('a hostile or careless node is told what it did, and nothing of ours is thrown', () => {
   const start = '  start(): void {\n';
-  // prettier-ignore
+  const receive = 'receive(from: number, message: Message)';
+  const election = '    this.resetElectionTimer();\n    if (';
+  const atStart = (code: string) => altered(start, `${start}    ${code}\n`);
+  const sending = (message: string) =>
+    atStart(`if (this.environment.peers.length) this.environment.send(this.environment.peers[0]!, ${message});`);
+  const idGetter = '{ get() { this.environment?.now(); return this.real; }, set(v) { this.real = v; } }';
+
   test.each([
-    ['is asynchronous', altered('  receive(from: number, message: Message): void {', '  async receive(from: number, message: Message): Promise<any> {'), 'receive() returned a promise. Handlers in this kata are synchronous: remove async and await.'],
-    ['sends to itself', altered(start, `${start}    this.environment.send(this.id, { type: 'AppendEntriesReply', term: 1, success: true });\n`), 'which is the node’s own id: a node can only send to its peers.'],
-    ['sends a message of its own making', altered(start, `${start}    if (this.environment.peers.length) this.environment.send(this.environment.peers[0]!, { type: 'Gossip' } as any);\n`), 'send was called with a message whose type is "Gossip", not RequestVote, AppendEntries or the reply to one.'],
-    ['sends a term that is no number', altered(start, `${start}    if (this.environment.peers.length) this.environment.send(this.environment.peers[0]!, { type: 'RequestVoteReply', term: NaN, voteGranted: false });\n`), 'RequestVoteReply.term is NaN, not a non-negative integer.'],
-    ['saves half of its state', altered(start, `${start}    this.environment.disk.save({ currentTerm: 1 } as any);\n`), 'votedFor on disk is undefined, not null or a node id.'],
-    ['sets a timer to never', altered(start, `${start}    this.environment.setTimer(Infinity, () => {});\n`), 'setTimer was called with Infinity as its delay: pass a non-negative number of milliseconds.'],
-    ['floods itself with timers', altered(start, `${start}    const again = () => void this.environment.setTimer(0, again);\n    again();\n`), 'More than 60,000 events within 0 virtual ms: your code sets timers too often.'],
-    ['hides a refusal from itself', altered(start, `${start}    try { this.environment.send(-1, null as any); } catch {}\n`), 'send was called with -1 as the receiver, which is not a peer.'],
-    ['calls the environment from a getter that the judge reads', `${solution}\nObject.defineProperty(Node.prototype, 'id', { get() { (this as any).environment?.now(); return (this as any).real; }, set(v) { (this as any).real = v; } });`.replace('  readonly id: number;\n', ''), 'now was called outside the node’s handlers.'],
+    [
+      'is asynchronous',
+      altered(`${receive}: void {`, `async ${receive}: Promise<any> {`),
+      'receive() returned a promise. Handlers in this kata are synchronous: remove async and await.',
+    ],
+    [
+      'sends to itself',
+      atStart("this.environment.send(this.id, { type: 'AppendEntriesReply', term: 1, success: true });"),
+      'which is the node’s own id: a node can only send to its peers.',
+    ],
+    [
+      'sends a message of its own making',
+      sending("{ type: 'Gossip' }"),
+      'send was called with a message whose type is "Gossip", not RequestVote, AppendEntries or the reply to one.',
+    ],
+    [
+      'sends a term that is not a number',
+      sending("{ type: 'RequestVoteReply', term: NaN, voteGranted: false }"),
+      'RequestVoteReply.term is NaN, not a non-negative integer.',
+    ],
+    [
+      'saves half of its state',
+      atStart('this.environment.disk.save({ currentTerm: 1 });'),
+      'votedFor on disk is undefined, not null or a node id.',
+    ],
+    [
+      'sets a timer to never',
+      atStart('this.environment.setTimer(Infinity, () => {});'),
+      'setTimer was called with Infinity as its delay: pass a non-negative number of milliseconds.',
+    ],
+    [
+      'floods itself with timers',
+      atStart('const again = () => void this.environment.setTimer(0, again); again();'),
+      'More than 60,000 events within 0 virtual ms: your code sets timers too often.',
+    ],
+    [
+      'hides a refusal from itself',
+      atStart('try { this.environment.send(-1, null); } catch {}'),
+      'send was called with -1 as the receiver, which is not a peer.',
+    ],
+    [
+      'calls the environment from a getter that the judge reads',
+      `${altered('  readonly id: number;\n', '')}\nObject.defineProperty(Node.prototype, 'id', ${idGetter});`,
+      'now was called outside the node’s handlers.',
+    ],
     ['has no start', altered(start, '  begin(): void {\n'), 'Node has no start() method'],
-    ['throws in a timer', altered('    this.resetElectionTimer();\n    if (', '    throw new Error("boom");\n    this.resetElectionTimer();\n    if ('), 'Error: boom'],
+    ['throws in a timer', altered(election, `    throw new Error("boom");\n${election}`), 'Error: boom'],
   ] as const)('%s', (_, source, expected) => {
     const result = judge(source, { schedules: 60 });
     expect(result.kind === 'crashed' ? result.error : result).toContain(expected);
@@ -171,14 +216,14 @@ describe('a hostile or careless node is told what it did, and nothing of ours is
       '  log: LogEntry[];\n',
       "  get log(): any { return new Proxy([], { get: (_, key) => (key === 'length' ? { valueOf: () => 0 } : undefined) }); }\n  set log(_: any) {}\n",
     ],
-  ])('reports a %s that is none', (_, part, replacement) => {
+  ])('reports a malformed %s', (_, part, replacement) => {
     expect(violationOf(altered(part, replacement), 'state-well-formed').message).toMatch(
       /^Node \d+’s (state|currentTerm|length of the log) is /,
     );
   });
 });
 
-test('what a crash shows ends with the event that did not come to its end', () => {
+test('a crash’s trace ends with the event that did not finish', () => {
   const result = judge(
     altered(
       '    this.resetElectionTimer();\n    if (',
@@ -190,7 +235,7 @@ test('what a crash shows ends with the event that did not come to its end', () =
   expect(result.counterexample?.violatedAt).toBe((result.counterexample?.trace.events.length ?? 0) - 1);
 });
 
-test('of a flood of timers a crash shows the end alone, so that there is room for it in a verdict', () => {
+test('a crash shows only the end of a flood of timers, so that it fits in a verdict', () => {
   const start = '  start(): void {\n';
   const again = 'const again = () => void this.environment.setTimer(0, again);';
   const result = judge(altered(start, `${start}    ${again}\n    again();\n`), { schedules: 1 });

@@ -1,10 +1,10 @@
-/** What the viewer is told beyond what nodes say of themselves: the network, and the judge's count of votes. */
+/** What a trace adds to the nodes' own state: the network, and the judge's count of votes. */
 import { describe, expect, test } from 'vitest';
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
+import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
@@ -14,11 +14,22 @@ import { traceOf } from './trace.ts';
 
 const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
 
-/** Three nodes, the messages of a link delivered after 5 ms where nothing else is said. */
+/** Plays three nodes. A message takes 5 ms unless `fates` says otherwise. */
 function played({ faults = [], fates = [], endAt = 400 }: { faults?: WorldFault[]; fates?: Fate[]; endAt?: number }) {
   const network = { delayMinMs: 5, delayMaxMs: 5, loss: 0, duplication: 0, spike: 0, spikeMs: 0 };
   const schedule: RaftSchedule = {
-    world: { ids: [0, 1, 2], disks: [null, null, null], seed: 3, commonDraws: 0, network, faults, moments: [], fates, calmAt: endAt, endAt }, // prettier-ignore
+    world: {
+      ids: [0, 1, 2],
+      disks: [null, null, null],
+      seed: 3,
+      commonDraws: 0,
+      network,
+      faults,
+      moments: [],
+      fates,
+      calmAt: endAt,
+      endAt,
+    },
     triggers: [],
     peers: { kind: 'submission' },
     liveness: null,
@@ -54,7 +65,7 @@ describe('a partition', () => {
     }
   });
 
-  test('is not mentioned where there was none', () => expect(played({})).not.toHaveProperty('cuts'));
+  test('is not mentioned if there was none', () => expect(played({})).not.toHaveProperty('cuts'));
 });
 
 describe('a message', () => {
@@ -86,7 +97,7 @@ test('the judge counts votes: a leader holds a majority, its own first, and each
 test('the judge remembers a vote that a crash made its node forget', () => {
   const calm = played({});
   const voter = calm.events.find(({ sent }) => sent?.some(({ type }) => type === 'RequestVoteReply'))!;
-  const faults = (['crash', 'restart'] as const).map((kind, later) => ({ kind, at: voter.at + 0.5 + later, node: voter.node })); // prettier-ignore
+  const faults = lasting({ kind: 'crash', at: voter.at + 0.5, node: voter.node }, voter.at + 1.5);
   const restart = played({ faults }).events.find(({ kind }) => kind === 'restart')!;
   expect(restart.state['votedFor']).toBe(null);
   expect(votes(restart)).toEqual(votes(voter));
@@ -101,7 +112,8 @@ test('a counterexample of the bonus shows the partition: two sides, and every li
   const { message, counterexample } = violations.find(({ invariant }) => invariant === 'partition-majority-elects')!;
   expect(message).toContain('everyone on its side followed it');
   const { trace } = counterexample;
-  const reached = (from: number) => trace.events.map(({ node }) => node).filter((to) => !trace.cuts!.some((cut) => cut.from === from && cut.to === to)); // prettier-ignore
+  const isCut = (from: number, to: number) => trace.cuts!.some((cut) => cut.from === from && cut.to === to);
+  const reached = (from: number) => trace.events.map(({ node }) => node).filter((to) => !isCut(from, to));
   const sides = new Set(Array.from({ length: trace.nodes }, (_, node) => [...new Set(reached(node))].sort().join()));
   expect([...sides].map((side) => side.split(',').length).sort()).toEqual([2, 3]);
 });

@@ -8,7 +8,7 @@ import { arrivalsOf, cutsOf, shownMs } from './links.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { type Votes, votesAfter } from './votes-cast.ts';
 
-/** Of a schedule with every decision written out. */
+/** Builds the trace. The schedule must have every decision written out. */
 export function traceOf(
   { world }: RaftSchedule,
   happened: readonly Turn[],
@@ -29,7 +29,9 @@ export function traceOf(
   return cuts.length === 0 ? trace : withEvents({ ...trace, cuts }, trace.events);
 }
 
-/** The events up to where a rule was broken, by index, without the timers that ran out and changed nothing: a clock that is looked at every 10 ms. */
+/**
+ * Indices of the events up to the violation. Omits timers that changed nothing, such as polling a clock every 10 ms.
+ */
 export function toldOf(happened: readonly Turn[], causes: readonly number[]): number[] {
   const before = new Map<number, Turn>();
   const told: number[] = [];
@@ -43,8 +45,8 @@ export function toldOf(happened: readonly Turn[], causes: readonly number[]): nu
 }
 
 /**
- * An election, the leader's crash, the next election, and the old leader's return as a follower; without idle timers. Null if a third
- * candidate or a split vote got in the way.
+ * An election, the leader's crash, the next election, and the old leader's return as a follower; without idle timers.
+ * Null if a third candidate or a split vote got in the way.
  */
 export function reElectionOf(schedule: RaftSchedule, happened: readonly Turn[]): Trace | null {
   const [first, second] = happened.filter(({ wins }) => wins);
@@ -57,8 +59,10 @@ export function reElectionOf(schedule: RaftSchedule, happened: readonly Turn[]):
   return partOf(traceOf(schedule, happened), toldOf(happened, [follows.event]));
 }
 
-const sameState = (one: Turn, other: Turn): boolean =>
-  one.term === other.term && one.vote === other.vote && one.role === other.role && one.disk?.term === other.disk?.term && one.disk?.vote === other.disk?.vote; // prettier-ignore
+function sameState(one: Turn, other: Turn): boolean {
+  const sameDisk = one.disk?.term === other.disk?.term && one.disk?.vote === other.disk?.vote;
+  return sameDisk && one.term === other.term && one.vote === other.vote && one.role === other.role;
+}
 
 function shownDetails(details: Details | undefined): Pick<TraceEvent, 'timers' | 'console'> {
   if (details === undefined) return {};
@@ -66,7 +70,7 @@ function shownDetails(details: Details | undefined): Pick<TraceEvent, 'timers' |
   return { timers: timers.map(shownMs), ...(console === '' ? {} : { console }) };
 }
 
-/** Where the log ends, in the words of a RequestVote; nothing where it is empty. */
+/** The log's end, named as in a RequestVote. Empty for an empty log. */
 const logEnd = ({ log }: RaftDisk): Record<string, number> =>
   log.length === 0 ? {} : { lastLogIndex: log.length, lastLogTerm: log.at(-1)! };
 
@@ -74,7 +78,7 @@ function traceEvent(event: Turn, votes: Votes, arrivals: ReadonlyMap<number, num
   const { disk, received } = event;
   const message = (flight: Flight<RaftMessage, RaftDisk>): TraceMessage => {
     const { type, ...body } = toGuest(flight.message) as { type: string };
-    // What the judge's own peers say has no fate: it arrives as it is sent.
+    // A scripted peer's message has no fate: it arrives as soon as it is sent.
     const arrives = arrivals.get(flight.id) ?? (flight === received ? [shownMs(event.at)] : undefined);
     return { id: flight.id, from: flight.from, to: flight.to, type, body, ...(arrives && { arrives }) };
   };

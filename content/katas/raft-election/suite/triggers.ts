@@ -8,9 +8,10 @@ import { range } from './seeded.ts';
 /** A fault strikes this long after its event, in virtual milliseconds. */
 const afterMs = 0.001;
 
+/** Counts the events that a schedule's triggers wait for, during one execution. */
 export class Triggers {
   readonly #triggers: readonly Trigger[];
-  /** How often each one's occasion has come, by its index. */
+  /** How often each trigger's event has occurred. */
   readonly #seen: number[];
 
   constructor(triggers: readonly Trigger[]) {
@@ -18,7 +19,7 @@ export class Triggers {
     this.#seen = triggers.map(() => 0);
   }
 
-  /** The faults that this turn brings about; none that would still last when the calm begins. */
+  /** The faults that this turn triggers, except those that would last into the calm. */
   strike(turn: Turn, nodes: number, calmAt: number): readonly WorldFault[] {
     let faults = none;
     for (let index = 0; index < this.#triggers.length; index++) {

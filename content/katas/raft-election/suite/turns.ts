@@ -32,7 +32,9 @@ export function unchangedTurn(
   };
 }
 
-/** Fills in the state that the node reports, if the turn ran its code. Throws a `Crash` if one of its getters throws. */
+/**
+ * Fills in the state that the node reports, if the turn ran its code. Throws a `Crash` if one of its getters throws.
+ */
 export function readTurn(turn: Turn, instance: object | null, subject: Subject): void {
   const { kind, node, received } = turn;
   const starts = isStart(kind);

@@ -8,17 +8,26 @@ import type { RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 import { traceOf } from './trace.ts';
 
+/** Plays 1,200 virtual ms without any rules. Throws a `Crash` if the submission ends the execution. */
 export function* visible(subject: Subject, seed: number): Steps<RunResult> {
   const player = new Player([]);
   const schedule: RaftSchedule = {
     world: {
-      ids: range(3), disks: [null, null, null], seed, commonDraws: 0, faults: [], moments: [], fates: null, calmAt: 1_200, endAt: 1_200,
+      ids: range(3),
+      disks: [null, null, null],
+      seed,
+      commonDraws: 0,
+      faults: [],
+      moments: [],
+      fates: null,
+      calmAt: 1_200,
+      endAt: 1_200,
       network: { delayMinMs: 4, delayMaxMs: 12, loss: 0, duplication: 0, spike: 0, spikeMs: 0 },
     },
     triggers: [{ on: 'win', nth: 1, times: 1, then: 'crash', forMs: 400 }],
     peers: { kind: 'submission' },
     liveness: null,
-  }; // prettier-ignore
+  };
   const observed = subject.promising
     ? yield* player.playing(schedule, subject, silent)
     : player.play(schedule, subject, silent);

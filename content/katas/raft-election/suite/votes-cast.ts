@@ -1,4 +1,7 @@
-/** The votes behind each event, for the viewer: counted once more from what nodes sent and received, as the books keep only where they stand last. */
+/**
+ * The votes behind each event, for the viewer. The books keep only the latest state, so this recounts them from the
+ * messages.
+ */
 import { findFault } from '../../../../contract/faults.ts';
 import type { Turn } from './books.ts';
 import type { RaftDisk } from './protocol.ts';
@@ -16,7 +19,7 @@ interface Voter {
   role: Turn['role'];
   /** By term. */
   given: Map<number, number[]>;
-  /** Of its present candidacy or leadership, its own apart. */
+  /** The votes for its current candidacy or leadership, except its own. */
   grants: number[];
 }
 
@@ -44,7 +47,7 @@ export function votesAfter(
 
 const isDownAfter = ({ kind }: Turn): boolean => findFault(kind)?.leaves === 'down';
 
-/** Takes down the votes that the turn gave: by a reply, or by standing for election. */
+/** Records the votes that the turn gave, by a reply or by standing for election. */
 function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: readonly number[]): void {
   const vote = (inTerm: number, candidate: number): void => {
     const before = given.get(inTerm) ?? [];
@@ -57,7 +60,7 @@ function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: reado
   if (election) vote(term, node.id);
 }
 
-/** Takes down the vote that the turn received, if it counts. */
+/** Records the vote that the turn received, if it counts. */
 function count(voter: Voter, turn: Turn, ids: readonly number[]): void {
   const { received, term, election } = turn;
   if (election || term !== voter.term || isDownAfter(turn) || turn.kind === 'restart') voter.grants = [];

@@ -1,4 +1,4 @@
-/** A schedule with every decision written out, as it was taken: what shrinking starts from, and what a counterexample replays. */
+/** Writes out every decision that an execution took. Shrinking starts from this form, and a replay plays it. */
 import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
@@ -6,14 +6,17 @@ import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 /** What an execution added to its schedule. */
 export interface Decisions {
   fates: readonly Fate[];
-  /** Faults that triggers brought about. */
+  /** The faults that triggers caused. */
   injected: readonly WorldFault[];
-  /** What scripted peers said. */
+  /** The messages that scripted peers sent. */
   said: readonly ScriptedMessage[];
   /** When it ended, in virtual milliseconds. */
   endedAt: number;
 }
 
+/**
+ * Replaces chance, triggers and scripted moves with their results. Unless liveness is checked, it ends at `endedAt`.
+ */
 export function writtenOut(schedule: RaftSchedule, { fates, injected, said, endedAt }: Decisions): RaftSchedule {
   const { world, liveness } = schedule;
   const peers: RaftSchedule['peers'] =

@@ -47,7 +47,7 @@ export const candidacyStartsNewTerm: Rule = {
   },
 };
 
-/** A start is no election: a node comes up as a follower, in the term that it was in. */
+/** Starting is not an election: a node must come up as a follower, in its previous term. */
 function comesUpOtherwise(turn: Turn): Finding | null {
   const { node } = turn;
   if (!isStart(turn.kind)) return null;
@@ -89,11 +89,14 @@ export const electionNotLate: Rule = {
     if (!node.up || node.paused || turn.kind === 'resume' || turn.at <= node.electableBy + epsilon) return null;
     return late(node, turn, books);
   },
-  // A wrongly reset timer runs out within one more timeout, and `check` sees that event. A node that is silent for longer has no timer.
+  // A wrongly reset timer runs out within one more timeout, and `check` sees that event. A node that is silent for
+  // longer has no timer.
   due: (node, { at, books }) => (at > node.electableBy + electionMaxMs + epsilon ? late(node, { at }, books) : null),
 };
 
-/** Tells what last reset the timer rightly, what probably reset it wrongly, and when the election was overdue. */
+/**
+ * Names the last valid reset of the timer, the probable invalid one, and the time at which the election was overdue.
+ */
 function late(node: NodeBook, now: Turn | { at: number }, books: Books): Finding {
   const after = milliseconds(now.at - (node.electableBy - electionMaxMs));
   const temptation = temptationOf(node, books.happened);
@@ -124,7 +127,10 @@ function resetsNothing(turn: Turn, { nodes, happened }: Books): string {
   }
 }
 
-/** So many rounds in a row, and their delays this close together, do not happen by chance: below 1 in 10⁹ for a uniform draw. */
+/**
+ * This many consecutive rounds with delays this close together are not chance: the odds are below 1 in 10⁹ for a
+ * uniform draw.
+ */
 const roundsMin = 8;
 const spreadMinMs = 5;
 
@@ -134,7 +140,7 @@ export const timeoutDrawnAnew: Rule = {
   explanation: 'Two candidates that split a vote once would split it forever if their delays never changed.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['election'],
-  // The node ended with so many rounds that its last election was checked against enough of them.
+  // The node ended with enough rounds for its last election to be checked.
   reached: ({ node }) => node.rounds.length > roundsMin,
   check(turn) {
     const { node } = turn;

@@ -21,7 +21,7 @@ export const singleLeaderPerTerm: Rule = {
     const first = books.leader(claimed);
     if (first === undefined || first.node === turn.node.index) return null;
     const other = books.nodes[first.node] as NodeBook;
-    // Two majorities share a voter. If it is one that voted for both, that explains all.
+    // Two majorities share a voter. If one voted for both leaders, that is the explanation.
     const both = books.nodes.find((voter) => {
       const votes = books.twice(claimed, voter.index)?.map(({ candidate }) => candidate);
       return votes?.includes(other.id) === true && votes.includes(turn.node.id);
@@ -88,7 +88,7 @@ export const heartbeatInterval: Rule = {
         return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} at ${milliseconds(last)} and still had not sent another ${when(turn)}, ${milliseconds(at - last)} later. The maximum is ${beatMaxMs} ms.`;
       if (turn.sent.length === 0) continue;
       const flood = floodOf(turn, peer, last);
-      // `deposedLeaderSilent` tells of a timer that an earlier leadership left running.
+      // `deposedLeaderSilent` reports a timer that an earlier leadership left running.
       if (flood !== null) return sentOutOfOffice(turn, books) ? null : flood;
     }
     return null;
@@ -117,7 +117,10 @@ function floodOf(turn: Turn, peer: NodeBook, last: number): Finding | null {
 const sentOutOfOffice = ({ node }: Turn, { happened }: Books): boolean =>
   lastOf(node, happened, (turn) => turn.role !== 'Leader' && beatOf(turn) !== undefined) !== undefined;
 
-/** By when a leader that sent AppendEntries then must have sent the next; whoever counts ticks counts none during a pause. */
+/**
+ * The deadline for a leader's next AppendEntries after one at `last`. A node that counts ticks counts none during a
+ * pause.
+ */
 const dueAt = (node: NodeBook, last: number): number => Math.max(last, node.resumedAt) + beatMaxMs;
 
 function beatsTo(peer: number, { sent }: Turn): number {

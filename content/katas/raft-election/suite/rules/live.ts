@@ -8,7 +8,7 @@ import { milliseconds, Name, name, when } from './rule.ts';
 /** How long a settled cluster is watched. */
 export const watchedMs = 400;
 
-/** Liveness is not a property of one event, so these two are checked by the watch below. */
+/** Liveness is not a property of one event, so the watch below checks these rules. */
 export const leaderElected = {
   id: 'leader-elected',
   title: 'Once faults stop, a connected majority has a leader',
@@ -33,14 +33,14 @@ export const partitionMajorityElects = {
 };
 
 /**
- * Watches the calm phase of one schedule. What counts is the state that nodes are in, not that anything happens: a leader without peers may
+ * Watches the calm phase of one schedule. It judges the nodes' state, not their activity: a leader without peers may
  * have nothing left to do.
  */
 export class Watch {
   readonly #calmAt: number;
-  /** Who has to follow the leader, in a sentence. */
+  /** The nodes that must follow the leader, as a message names them. */
   readonly #everyone: string;
-  /** From when on nothing that happened before the calm has any further consequence for a leader that everyone follows. */
+  /** From this time on, nothing from before the calm can disturb a leader that everyone follows. */
   readonly quietAt: number;
   #settled: (Entry & { leader: NodeBook; term: number }) | null = null;
 
@@ -48,12 +48,13 @@ export class Watch {
     this.#everyone = rule === partitionMajorityElects.id ? 'everyone on its side' : 'everyone';
     this.#calmAt = calmAt;
     const stragglersMs = delayMaxMs + spikeMs;
-    // Followers have heard from their leader again, and it from them: it may step down when it hears from no majority.
+    // By then followers have heard from their leader again, and it from them. A leader that hears no majority may step
+    // down.
     const heartbeatAndAnswerMs = beatMaxMs + 2 * delayMaxMs;
     this.quietAt = calmAt + Math.max(stragglersMs, heartbeatAndAnswerMs);
   }
 
-  /** Notes whether everyone follows one leader, in the state that the books are in since that entry. */
+  /** Notes whether everyone follows one leader. The books have been in their current state since the given entry. */
   settle({ event, at }: Entry, connected: readonly NodeBook[]): void {
     if (this.#settled !== null) return;
     const leader = connected.find((node) => node.role === 'Leader');
@@ -65,7 +66,7 @@ export class Watch {
       this.#settled = { event, at, leader, term: leader.term };
   }
 
-  /** After each turn, when the books have it: what it broke, or whether enough was seen. */
+  /** Call after the books record a turn. Returns a finding, 'seen' if the watch is over, or null. */
   look(turn: Turn, connected: readonly NodeBook[]): Finding | 'seen' | null {
     if (!connected.includes(turn.node)) return null;
     const settled = this.#settled;
@@ -84,7 +85,7 @@ export class Watch {
     return this.#settled && at - this.#settled.at;
   }
 
-  /** At the end of the schedule: nobody led. */
+  /** Call at the schedule's end. Returns a finding if the nodes never settled on a leader. */
   missed(last: Turn, connected: readonly NodeBook[]): Finding | null {
     if (this.#settled !== null || connected.length === 0) return null;
     const ids = connected.map((node) => node.id);
@@ -101,8 +102,8 @@ export class Watch {
 }
 
 /**
- * Everyone has heard from the leader as its follower. A node that only adopted its term may be about to elect, and so may a candidate that
- * gave way to it: that one may keep its timer.
+ * Everyone has heard from the leader as its follower. A node that only adopted its term may be about to elect, and so
+ * may a candidate that gave way to it: that one may keep its timer.
  */
 const heard = (leader: NodeBook, connected: readonly NodeBook[]): boolean =>
   connected.every((node) => node === leader || (node.heardTerm === leader.term && node.resetCause === heartbeatCause));

@@ -1,10 +1,10 @@
-/** Rules look back at what a node did once they suspect it, so that all other turns cost nothing. */
+/** Rules look back at a node's turns only once they suspect it, so that all other turns cost nothing. */
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';
 import { replyTo, size } from './rule.ts';
 
-/** A node’s last turn since it started that is of the wanted kind. */
+/** A node’s last matching turn since it started. */
 export function lastOf(node: NodeBook, happened: readonly Turn[], wanted: (turn: Turn) => boolean): Turn | undefined {
   for (const turn of presentLife(node, happened)) if (wanted(turn)) return turn;
   return undefined;
@@ -24,8 +24,9 @@ export function* presentLife(node: NodeBook, happened: readonly Turn[]): Generat
 const epsilon = 1e-6;
 
 /**
- * Whether a leader has certainly heard a majority within the last election timeout: a majority answered one round of heartbeats, or gave it
- * their votes. Leaders may count by round or by peer, and from the question or the answer. If any of them could miss a majority, this says no.
+ * Whether a leader has certainly heard a majority within the last election timeout: a majority answered one round of
+ * heartbeats, or gave it their votes. Leaders may count by round or by peer, and from the question or the answer. If
+ * any of them could miss a majority, this says no.
  */
 export function hearsMajority({ node, at, received }: Turn, { happened, majority, nodes }: Books): boolean {
   if (majority === 1) return true;
@@ -45,15 +46,15 @@ export function hearsMajority({ node, at, received }: Turn, { happened, majority
   return false;
 }
 
-/** The peer that answers such a request with yes, as a set of one. */
+/** The peer that answers such a request with yes, as a bit set. */
 const answering = (asked: keyof typeof replyTo, term: number, received: Turn['received']): number =>
   received?.message.type === replyTo[asked] && received.message.granted && received.message.term === term
     ? 1 << received.from
     : 0;
 
 /**
- * The last message since something rightly reset the node’s election timer: what probably reset it wrongly. A shrunk counterexample keeps no
- * message that the failure does not need.
+ * The last message since a valid reset of the node’s election timer, which probably reset it wrongly. A shrunk
+ * counterexample keeps no message that the failure does not need.
  */
 export const temptationOf = (node: NodeBook, happened: readonly Turn[]): Turn | undefined =>
   lastOf(node, happened, ({ received, event }) => received !== null && event > node.reset.event);

@@ -1,11 +1,15 @@
-/** A rule that names too few occasions would miss what it is for: whatever any of them finds, it finds when shown less, too. */
+/**
+ * A rule that names too few occasions would miss violations. Each must find the same on its own occasions as on all
+ * turns.
+ */
 import { expect, test } from 'vitest';
 import { silent } from '../../../../../grader/kit/log.ts';
 import { Crash, subjectOf } from '../../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
 import { randomOf } from '../../../../../grader/sim/random.ts';
 import { mutantsOf } from '../../../../testing/mutants.ts';
-import { directedClusters, directedNodes } from '../directed.ts';
+import { directedClusters } from '../directed-clusters.ts';
+import { directedNodes } from '../directed-nodes.ts';
 import { Player } from '../player.ts';
 import type { RaftSchedule } from '../schedule.ts';
 import { seededCluster, seededNode } from '../seeded.ts';
@@ -26,7 +30,7 @@ const shownEverything = rules.map((rule) => ({ ...rule, on: everyOccasion }));
 
 const mutants = (await mutantsOf('raft-election')).filter((_, index) => index % 4 === 0);
 
-/** What lasts for half a minute says nothing new here, event by event. */
+/** Schedules that last half a minute would add nothing here. */
 const short = ({ world }: RaftSchedule) => world.endAt < 10_000;
 const schedules: RaftSchedule[] = [
   ...directedNodes.filter(short),

@@ -1,24 +1,37 @@
-/** Which rules a turn is shown to: those that it may have broken. */
+/** Selects the rules to check for a turn: only those that it may have broken. */
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { MessageType } from '../protocol.ts';
 import type { Turn } from '../books.ts';
 import type { Occasion, Rule } from './rule.ts';
 
 const bits: Record<Occasion, number> = {
-  'request-vote-received': 1 << 0, 'vote-reply-received': 1 << 1, 'append-entries-received': 1 << 2, 'append-reply-received': 1 << 3,
-  'higher-term': 1 << 4, 'older-term': 1 << 5,
-  'request-vote-sent': 1 << 6, 'vote-reply-sent': 1 << 7, 'append-entries-sent': 1 << 8, 'append-reply-sent': 1 << 9,
-  start: 1 << 10, election: 1 << 11, win: 1 << 12,
-  'term-changed': 1 << 13, 'vote-changed': 1 << 14, 'role-changed': 1 << 15, malformed: 1 << 16,
-  leading: 1 << 17, overdue: 1 << 18,
-}; // prettier-ignore
+  'request-vote-received': 1 << 0,
+  'vote-reply-received': 1 << 1,
+  'append-entries-received': 1 << 2,
+  'append-reply-received': 1 << 3,
+  'higher-term': 1 << 4,
+  'older-term': 1 << 5,
+  'request-vote-sent': 1 << 6,
+  'vote-reply-sent': 1 << 7,
+  'append-entries-sent': 1 << 8,
+  'append-reply-sent': 1 << 9,
+  start: 1 << 10,
+  election: 1 << 11,
+  win: 1 << 12,
+  'term-changed': 1 << 13,
+  'vote-changed': 1 << 14,
+  'role-changed': 1 << 15,
+  malformed: 1 << 16,
+  leading: 1 << 17,
+  overdue: 1 << 18,
+};
 
-/** All there are: a rule that names them is shown every turn in which anything is the matter. */
+/** A rule that names all of these sees every turn that has any occasion. */
 export const everyOccasion = Object.keys(bits) as readonly Occasion[];
 
-/** The rules that a turn may have broken, in their order. */
+/** Returns a function that lists the rules that a turn may have broken, in their given order. */
 export function rulesByOccasion(rules: readonly Rule[]): (turn: Turn) => readonly Rule[] {
-  /** By the turn's occasions. Few of the combinations ever come about. */
+  /** Cached by the turn's occasions. Few combinations ever occur. */
   const lists = new Map<number, readonly Rule[]>();
   return (turn) => {
     const occasions = occasionsOf(turn);
@@ -31,10 +44,10 @@ export function rulesByOccasion(rules: readonly Rule[]): (turn: Turn) => readonl
   };
 }
 
-/** From the bit of a message received to that of the same message sent. */
+/** The distance from a received message's bit to the bit for sending the same type. */
 const sentShift = 6;
 
-/** A switch, as a table that is read by ever other names is looked up anew each time. */
+/** A switch, because V8 cannot cache a table lookup whose key keeps changing. */
 function bitOf(received: MessageType): number {
   switch (received) {
     case 'RequestVote':

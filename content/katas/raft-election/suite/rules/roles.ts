@@ -1,4 +1,4 @@
-/** How a role begins, and what may end it. */
+/** Rules about how a role begins and ends. */
 import { finding } from '../../../../../grader/check/finding.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';

@@ -1,4 +1,4 @@
-/** The words that Raft's rules are written in. */
+/** The types and phrases that Raft's rules share. */
 import { Citation } from '../../../../../grader/check/finding.ts';
 import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Flight } from '../../../../../grader/sim/world/schedule.ts';
@@ -6,8 +6,8 @@ import type { Books, Entry, NodeBook, Turn } from '../books.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../protocol.ts';
 
 /**
- * What a turn may have about it that makes a rule worth a look. Most turns have hardly anything, and break most rules in no way: asking
- * only those that might have something to say is a third of the judge's work saved.
+ * A property of a turn that makes a rule worth checking. Most turns have few of them, and checking only the matching
+ * rules saves a third of the judge's work.
  */
 export type Occasion =
   /** A message of this type was received. */
@@ -15,7 +15,7 @@ export type Occasion =
   | 'vote-reply-received'
   | 'append-entries-received'
   | 'append-reply-received'
-  /** The received message is of a higher term than the node was in, or of an older one. */
+  /** The received message's term is higher than the node's, or lower. */
   | 'higher-term'
   | 'older-term'
   /** At least one message of this type was sent. */
@@ -27,7 +27,7 @@ export type Occasion =
   | 'start'
   | 'election'
   | 'win'
-  /** What the node reports is not what it reported before, or is malformed. */
+  /** The node's reported state has changed, or is malformed. */
   | 'term-changed'
   | 'vote-changed'
   | 'role-changed'
@@ -41,20 +41,23 @@ export interface Rule {
   /** Kebab case. */
   id: string;
   title: string;
-  /** Why it is one, for whoever reads the suite. */
+  /** Why the rule exists, for readers of the suite. */
   explanation: string;
   /** The paper's section, or the sentence of the contract. */
   source: string;
   /** The rule can only be broken by a turn that has one of these. */
   on: readonly Occasion[];
   /**
-   * Whether this turn put the rule to the test. Asked after the execution, when `turn.node` shows how the node ended: `before`, the node's
-   * previous turn, shows how it stood. A node's first turn is its own `before`.
+   * Whether this turn put the rule to the test. Asked after the execution, when `turn.node` shows how the node ended:
+   * `before`, the node's previous turn, shows how it stood. A node's first turn is its own `before`.
    */
   reached(turn: Turn, before: Turn): boolean;
-  /** How this turn breaks it, or null. The books are as they were before the turn. */
+  /** How this turn breaks the rule, or null. The books are as they were before the turn. */
   check(turn: Turn, books: Books): Finding | null;
-  /** For rules by which something is due: what a node that is up has not done when a schedule ends, however silent it has fallen; or null. */
+  /**
+   * For rules with a deadline: what a running node has failed to do by the schedule's end, even if it has fallen
+   * silent. Null if nothing.
+   */
   due?(node: NodeBook, end: End): Finding | null;
 }
 
@@ -66,8 +69,9 @@ export interface End {
 }
 
 /**
- * "at 168 ms", citing the event. `by` is what the node did in it to break the rule: the message it sent, the state it saved, or the turn
- * itself if its handler left things wrong. Omit it if the event only shows that something was not done in time.
+ * "at 168 ms", citing the event. `by` is what the node did in it to break the rule: the message it sent, the state it
+ * saved, or the turn itself if its handler left things wrong. Omit it if the event only shows that something was not
+ * done in time.
  */
 export const when = ({ event, at }: Entry, by?: Flight<RaftMessage, RaftDisk> | RaftDisk | Turn): Citation =>
   new Citation(event, `at ${milliseconds(at)}`, by);
@@ -75,7 +79,9 @@ export const when = ({ event, at }: Entry, by?: Flight<RaftMessage, RaftDisk> | 
 /** "168 ms", "41.7 ms". */
 export const milliseconds = (value: number): string => `${Math.round(value * 10) / 10} ms`;
 
+/** "node 2", by id. */
 export const name = (node: NodeBook): string => `node ${node.id}`;
+/** "Node 2", to begin a sentence. */
 export const Name = (node: NodeBook): string => `Node ${node.id}`;
 
 export type LogEnd = Pick<NodeBook, 'lastLogIndex' | 'lastLogTerm'>;
@@ -83,7 +89,7 @@ export type LogEnd = Pick<NodeBook, 'lastLogIndex' | 'lastLogTerm'>;
 export const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>
   lastLogIndex === 0 && lastLogTerm === 0 ? 'is empty' : `ends with entry ${lastLogIndex} of term ${lastLogTerm}`;
 
-/** How many bits of a set of voters are set. */
+/** Counts the voters in a bit set. */
 export function size(set: number): number {
   let rest = set;
   let count = 0;
@@ -94,13 +100,16 @@ export function size(set: number): number {
 /** "a RequestVote", "an AppendEntries". */
 export const article = (type: string): string => `${type.startsWith('A') ? 'an' : 'a'} ${type}`;
 
-/** What each type of message is called in a sentence. */
+/** The type of the reply to each request. */
 export const replyTo = { RequestVote: 'RequestVoteReply', AppendEntries: 'AppendEntriesReply' } as const;
 
-/** Whatever is sent. */
+/** The occasions for sending a message of any type. */
 export const anySent = ['request-vote-sent', 'vote-reply-sent', 'append-entries-sent', 'append-reply-sent'] as const;
 
-/** Whether any turn of an execution put the rule to the test. No rule but that of the state's form sees a turn whose state is unreadable. */
+/**
+ * Whether any turn of an execution put the rule to the test. Turns with a malformed state do not count: only
+ * `stateWellFormed` sees them.
+ */
 export function isReached(rule: Rule, happened: readonly Turn[]): boolean {
   const last = new Map<NodeBook, Turn>();
   return happened.some((turn) => {
@@ -110,8 +119,10 @@ export function isReached(rule: Rule, happened: readonly Turn[]): boolean {
   });
 }
 
+/** Whether the turn received a message of one of these types. */
 export const receives = ({ received }: Turn, ...types: MessageType[]): boolean =>
   received !== null && types.includes(received.message.type);
 
+/** Whether the turn sent a message of one of these types. */
 export const sends = ({ sent }: Turn, ...types: MessageType[]): boolean =>
   sent.some(({ message }) => types.includes(message.type));

@@ -40,7 +40,8 @@ export const durableBeforeSend: Rule = {
       const vote = disk?.vote ?? -1;
       if (message.type === 'RequestVoteReply' && message.granted && vote !== receiver.id)
         return finding`${Name(turn.node)} voted for ${name(receiver)} in term ${message.term} ${when(turn, flight)}, while its disk said ${vote === -1 ? 'it had not voted' : `it had voted for node ${vote}`}.`;
-      // Whoever has voted twice has one of the votes on its disk. Whoever has not voted for itself had no business asking: others say so.
+      // A node that voted twice has one of the votes on its disk. If it asks for votes without voting for itself, other
+      // rules report that.
       if (message.type !== 'RequestVote' || turn.vote !== turn.node.id) continue;
       if (vote !== turn.node.id && !books.twice(saved, turn.node.index))
         return finding`${Name(turn.node)} asked for votes in term ${message.term} ${when(turn, flight)}, while its vote for itself was not on its disk.`;
@@ -66,7 +67,7 @@ export const higherTermAdopted: Rule = {
       return finding`${Name(node)}, in term ${node.term}, received ${article(message.type)} for term ${message.term} from ${name(sender)} ${when(turn, turn)}, but was in term ${turn.term} afterwards.`;
     if (turn.role !== 'Follower')
       return finding`${Name(node)} received ${article(message.type)} for the higher term ${message.term} from ${name(sender)} ${when(turn, turn)} but stayed a ${turn.role.toLowerCase()}.`;
-    // A vote that was given and not sent is an answer that is missing.
+    // A vote that was given but not sent counts as a missing answer.
     const reply = turn.sent.find((flight) => flight.to === received.from && flight.message.type === 'RequestVoteReply');
     const voted = message.type === 'RequestVote' && turn.vote === sender.id && reply?.message.granted !== false;
     if (turn.vote === -1 || voted) return null;
@@ -95,7 +96,7 @@ export const olderTermRefused: Rule = {
       return finding`${Name(node)}, in term ${node.term}, answered ${article(message.type)} for term ${message.term} from ${name(sender)} with ${message.type === 'RequestVote' ? 'a vote' : 'success'} ${when(turn, answer)}.`;
     if (turn.term === node.term && turn.vote === node.vote && turn.role === node.role) return null;
     const stepsDown = node.role === 'Leader' && turn.role === 'Follower' && turn.term === node.term;
-    // One that has lost its majority may notice it in any event.
+    // A leader that has lost its majority may notice that in any event.
     if (stepsDown && !hearsMajority(turn, books)) return null;
     const what =
       turn.role !== node.role

@@ -3,7 +3,7 @@ import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { Books, NodeBook, Turn } from '../books.ts';
 import { grantsVote } from '../protocol.ts';
 import { lastOf, presentLife } from './looking-back.ts';
-import { anySent, type LogEnd, logEnd, milliseconds, Name, name, type Rule, size, when } from './rule.ts';
+import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, size, when } from './rule.ts';
 
 /** Two majorities of one term would share a voter who voted twice. */
 export const oneVotePerTerm: Rule = {
@@ -57,7 +57,7 @@ export const voteKeptWithinTerm: Rule = {
       return finding`${Name(node)} started ${when(turn)} with ${said(turn.vote)} in term ${turn.term}, but its disk has ${said(kept)}.`;
     }
     if (turn.term !== node.term || node.vote === -1 || turn.vote === node.vote) return null;
-    // A second vote that was given, not only noted, is `oneVotePerTerm`'s.
+    // `oneVotePerTerm` reports a second vote that was sent, not just noted.
     if (grantsVote(turn.sent)) return null;
     return finding`${Name(node)} had voted for ${node.vote === node.id ? 'itself' : `node ${node.vote}`} in term ${node.term}, and ${when(turn, turn)}, still in that term, its votedFor became ${turn.vote === -1 ? 'null' : turn.vote}.`;
   },
@@ -132,7 +132,7 @@ export const leaderHasMajority: Rule = {
   reached: ({ wins }) => wins,
   check(turn, books) {
     const { node, term } = turn;
-    // A leader that only took over a term has won nothing: `higherTermAdopted` tells of it.
+    // A leader that only adopted a term has won nothing: `higherTermAdopted` reports that.
     if (!turn.wins || (node.role === 'Leader' && !turn.election)) return null;
     const own = turn.election || books.vote(term, node.index)?.candidate === node.id;
     const votes = size(books.grantsWith(turn)) + Number(own);
@@ -146,9 +146,9 @@ export const leaderHasMajority: Rule = {
   },
 };
 
-/** The last reply that a candidate seems to have counted and must not, and why not. */
+/** The last reply that a candidate seems to have counted wrongly, and why it does not count. */
 function countedWrongly(turn: Turn, { happened, nodes }: Books): { what: string; reply: Turn; but: string } | null {
-  const replies = [turn, ...presentLife(turn.node, happened)].filter(({ received }) => received?.message.type === 'RequestVoteReply'); // prettier-ignore
+  const replies = [turn, ...presentLife(turn.node, happened)].filter((one) => receives(one, 'RequestVoteReply'));
   for (const [index, reply] of replies.entries()) {
     const { from, message } = reply.received as NonNullable<Turn['received']>;
     const sender = Name(nodes[from] as NodeBook);
@@ -156,7 +156,9 @@ function countedWrongly(turn: Turn, { happened, nodes }: Books): { what: string;
       return { what: `${sender} refused ${name(turn.node)} its vote`, reply, but: 'which does not count as a vote' };
     const what = `${sender}’s vote for term ${message.term} reached ${name(turn.node)}`;
     if (message.term < turn.term) return { what, reply, but: `but does not count in term ${turn.term}` };
-    const before = replies.slice(index + 1).some(({ received }) => received?.from === from && received.message.granted && received.message.term === message.term); // prettier-ignore
+    const sameGrant = ({ received }: Turn) =>
+      received?.from === from && received.message.granted && received.message.term === message.term;
+    const before = replies.slice(index + 1).some(sameGrant);
     if (before) return { what: `${what} again`, reply, but: 'but counts only once' };
   }
   return null;
@@ -184,7 +186,10 @@ export const wonElectionTaken: Rule = {
   },
 };
 
-/** A refusal answers an older request at times, and a vote follows it: whoever keeps each peer's first answer misses that vote. */
+/**
+ * A peer may refuse an older request and then grant its vote. A node that keeps only each peer's first answer misses
+ * that vote.
+ */
 function secondThoughts(turn: Turn, books: Books): string {
   const refusal = lastOf(turn.node, books.happened, ({ received }) => {
     if (received === null || received.message.type !== 'RequestVoteReply' || received.message.granted) return false;
@@ -195,7 +200,7 @@ function secondThoughts(turn: Turn, books: Books): string {
   return ` A refusal from ${voter} had arrived at ${milliseconds(refusal.at)}; it answered an older request, and the vote that followed counts.`;
 }
 
-/** Whoever takes ids for indexes loses votes just where an id is none. */
+/** A node that uses ids as indexes loses votes only if an id is not a valid index. */
 function beyondIndexes(nodes: readonly NodeBook[]): string {
   const far = nodes.find(({ id }) => id >= nodes.length);
   return far ? ` Node ids are not indices: this cluster of ${nodes.length} has a node with id ${far.id}.` : '';
@@ -206,7 +211,7 @@ function askedForVote(turn: Turn) {
   return received !== null && received.message.type === 'RequestVote' ? received : null;
 }
 
-/** The log of a candidate that asks for a vote which the node is free to give; null in any other turn. */
+/** The log of a candidate that asks for a vote which the node is free to give. Null in any other turn. */
 function freeVoteAsked(turn: Turn, before: Turn): 'up-to-date' | 'behind' | null {
   const asked = askedForVote(turn)?.message;
   if (!asked || asked.term < before.term || (asked.term === before.term && before.vote !== -1)) return null;
@@ -218,7 +223,7 @@ const voteFor = (turn: Turn, candidate: number) =>
   turn.sent.find(
     (flight) => flight.to === candidate && flight.message.type === 'RequestVoteReply' && flight.message.granted,
   );
-/** The reply to a candidate, whatever it says, or the turn if there was none. */
+/** The reply to a candidate, granted or not, or the turn if there was none. */
 const replyTo = (turn: Turn, candidate: number) =>
   turn.sent.find((flight) => flight.to === candidate && flight.message.type === 'RequestVoteReply') ?? turn;
 
@@ -232,7 +237,7 @@ function upToDate(voter: NodeBook, request: { lastLogIndex: number; lastLogTerm:
 const sameLogs = (one: LogEnd, other: LogEnd): boolean =>
   one.lastLogIndex === other.lastLogIndex && one.lastLogTerm === other.lastLogTerm;
 
-/** What decides between two logs, and a warning where only text has it the other way round. */
+/** Explains what decides between two logs, and warns if comparing them as text gives the opposite order. */
 function comparison(one: LogEnd, other: LogEnd): string {
   const terms = one.lastLogTerm !== other.lastLogTerm;
   const [mine, its] = terms ? [one.lastLogTerm, other.lastLogTerm] : [one.lastLogIndex, other.lastLogIndex];
