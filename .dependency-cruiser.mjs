@@ -76,7 +76,7 @@ export default {
     may(check, contract),
     may(kit, contract, sim, check),
     may(sandbox, contract),
-    packages(sandbox, 'isolated-vm', 'esbuild', 'pidusage', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
+    packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
     may(judge, contract, sandbox),
     core(sandbox, judge),
 
@@ -84,7 +84,7 @@ export default {
     packages(suite, '@noble/hashes'),
     // A static check runs outside the isolate: it may parse, and counts lines as the editor does.
     packages(`${suite}static/`, 'libpg-query'),
-    may(`${suite}static/`, '^content/source/'),
+    may(`${suite}static/`, '^content/source/', `${kata}kata[.]ts$`),
     may(publicContent, contract),
     may(keys, contract, publicContent),
     may(solutionFiles, contract, publicContent),

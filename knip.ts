@@ -19,7 +19,7 @@ export default {
     'content/{katas,examples}/*/suite/{index,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',
     'content/examples/*/content.test.ts',
-    'content/testing/print-mutant.ts',
+    'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-pages,bench-steps,bench-turns,write-rules}.ts',
     'ops/{backup,bench,build,compare-verdicts,grade,katas,migrate,package}.ts',

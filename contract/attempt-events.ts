@@ -3,6 +3,7 @@
  * server's clock.
  */
 import { z } from 'zod';
+import { ends } from './attempt.ts';
 
 export const attemptNewsSchema = z.object({
   state: z.discriminatedUnion('kind', [
@@ -10,7 +11,7 @@ export const attemptNewsSchema = z.object({
     z.object({ kind: z.literal('expiring') }),
     z.object({
       kind: z.literal('ended'),
-      end: z.enum(['handed-in', 'expired', 'abandoned']),
+      end: z.enum(ends),
       endedAt: z.number(),
     }),
   ]),

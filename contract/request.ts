@@ -17,7 +17,7 @@ export const gradeRequestSchema = z.object({
   seed: seedSchema.optional(),
   /** Default: the kata's budget. */
   schedules: z.number().int().min(1).max(10_000_000).optional(),
-  /** Plays this one schedule as it is, instead of exploring and shrinking. */
+  /** Plays this one schedule as it is, instead of exploring and shrinking. `seed` must then be its verdict's. */
   replay: replaySchema.optional(),
 });
 export type GradeRequest = z.infer<typeof gradeRequestSchema>;

@@ -16,7 +16,7 @@ export type ScheduleEntry = z.infer<typeof scheduleEntrySchema>;
 
 export const counterexampleSchema = z.object({
   seed: z.number().int().nonnegative(),
-  /** The shrunk schedule. With the seed, it is enough for `grade --replay`. */
+  /** The shrunk schedule. With this seed and the verdict's, it is enough for `grade --replay`. */
   schedule: z.array(scheduleEntrySchema),
   /** Index into `trace.events`. */
   violatedAt: z.number().int().nonnegative(),

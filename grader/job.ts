@@ -3,6 +3,7 @@
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '../contract/judged-kata.ts';
+import { CannotReplay } from '../contract/replay.ts';
 import type { RunRequest } from '../contract/request.ts';
 import { runReportSchema, type RunReport } from '../contract/run-report.ts';
 import type { StaticRule } from '../contract/static-checks.ts';
@@ -76,8 +77,6 @@ export const asReport: Format<RunReport> = {
   failed: ({ kata, seed, elapsedMs }, id) => ({ kata, seed, elapsedMs, console: '', kind: 'internal-error', id }),
 };
 
-/** The caller's file is wrong, which is neither our failure nor the submission's. */
-class UnplayableReplay extends RangeError {}
 const refusalUnitsMax = 500;
 
 /** Takes a job to its result. Rejects only for an unplayable replay; our own failures are logged under an id. */
@@ -109,7 +108,7 @@ export async function carryOut<Result>(
     const ending = await decide(request, prepared, context);
     return ending.kind === 'broken' ? fail(ending.notes) : format.ended(provenance(), ending);
   } catch (error) {
-    if (error instanceof UnplayableReplay) throw error;
+    if (error instanceof CannotReplay) throw error;
     return fail([String(error instanceof Error ? error.stack : error)]);
   }
 }
@@ -129,20 +128,21 @@ async function prepare(request: JobRequest, { pool, parser, staticsOf, seedKey }
 }
 
 async function decide(
-  { kata, language, source, job, onProgress }: JobRequest,
+  { kata, language, source, job: asked, onProgress }: JobRequest,
   { script, description, statics, seed }: PreparedJob,
   { pool, parser, limits }: JobContext,
 ): Promise<Ending | Broken> {
   const admission = await admit(source, language, description.exports, parser);
   if (admission.kind === 'rejected') return admission;
 
+  const job = isStaticReplay(asked, statics) ? { kind: 'grade' as const, schedules: 1 } : asked;
   // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
   const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
   const stretched = { ...limits, cpuMs: limits.cpuMs * stretch };
   const outcome = await pool.judge(script, { guest: admission.code, seed, limits: stretched, job }, onProgress);
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
-    throw new UnplayableReplay(printable(outcome.message, refusalUnitsMax));
+    throw new CannotReplay(printable(outcome.message, refusalUnitsMax));
   const ending = endingOf(outcome, admission.positions, limits);
   if (!statics) return ending;
 
@@ -152,6 +152,10 @@ async function decide(
   const findings = checked?.kind === 'checked' ? checked.findings : null;
   return withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
 }
+
+/** A static rule's violation has no schedule, so replaying it means checking the source again. */
+const isStaticReplay = (job: Job, statics: Statics | undefined): boolean =>
+  job.kind === 'grade' && (statics?.rules ?? []).some(({ id }) => id === job.replay?.invariant);
 
 /** 32 bits of a hash, so under one key the same source and suite always get the same seed. */
 const seedOf = (suiteHash: string, source: string, key?: Uint8Array): number =>

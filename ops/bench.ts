@@ -7,7 +7,7 @@
  *   a quarter of an hour.
  * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
- *   bench/shortest-known.json.
+ *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
  *   hours.
  *

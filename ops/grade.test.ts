@@ -73,8 +73,9 @@ describe('the grade command', () => {
     ['logical-clocks', 'receive-does-not-tick', 'class-and-loops.ts'],
     ['raft-election', 'duplicate-votes-counted', 'roles.ts'],
     ['idempotent-payments', 'check-then-act', 'plain.js'],
+    ['idempotent-payments', 'schema-of-an-unknown-type', 'plain.js'],
   ])(
-    'replays a counterexample of %s: the same on the same source, and gone on a right one',
+    'replays a counterexample of %s, %s: the same on the same source, and gone on a right one',
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);
       const wrong = await file(mutant.file, mutant.source);
@@ -127,7 +128,7 @@ describe('the grade command', () => {
     ],
     ['no schedules', ['logical-clocks', cli, '--schedules', '0'], '--schedules must be a whole number'],
     ['a replay without a source', ['--replay', 'verdict.json'], 'name the file to replay it on'],
-    ['a replay with a seed', [cli, '--replay', 'verdict.json', '--seed', '1'], 'neither --seed nor --schedules'],
+    ['a replay of many schedules', [cli, '--replay', 'verdict.json', '--schedules', '9'], 'takes no --schedules'],
     ['an unknown flag', ['logical-clocks', cli, '--fast'], "Unknown option '--fast'"],
   ])('exits 2 for %s, with one line', async (_, args, message) => {
     const { code, stdout, stderr } = await grade(...args);

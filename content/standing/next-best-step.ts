@@ -1,8 +1,9 @@
 /** Chooses the step that advances a standing most. Pure. */
+import type { Mode } from '../../contract/attempt.ts';
 import { findExplanationTask } from '../prose/explanations.ts';
 import type { Kata } from '../kata.ts';
 import { countInWords } from './count-in-words.ts';
-import type { AttemptMode, WritingRecord } from './standing-record.ts';
+import type { WritingRecord } from './standing-record.ts';
 import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
 
 /** A step, and the requirement that it belongs to. */
@@ -164,7 +165,7 @@ function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: 
 }
 
 /** From memory if the requirement needs that, and the learner has passed but never from memory. */
-function modeOf({ requirement, evidence }: RequirementStanding): Exclude<AttemptMode, 'practice'> {
+function modeOf({ requirement, evidence }: RequirementStanding): Exclude<Mode, 'practice'> {
   const passes = evidence.filter(({ counting }) => counting.kind === 'counts');
   const remembered = passes.some((one) => one.kind === 'attempt' && one.attempt.mode === 'from-memory');
   const needsMemory = requirement.demand === 'two-passes-one-from-memory';

@@ -4,6 +4,7 @@
  * published weights, 90% retention and no random fuzz, so the same results always give the same day.
  */
 import { createEmptyCard, fsrs, Rating, type FSRS, type Grade } from 'ts-fsrs';
+import type { Mode } from '../../contract/attempt.ts';
 
 export type RepetitionRating = 'again' | 'hard' | 'good' | 'easy';
 
@@ -90,7 +91,7 @@ export interface AttemptOutcome {
   limitMs: number;
   /** It passed, but after the deadline. */
   overtime: boolean;
-  mode: 'practice' | 'timed' | 'from-memory';
+  mode: Mode;
   /** Recorded and shown beside the result, but not rated: a learner who fears hints learns less. */
   hintsUsed?: number;
 }

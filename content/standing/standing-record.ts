@@ -1,15 +1,14 @@
 /** The inputs to a standing: a learner's submitted work and its outcomes, as plain values. */
+import type { End, Mode } from '../../contract/attempt.ts';
 import { type Language } from '../../contract/languages.ts';
 import type { Verdict } from '../../contract/verdict.ts';
-
-export type AttemptMode = 'practice' | 'timed' | 'from-memory';
 
 /** One attempt of a kata. */
 export interface AttemptRecord {
   id: string;
   kata: string;
   incident: string | null;
-  mode: AttemptMode;
+  mode: Mode;
   /** 1, 2, 3… among the learner's attempts of the kata. */
   number: number;
   startedAt: Date;
@@ -17,7 +16,7 @@ export interface AttemptRecord {
   deadlineAt: Date | null;
   endedAt: Date | null;
   /** Null while it is open. */
-  end: 'handed-in' | 'expired' | 'abandoned' | null;
+  end: End | null;
 }
 
 /** Submitted code. */

@@ -1,7 +1,7 @@
 /** Builds records for tests of the standing: attempts, and the work submitted in them. */
+import type { Mode } from '../../contract/attempt.ts';
 import { catalogue } from '../catalogue.ts';
 import type {
-  AttemptMode,
   AttemptRecord,
   ReviewState,
   Reviewer,
@@ -20,7 +20,7 @@ export const allOpen = catalogue.map((kata) => ({ ...kata, status: 'open' as con
 const limitMinutesOf = (kata: string): number => catalogue.find(({ slug }) => slug === kata)!.limitMinutes;
 
 /** Ended by the learner unless `more` says otherwise. Later calls get higher numbers and later dates. */
-export function attempt(kata: string, mode: AttemptMode, more: Partial<AttemptRecord> = {}): AttemptRecord {
+export function attempt(kata: string, mode: Mode, more: Partial<AttemptRecord> = {}): AttemptRecord {
   const startedAt = new Date(monday + made * 24 * 60 * minuteMs);
   const deadline = new Date(startedAt.getTime() + limitMinutesOf(kata) * minuteMs);
   return {

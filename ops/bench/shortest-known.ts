@@ -1,12 +1,13 @@
 /**
- * The shortest counterexample per mutant that a thorough search has ever found, kept as data beside this file. Verdicts
+ * The shortest counterexample per mutant that a thorough search has ever found, kept as data in each kata's mutants folder. Verdicts
  * are measured against it.
  *
  * `npm run bench -- --shortest` searches again and keeps any shorter ones. If a change makes counterexamples longer for
  * a good reason, such as a trace with more detail, delete the file first.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { judgedKatas } from '../../content/catalogue.ts';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
 import type { Violation } from '../../contract/verdict.ts';
 import { taken } from './first-violation.ts';
@@ -15,17 +16,17 @@ import type { MeasuredKata, Program } from './katas.ts';
 /** Events, by kata, mutant and broken invariant. */
 export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;
 
-const file = join(import.meta.dirname, 'shortest-known.json');
+const fileOf = (kata: string): string =>
+  join(import.meta.dirname, '../../content/katas', kata, 'mutants/shortest-known.json');
 /** A violation missing from the file came from a static check, whose trace has one event. */
 const elsewhere = 1;
 
+/** Leaves out katas that have never been searched. */
 export function readShortestKnown(): ShortestKnown {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8')) as ShortestKnown;
-  } catch (error) {
-    if ((error as { code?: string }).code === 'ENOENT') return {};
-    throw error;
-  }
+  const searched = judgedKatas.map(({ slug }) => slug).filter((slug) => existsSync(fileOf(slug)));
+  return Object.fromEntries(
+    searched.map((slug) => [slug, JSON.parse(readFileSync(fileOf(slug), 'utf8')) as ShortestKnown[string]]),
+  );
 }
 
 /** Events that a person steps through until the rule is broken. */
@@ -50,8 +51,7 @@ export async function searchShortest(katas: readonly MeasuredKata[], say: (line:
         lengths[invariant] = Math.min(events, lengths[invariant] ?? Infinity);
       say(`${kata.slug} ${mutant.file}: ${JSON.stringify(lengths)}`);
     }
-    known[kata.slug] = after;
-    writeFileSync(file, `${JSON.stringify(known, null, 2)}\n`);
+    writeFileSync(fileOf(kata.slug), `${JSON.stringify(after, null, 2)}\n`);
   }
 }
 

@@ -3,7 +3,7 @@
  * minutes.
  */
 import { findKata } from '../../content/catalogue.ts';
-import type { AttemptMode } from '../../content/standing/standing-record.ts';
+import type { Mode } from '../../contract/attempt.ts';
 import { storedMode } from '../../records/attempt/mode.ts';
 import { deadlineOf } from '../../records/attempt/state.ts';
 import { minuteMs } from './calendar.ts';
@@ -19,7 +19,7 @@ export interface Try {
 
 export interface AttemptPlan {
   kata: string;
-  mode: AttemptMode;
+  mode: Mode;
   startedAt: Date;
   tries: readonly Try[];
   /** Null while it is open. `expired` ends it at its deadline, which submits the last draft. */

@@ -1,6 +1,6 @@
 /** How a kata goes: some tries that fail, then one that passes; sometimes the time runs out first. */
 import { findKata } from '../../content/catalogue.ts';
-import type { AttemptMode } from '../../content/standing/standing-record.ts';
+import type { Mode } from '../../contract/attempt.ts';
 import type { Random } from '../../grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
@@ -26,7 +26,7 @@ export const someMistakes = (random: Random, { mistakes }: Approach, count: numb
 
 /** Solves a kata after `fails` tries or so. */
 export const solve =
-  (kata: string, mode: AttemptMode, fails: number): Step =>
+  (kata: string, mode: Mode, fails: number): Step =>
   (learner, startedAt) => {
     const { random } = learner;
     const failed = Math.round(fails * learner.tries * 2 * random.fraction());
@@ -36,7 +36,7 @@ export const solve =
 
 interface Solving {
   kata: string;
-  mode: AttemptMode;
+  mode: Mode;
   failed: number;
 }
 

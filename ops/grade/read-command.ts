@@ -28,7 +28,7 @@ export async function readCommand(args: string[]): Promise<Command> {
   const [kata, file, ...others] = positionals;
   if (!kata || !file || others.length > 0 || values.rule !== undefined) throw new UsageError(usage);
   const solution = await readSolution(kata, file);
-  const seed = wholeNumber('--seed', values.seed, 0, seedSchema.maxValue ?? 0);
+  const seed = seedOf(values);
   const schedules = wholeNumber('--schedules', values.schedules, 1, 10_000_000);
   return { json: values.json, request: gradeRequestSchema.parse({ ...solution, seed, schedules }) };
 }
@@ -38,12 +38,17 @@ async function readReplayCommand(verdictFile: string, flags: Flags, positionals:
   const [file, kata, ...others] = positionals.toReversed();
   if (!file) throw new UsageError(`A verdict holds no source, so name the file to replay it on. ${usage}`);
   if (others.length > 0) throw new UsageError(usage);
-  if (flags.seed !== undefined || flags.schedules !== undefined)
-    throw new UsageError('--replay plays one given schedule, so it takes neither --seed nor --schedules.');
+  if (flags.schedules !== undefined)
+    throw new UsageError('--replay plays one given schedule, so it takes no --schedules.');
   const saved = parseSaved(await readFile(verdictFile), verdictFile);
   if (kata !== undefined && kata !== saved.kata)
     throw new UsageError(`${verdictFile} is for ${JSON.stringify(saved.kata)}, not for ${kata}.`);
-  const request = { ...(await readSolution(saved.kata, file)), replay: chooseReplay(saved, verdictFile, flags.rule) };
+  const seed = seedOf(flags) ?? saved.seed;
+  const request = {
+    seed,
+    ...(await readSolution(saved.kata, file)),
+    replay: chooseReplay(saved, verdictFile, flags.rule),
+  };
   return { json: flags.json, request, replayedSuite: saved.suite };
 }
 
@@ -74,6 +79,8 @@ function parseFlags(args: string[]) {
     throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}. ${usage}`);
   }
 }
+
+const seedOf = ({ seed }: Flags): number | undefined => wholeNumber('--seed', seed, 0, seedSchema.maxValue ?? 0);
 
 function wholeNumber(flag: string, text: string | undefined, least: number, most: number): number | undefined {
   if (text === undefined) return undefined;

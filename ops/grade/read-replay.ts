@@ -8,6 +8,8 @@ import { UsageError } from './usage-error.ts';
 export interface Saved {
   kata: string;
   suite: string;
+  /** The verdict's seed, which an exported execution lacks. */
+  seed?: number;
   /** Worst first. */
   replays: Replay[];
 }
@@ -25,7 +27,7 @@ const savedOf = ({ kata, suite }: { kata: string; suite: string }, candidates: o
 
 /** docs/executions.md describes an execution's file. That of a passing sample has no schedule. */
 const savedSchema = z.union([
-  verdictSchema.transform((verdict) => savedOf(verdict, replaysOf(verdict))),
+  verdictSchema.transform((verdict): Saved => ({ ...savedOf(verdict, replaysOf(verdict)), seed: verdict.seed })),
   z
     .looseObject({
       format: z.literal('quorum-dojo-execution'),

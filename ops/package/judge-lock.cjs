@@ -4,6 +4,7 @@
 /** @typedef {{ packages: Record<string, Record<string, any>> }} Lock */
 
 const judgePackages = [
+  '@noble/hashes',
   'acorn',
   'acorn-walk',
   'es-module-lexer',

@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { expect } from 'vitest';
+import { saveDraft } from '../../app/_server/draft/save.ts';
 import { withClock } from '../../records/clock.ts';
 import { database } from '../../app/_server/database.ts';
-import { saveDraft } from '../../app/_server/attempt/drafts.ts';
 import { start } from '../../app/_server/attempt/start.ts';
 import { handIn } from '../../app/_server/submission/hand-in.ts';
 import { someActor } from '../../app/_server/testing/database.ts';

@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { database } from '../database.ts';
-import { saveLeisureDraft } from '../review/leisure-drafts.ts';
+import { saveDraft } from '../draft/save.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { actorOfSession } from './actor.ts';
 import { authenticate } from './authenticate.ts';
@@ -100,7 +100,7 @@ describe('an account', () => {
     await database().submission.create({ data: { accountId: id, attemptId, ...solution } });
     const begun = { tab: randomUUID(), base: 0, prose: { sentence: 'A leader' } };
     const lin = { id, name: 'Lin', email, operator: false };
-    const save = () => saveLeisureDraft(lin, { kind: 'explanation', kata: 'raft-election' }, begun);
+    const save = () => saveDraft(lin, { leisure: { kind: 'explanation', kata: 'raft-election' } }, begun);
     expect(await save()).toMatchObject({ kind: 'saved' });
     expect(await removeAndEndSessions(database(), id, null)).toBe(true);
     expect(await removeAndEndSessions(database(), id, null)).toBe(false);

@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation';
 import { currentActor } from '../account/session.ts';
 import { end } from './end.ts';
-import type { End, Ended } from './end.ts';
+import type { EndRequest, Ended } from './end.ts';
 import { grant } from './grant.ts';
 import type { Granted, GrantMinutes } from './grant.ts';
 import { noteHint } from './open-hint.ts';
@@ -27,7 +27,7 @@ export async function postStart(_before: string | null, data: FormData): Promise
 }
 
 /** Ends an open attempt, either submitting the saved but unsubmitted work or giving up. Save the draft first. */
-export async function endAttempt(input: End): Promise<Ended> {
+export async function endAttempt(input: EndRequest): Promise<Ended> {
   return end(await currentActor(), input);
 }
 

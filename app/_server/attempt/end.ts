@@ -15,7 +15,7 @@ import { handInRest } from '../../../records/attempt/hand-in-rest.ts';
 import { attemptState } from '../../../records/attempt/state.ts';
 
 export const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 'abandoned']) });
-export type End = z.infer<typeof endSchema>;
+export type EndRequest = z.infer<typeof endSchema>;
 
 export type Ended =
   /** `submission` and `writing` are the ids of what this call submitted, or null if nothing was left to submit. */
@@ -25,7 +25,7 @@ export type Ended =
 export const end = (actor: Actor | null, given: unknown): Promise<Ended> =>
   answerJson({ schema: endSchema, invalid: 'Invalid request to end an attempt.', act: endNow }, actor, given);
 
-async function endNow(actor: Actor, { attempt: id, as }: End): Promise<Ended> {
+async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<Ended> {
   const at = now();
   const outcome = await database().$transaction(async (transaction) => {
     const attempt = await lockAttempt(transaction, actor.id, id);

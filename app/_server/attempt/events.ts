@@ -9,6 +9,7 @@ import { database } from '../database.ts';
 import { eventStream } from '../event-stream/event-stream.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { lastEventId, plain } from '../event-stream/stream-request.ts';
+import { signInFirst } from '../refusal.ts';
 import { listHidings } from './hiding.ts';
 import { selectNewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
@@ -46,7 +47,7 @@ const known = (id: string): string | null => (z.uuid().safeParse(id).success ? i
 /** Answers GET /api/attempts/:id/events. 401 if signed out; 404 if the actor may see no such attempt. */
 export async function attemptEvents(given: string, request: Request): Promise<Response> {
   const actor = await currentActor();
-  if (actor === null) return plain(401, 'Sign in first.');
+  if (actor === null) return plain(401, signInFirst);
   const sessionHolds = await watchSession();
   const id = known(given);
   if (id === null || (await selectAttemptNews(actor, id)) === null) return plain(404, 'Not found.');
@@ -67,7 +68,7 @@ export async function attemptEvents(given: string, request: Request): Promise<Re
  */
 export async function attemptNow(given: string): Promise<Response> {
   const actor = await currentActor();
-  if (actor === null) return plain(401, 'Sign in first.');
+  if (actor === null) return plain(401, signInFirst);
   const id = known(given);
   const news = id && (await selectAttemptNews(actor, id));
   if (!news) return plain(404, 'Not found.');

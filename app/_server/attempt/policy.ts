@@ -4,10 +4,11 @@ import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
+import { missing } from '../refusal.ts';
 
 /** Only the attempt's learner may save, submit and open hints. */
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
-  attempt.accountId === actor.id ? allowed : denied('Attempt not found.');
+  attempt.accountId === actor.id ? allowed : denied(missing.attempt);
 
 /**
  * Actors may read their own attempts, and those of learners who share their work with them. cohort/sharing.ts computes

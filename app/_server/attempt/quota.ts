@@ -1,6 +1,6 @@
 /** How much one account may write in a day, so that nobody fills the disk. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { inWords } from '../limit/in-words.ts';
+import { inWords, tryAgainIn } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -46,7 +46,7 @@ export async function selectQuota(transaction: Transaction, accountId: string, a
 export async function handInRefusal(transaction: Transaction, accountId: string, at: Date): Promise<string | null> {
   const quota = await selectQuota(transaction, accountId, at);
   if (quota.kind === 'left') return null;
-  return `${exceeded} Your work is kept here. Try again in ${inWords(quota.renewsInMs)}. If time runs out, your last draft will still be submitted.`;
+  return `${exceeded} Your work is kept here. ${tryAgainIn(quota.renewsInMs)}. If time runs out, your last draft will still be submitted.`;
 }
 
 export interface DraftSize {

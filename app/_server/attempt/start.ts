@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
 import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { modes } from '../../../contract/attempt.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import { tell } from '../../../records/queue.ts';
@@ -14,7 +15,6 @@ import { missing, type Refused } from '../refusal.ts';
 import { lockNewest } from './current.ts';
 import { attemptDetail, detailIncludes } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
-import { modes } from '../../../records/attempt/mode.ts';
 import { openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
 

@@ -8,6 +8,7 @@ import type { Prose } from '../../../contract/draft.ts';
 import { encodeText, decodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
+import { answerJson } from '../json-action.ts';
 import { sightOfAttempt } from './history-sight.ts';
 import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 
@@ -30,13 +31,16 @@ export type CopyKnown =
 
 /** Compares a copy with the actor's stored work on its kata, ignoring the language. */
 export async function askAboutCopy(actor: Actor | null, given: unknown): Promise<CopyKnown> {
-  const parsed = copySchema.safeParse(given);
-  if (!parsed.success || actor === null) return { kind: 'refused' };
-  const { attempt, prose } = parsed.data;
+  const answer = await answerJson({ schema: copySchema, act: compare }, actor, given);
+  return answer.kind === 'refused' ? { kind: 'refused' } : answer;
+}
+
+async function compare(actor: Actor, copy: UnsavedCopy): Promise<CopyKnown> {
+  const { attempt, prose } = copy;
   const sight = await sightOfAttempt(actor, attempt);
   if (sight.kind === 'hidden') return { kind: 'hidden' };
   if (sight.kind === 'unknown' || sight.owner !== actor.id) return { kind: 'refused' };
-  const source = encodeText(parsed.data.source);
+  const source = encodeText(copy.source);
   const same = { source, attempt: { accountId: actor.id, kata: sight.kata } };
   const [drafts, submissions, lastDraft, lastSubmission] = await Promise.all([
     database().draft.findMany({ where: same, select: { prose: true } }),

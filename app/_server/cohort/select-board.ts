@@ -81,9 +81,9 @@ function cellOf({ requirement, state, have, need, evidence }: RequirementStandin
   };
 }
 
-function triesOf({ number, katas }: RequirementStanding['requirement'], { katas: works, texts }: LearnerFacts): number {
-  if (number === 5) return texts.explanation;
-  if (number === 4) return texts.analysis;
+function triesOf({ demand, katas }: RequirementStanding['requirement'], { katas: works, texts }: LearnerFacts): number {
+  if (demand === 'explanations') return texts.explanation;
+  if (demand === 'two-analyses') return texts.analysis;
   return works.find(({ kata }) => kata === katas[0])?.tries.length ?? 0;
 }
 

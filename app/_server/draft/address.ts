@@ -1,6 +1,7 @@
 /** The parameters of the two routes under /api/drafts, and the drafts that they name. */
 import { z } from 'zod';
 import { leisureTextSchema, type LeisureText } from '../../../contract/draft.ts';
+import { missing } from '../refusal.ts';
 import type { DraftTarget } from './save.ts';
 import { refused, type Refused } from './store.ts';
 
@@ -26,7 +27,7 @@ export function targetOf(address: DraftAddress, body: unknown): DraftTarget | Re
     return leisure === null ? refused('unknown', 'Text not found.') : { leisure };
   }
   const { attempt } = address;
-  const unknown = refused('unknown', 'Attempt not found.');
+  const unknown = refused('unknown', missing.attempt);
   if (attempt === 'practice') return kataSchema.safeParse(body).data ?? unknown;
   return z.uuid().safeParse(attempt).success ? { attempt: attempt.toLowerCase() } : unknown;
 }

@@ -8,6 +8,7 @@ import { lockAttempt, lockNewest } from '../attempt/current.ts';
 import { keepRevision } from '../attempt/keep-revision.ts';
 import { openAttempt } from '../attempt/open.ts';
 import { mayStart } from '../attempt/policy.ts';
+import { missing } from '../refusal.ts';
 import { refused, type DraftStore, type Ended, type Lock, type LockedDraft } from './store.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -24,14 +25,14 @@ export const attemptStore = (target: AttemptTarget): DraftStore => ({
 function lockById(accountId: string, id: string): Lock {
   return async (transaction) => {
     const attempt = await lockAttempt(transaction, accountId, id);
-    return attempt === null ? refused('unknown', 'Attempt not found.') : readDraft(transaction, attempt);
+    return attempt === null ? refused('unknown', missing.attempt) : readDraft(transaction, attempt);
   };
 }
 
 function lockPractice(accountId: string, slug: string): Lock {
   return async (transaction, savedAt) => {
     const kata = findKata(slug);
-    if (kata === undefined) return refused('unknown', 'Kata not found.');
+    if (kata === undefined) return refused('unknown', missing.kata);
     const decision = mayStart(kata, 'practice');
     if (decision.kind === 'denied') return refused('not-open', decision.message);
     const newest = await lockNewest(transaction, accountId, kata.slug);

@@ -8,6 +8,7 @@ import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
 import { selectOptionalDraft } from '../attempt/history.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
+import { signInFirst } from '../refusal.ts';
 import { selectLeisureDraft } from '../review/leisure-drafts.ts';
 import { leisureTextOf, type LeisureAddress } from './address.ts';
 
@@ -23,7 +24,7 @@ export async function answerDraftText(
   request: Request,
 ): Promise<Response> {
   const actor = await currentActor();
-  if (actor === null) return plain(401, 'Sign in first.');
+  if (actor === null) return plain(401, signInFirst);
   const revision = new URL(request.url).searchParams.get('revision');
   const answer =
     revision === null ? await selectNewest(actor, attempt) : await selectRevision(actor, attempt, revision);
@@ -52,7 +53,7 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
  */
 export async function answerLeisureDraft(who: () => Promise<Actor | null>, address: LeisureAddress): Promise<Response> {
   const actor = await who();
-  if (actor === null) return plain(401, 'Sign in first.');
+  if (actor === null) return plain(401, signInFirst);
   const text = leisureTextOf(address);
   const found = text === null ? ({ kind: 'nothing' } as const) : await selectLeisureDraft(actor, text);
   switch (found.kind) {

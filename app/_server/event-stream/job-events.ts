@@ -8,6 +8,7 @@ import { listHidings } from '../attempt/hiding.ts';
 import { type Hiding, maySeeOldWork } from '../attempt/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { signInFirst } from '../refusal.ts';
 import { maySee } from '../submission/policy.ts';
 import { shownState } from '../submission/shown-state.ts';
 import { runState } from '../submission/state.ts';
@@ -45,7 +46,7 @@ const placeIntervalMs = (ahead: number): number => Math.max(1000, ahead * 250);
  */
 export async function jobEvents(kind: JudgingJob['kind'], id: string, request: Request): Promise<Response> {
   const actor = await currentActor();
-  if (actor === null) return plain(401, 'Sign in first.');
+  if (actor === null) return plain(401, signInFirst);
   const sessionHolds = await watchSession();
   /** Also null if a from-memory attempt hides the job, even one that begins while the stream is open. */
   const read = async (id: string): Promise<Found<SubmissionState | RunState> | null> => {

@@ -1,6 +1,8 @@
 /** Creates and withdraws a learner's completion record. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import { countInWords } from '../../../content/standing/count-in-words.ts';
+import { standard } from '../../../content/standing/standard.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -32,7 +34,8 @@ async function issue(learner: Actor): Promise<RecordMade> {
       select: { token: true },
     });
     if (valid !== null) return { kind: 'already-made', ...valid };
-    if (snapshot === null) return refused('You can create a record once you’ve met all five requirements.');
+    if (snapshot === null)
+      return refused(`You can create a record once you’ve met all ${countInWords(standard)} requirements.`);
     const { token } = await transaction.completionRecord.create({
       data: {
         accountId: learner.id,

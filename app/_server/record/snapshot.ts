@@ -8,8 +8,9 @@ import type {
   Standing,
 } from '../../../content/standing/standing.ts';
 import type { WritingRecord } from '../../../content/standing/standing-record.ts';
+import { modes } from '../../../contract/attempt.ts';
 
-const mode = z.enum(['timed', 'from-memory', 'practice']);
+const mode = z.enum(modes);
 
 const writing = z.object({
   id: z.uuid(),
@@ -84,18 +85,18 @@ export const writingsIn = (standing: Standing): string[] =>
  */
 function enough({ requirement, evidence }: RequirementStanding): Evidence[] {
   const counted = evidence.filter(({ counting }) => counting.kind === 'counts');
-  switch (requirement.number) {
-    case 1: {
+  switch (requirement.demand) {
+    case 'two-passes-one-from-memory': {
       const remembered = counted.find((one) => one.kind === 'attempt' && one.attempt.mode === 'from-memory');
       const others = counted.filter((one) => one !== remembered);
       return remembered === undefined ? counted.slice(0, 2) : [remembered, ...others.slice(0, 1)];
     }
-    case 2:
-    case 3:
+    case 'pass':
+    case 'pass-with-argument':
       return counted.slice(0, 1);
-    case 4:
+    case 'two-analyses':
       return counted.slice(0, 2);
-    case 5:
+    case 'explanations':
       return counted;
   }
 }

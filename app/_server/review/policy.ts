@@ -2,6 +2,7 @@
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
 import type { Decision } from '../../../records/decision.ts';
+import { missing } from '../refusal.ts';
 import type { WritingState } from './state.ts';
 
 /** The actor's relationship to the writer of a text. */
@@ -35,7 +36,7 @@ export function maySeeWriting(
   writing: { accountId: string },
   { instructs, shared }: { instructs: boolean; shared: boolean },
 ): Decision {
-  return writing.accountId === actor.id || instructs || shared ? allowed : denied('Written work not found.');
+  return writing.accountId === actor.id || instructs || shared ? allowed : denied(missing.writing);
 }
 
 /** Only the writer's instructors may review, never their own work and never an incomplete text. */
@@ -45,7 +46,7 @@ export function mayReview(
   { instructs }: Pick<Standpoint, 'instructs'>,
 ): Decision {
   if (writing.accountId === actor.id) return denied('You can’t review your own work.');
-  if (!instructs) return denied('Written work not found.');
+  if (!instructs) return denied(missing.writing);
   return writing.state.kind === 'incomplete'
     ? denied('This work wasn’t finished in time, so it can’t be reviewed.')
     : allowed;
@@ -60,7 +61,7 @@ export function maySelfAssess(
   writing: { accountId: string; state: WritingState },
   { writerInCohort }: Pick<Standpoint, 'writerInCohort'>,
 ): Decision {
-  if (writing.accountId !== actor.id) return denied('Written work not found.');
+  if (writing.accountId !== actor.id) return denied(missing.writing);
   if (writerInCohort) return denied('Your instructor reviews this work.');
   switch (writing.state.kind) {
     case 'incomplete':

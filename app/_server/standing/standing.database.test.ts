@@ -3,7 +3,7 @@
  * clock are faked.
  */
 import { expect, it } from 'vitest';
-import { graceMs } from '../../../contract/attempt.ts';
+import { graceMs, type Mode } from '../../../contract/attempt.ts';
 import { internalErrorVerdict } from '../../../contract/internal-error.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
@@ -31,7 +31,7 @@ const passed = {
 /**
  * Starts an attempt at `from` and submits a pass `afterMs` later. The learner then ends it, unless time has run out.
  */
-async function passIn(actor: Actor, mode: 'practice' | 'timed' | 'from-memory', from: number, afterMs: number) {
+async function passIn(actor: Actor, mode: Mode, from: number, afterMs: number) {
   const started = await withClock(new Date(from), () => start(actor, { kata, mode }));
   if (started.kind === 'refused') throw new Error(started.message);
   const attempt = started.attempt.id;

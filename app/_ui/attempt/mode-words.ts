@@ -1,6 +1,7 @@
 /** What the three modes are called, and what each of them means, in the learner's words. */
+import type { Mode } from '../../../contract/attempt.ts';
 import { counted } from '../../../contract/text/counted.ts';
-import type { Mode, PageAttempt } from './page-attempt.ts';
+import type { PageAttempt } from './page-attempt.ts';
 
 export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'Timed', 'from-memory': 'From memory' };
 

@@ -1,9 +1,9 @@
 'use client';
 /** The three ways to begin an attempt, what each means, and the button that begins it. */
 import { useState } from 'react';
+import type { Mode } from '../../../contract/attempt.ts';
 import type { ButtonLook } from '../button.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
-import type { Mode } from './page-attempt.ts';
 import { AskForm, StartForm, type StartPost } from './start-form.tsx';
 
 export interface StartProps {

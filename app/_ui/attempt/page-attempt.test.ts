@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { End } from '../../../contract/attempt.ts';
 import { attemptName, grantedText, ordinal } from './mode-words.ts';
 import { afterNews, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 
@@ -17,7 +18,7 @@ const sitting: PageAttempt = {
   draft: null,
   serverNow: 0,
 };
-const ended = (end: 'handed-in' | 'expired' | 'abandoned') => ({ kind: 'ended', end, endedAt: 1 }) as const;
+const ended = (end: End) => ({ kind: 'ended', end, endedAt: 1 }) as const;
 
 test('what ran out can be worked on in overtime, what was ended cannot', () => {
   expect(phaseOf(sitting)).toBe('open');

@@ -1,8 +1,7 @@
 /** An attempt as its page has it: what the server said when the page was made, and what it has told since. Pure. Times are ms since 1970, of the server's clock. */
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
-import type { ServerDraft } from '../draft/local-copy.ts';
-
-export type Mode = 'practice' | 'timed' | 'from-memory';
+import type { Mode } from '../../../contract/attempt.ts';
+import type { ServerDraft } from '../draft/draft-sync.ts';
 
 export interface PageAttempt {
   id: string;

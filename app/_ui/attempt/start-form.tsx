@@ -4,8 +4,8 @@
  * posts it by itself then. Once they are there, `onStart` takes its place.
  */
 import type { ReactNode } from 'react';
+import type { Mode } from '../../../contract/attempt.ts';
 import { Button, type ButtonLook } from '../button.tsx';
-import type { Mode } from './page-attempt.ts';
 
 /** How a form reaches the server by itself. */
 export interface StartPost {

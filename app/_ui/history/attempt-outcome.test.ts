@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { End } from '../../../contract/attempt.ts';
 import { outcomeOf, type OutcomeFacts } from './attempt-outcome.tsx';
 
 const facts: OutcomeFacts = {
@@ -8,7 +9,7 @@ const facts: OutcomeFacts = {
   submissions: 2,
   prose: false,
 };
-const ended = (end: 'handed-in' | 'expired' | 'abandoned') => ({ kind: 'ended', end }) as const;
+const ended = (end: End) => ({ kind: 'ended', end }) as const;
 
 test('an attempt that goes on is open, whatever it has reached', () => {
   expect(outcomeOf({ ...facts, state: { kind: 'open' }, passed: { inTime: true } })).toBe('open');

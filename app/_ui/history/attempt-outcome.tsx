@@ -2,7 +2,7 @@
 import { Check, Circle, CircleDot, CircleSlash, Hourglass } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { isGivenUp } from '../../../content/standing/evidence.ts';
-import type { AttemptMode } from '../../../content/standing/standing-record.ts';
+import type { End, Mode } from '../../../contract/attempt.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { Status, type Tone } from '../status.tsx';
 
@@ -23,8 +23,8 @@ export type AttemptOutcome =
  * pass.
  */
 export interface OutcomeFacts {
-  mode: AttemptMode;
-  state: { kind: 'open' } | { kind: 'expiring' } | { kind: 'ended'; end: 'handed-in' | 'expired' | 'abandoned' };
+  mode: Mode;
+  state: { kind: 'open' } | { kind: 'expiring' } | { kind: 'ended'; end: End };
   passed: { inTime: boolean } | null;
   submissions: number;
   prose: boolean;

@@ -2,7 +2,7 @@
 /** Two editors have changed one text: what is kept is chosen field by field. */
 import { useId, useState } from 'react';
 import { counted } from '../../../contract/text/counted.ts';
-import type { DraftContent, OtherDraft } from '../draft/draft-sync.ts';
+import type { DraftContent, ServerDraft } from '../draft/draft-sync.ts';
 import { RefusalText } from '../attempt/refusal-text.tsx';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
@@ -17,7 +17,7 @@ interface ProseDivergedProps {
   shape: ProseShape;
   /** Whether what is not kept stays in the history of an attempt; else it is gone. */
   hasHistory: boolean;
-  theirs: OtherDraft;
+  theirs: ServerDraft;
   mine: DraftContent;
   onKeep(merged: DraftContent): void;
   /** Answers with what is wrong, or null. */

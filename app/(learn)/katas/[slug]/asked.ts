@@ -1,6 +1,6 @@
 /** What an address asks a kata's page for, after `?`. None of it begins anything by itself. */
+import { type Mode, modes } from '../../../../contract/attempt.ts';
 import { type Language } from '../../../../contract/languages.ts';
-import { modes, type Mode } from '../../../../records/attempt/mode.ts';
 
 export interface Asked {
   /** The way to begin that is offered first; null where none is asked for. */

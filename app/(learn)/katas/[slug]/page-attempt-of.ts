@@ -1,11 +1,12 @@
 /** An attempt as the server knows it, as what its page is given. */
 import type { Kata } from '../../../../content/kata.ts';
 import { type Language } from '../../../../contract/languages.ts';
-import type { AttemptDetail, Work as ServerWork } from '../../../_server/attempt/queries.ts';
-import type { Work } from '../../../_ui/draft/open-draft.ts';
+import type { Work } from '../../../../contract/newest-draft.ts';
+import type { AttemptDetail } from '../../../_server/attempt/queries.ts';
 import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
+import { languageFor } from '../../../_ui/draft/prose-language.ts';
 
-const firstLanguage = (kata: Kata): Language => kata.languages[0] ?? 'typescript';
+const firstLanguage = (kata: Kata): Language | null => kata.languages[0] ?? null;
 
 export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
   const { id, mode, number, limitSeconds, contentChanged, hintsOpened, draft, state } = attempt;
@@ -25,13 +26,13 @@ export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
       revision: draft.revision,
       tab: draft.tab,
       savedAt: draft.savedAt.getTime(),
-      content: { language: draft.language ?? firstLanguage(kata), source: draft.source, prose: draft.prose },
+      content: { language: languageFor(firstLanguage(kata), draft.language), source: draft.source, prose: draft.prose },
     },
   };
 }
 
-export const workOf = (kata: Kata, { language, sources, prose }: ServerWork): Work => ({
-  language: language ?? firstLanguage(kata),
+export const workOf = (kata: Kata, { language, sources, prose }: Work): Work => ({
+  language: languageFor(firstLanguage(kata), language),
   sources,
   prose,
 });

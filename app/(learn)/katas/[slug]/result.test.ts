@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { requirementsOf } from '../../../../content/standing/standard.ts';
 import { argument, attempt, submission } from '../../../../content/testing/standing-records.ts';
+import type { End } from '../../../../contract/attempt.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
 
@@ -85,7 +86,7 @@ test('neither practice nor overtime makes a personal best', () => {
 });
 
 test('an end says what became of the work', () => {
-  const ended = (end: 'handed-in' | 'expired' | 'abandoned', submissions: number, draftHandedIn = false) =>
+  const ended = (end: End, submissions: number, draftHandedIn = false) =>
     endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftHandedIn }));
   expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was submitted; 1 submission judged.');
   // Handed in by hand before, and nothing written since; or in overtime.

@@ -4,6 +4,7 @@ import Link from 'next/link';
 import { useActionState, useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { requiredKatas } from '../../../../content/standing/required-katas.ts';
+import type { Mode } from '../../../../contract/attempt.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
@@ -13,7 +14,6 @@ import { attemptName, extraText, modeNames } from '../../../_ui/attempt/mode-wor
 import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
 import type { Asked } from './asked.ts';
 import { useLeftBehind, type CompareCopy } from '../../../_ui/draft/use-left-behind.ts';
-import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { endSentence, passedSentence, personalBestMs } from './result.ts';

@@ -2,8 +2,9 @@
 /** The attempt that the workbench shows, and what is done with it: begun, ended, told of. */
 import { useRef, useState } from 'react';
 import type { AttemptNews } from '../../../../contract/attempt-events.ts';
+import type { Mode } from '../../../../contract/attempt.ts';
 import type { EndAs } from '../../../_ui/attempt/end-dialog.tsx';
-import { afterNews, phaseOf, type Mode, type PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
+import { afterNews, phaseOf, type PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import { useAttemptNews } from '../../../_ui/attempt/use-attempt-news.ts';
 import { useServerClock } from '../../../_ui/attempt/use-countdown.ts';
 import { useRefresh } from '../../../_ui/use-refresh.ts';

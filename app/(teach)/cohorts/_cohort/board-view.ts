@@ -2,19 +2,14 @@
  * Which learners of a cohort's board are shown, and in which order. Pure, and the same on the server, in the browser
  * and in a link.
  */
+import { standard } from '../../../../content/standing/standard.ts';
 import type { BoardCell, BoardRow } from '../../../_server/cohort/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'complete'] as const;
 export type Show = (typeof shows)[number];
 
 /** The requirement columns and their headings, in the standard's order. */
-export const requirementColumns = [
-  { id: 'clocks', title: 'Clocks' },
-  { id: 'raft', title: 'Raft' },
-  { id: 'payments', title: 'Payments' },
-  { id: 'postmortems', title: 'Postmortems' },
-  { id: 'sentences', title: 'Sentences' },
-] as const;
+export const requirementColumns = standard.map(({ column }) => column);
 
 const columnIds = ['name', ...requirementColumns.map(({ id }) => id), 'met', 'seen'] as const;
 export type Column = (typeof columnIds)[number];

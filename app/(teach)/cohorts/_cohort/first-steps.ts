@@ -1,4 +1,5 @@
 /** A new cohort's checklist of things to do before the first day. */
+import { firstKata } from '../../../../content/catalogue.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { FirstSteps } from '../../../_server/cohort/first-steps.ts';
 import type { Step } from '../../../_ui/checklist.tsx';
@@ -27,7 +28,7 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
       note: tried
         ? 'You’ve seen what learners will see.'
         : 'Start a kata yourself. It doesn’t count towards this cohort’s results.',
-      action: { label: 'Try a kata', href: '/katas/logical-clocks' },
+      action: { label: 'Try a kata', href: `/katas/${firstKata.slug}` },
     },
     {
       done: invited > 0 || learners > 0,

@@ -8,13 +8,6 @@ import type { KataTimes } from '../../../_server/cohort/board.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 
-const shortNames: Record<string, string> = {
-  'logical-clocks': 'Clocks',
-  'raft-election': 'Raft',
-  'idempotent-payments': 'Payments',
-  'outage-postmortem': 'Postmortem',
-};
-
 export function TimesStrip({ times }: { times: readonly KataTimes[] }) {
   const { rows, radius, ticks, height } = layoutTimes(times);
   const bottom = height - strip.axisHeight;
@@ -32,7 +25,7 @@ export function TimesStrip({ times }: { times: readonly KataTimes[] }) {
       {rows.map(({ kata, y, dots, limitX, medianX }, index) => (
         <g key={kata}>
           <text className="kata strong" x={0} y={y + 4}>
-            {shortNames[kata] ?? kata}
+            {findKata(kata)?.shortTitle ?? kata}
           </text>
           <path className="limit" d={`M${limitX} ${y - 16}v32`} />
           <path className="dots" d={dots} strokeWidth={2 * radius} />

@@ -5,7 +5,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import type { Rubric } from '../../../../content/prose/rubric.ts';
 import type { LeisureText } from '../../../../contract/draft.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
-import type { ServerDraft } from '../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import { OfflineBar } from '../../../_ui/draft/offline-bar.tsx';
 import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { SavedState } from '../../../_ui/draft/saved-state.tsx';

@@ -2,6 +2,7 @@
 import { silent } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
 import { defineSuite } from '../../../../grader/kit/suite.ts';
+import { fromData } from './from-data.ts';
 import { type Observed, play } from './play.ts';
 import { countsTrackIncrements, mergeTakesMaximum, valueIsSum } from './rules.ts';
 import { duplicated, type Schedule, seeded, smaller } from './schedule.ts';
@@ -21,6 +22,7 @@ const gossip = scenario<Schedule, Observed>({
   smaller,
   // The schedule as a counterexample stores it.
   asData: ({ nodes, steps }) => [{ kind: 'cluster', nodes }, ...steps],
+  fromData,
   trace: (observed) => observed,
 });
 

@@ -5,10 +5,12 @@ import * as directed from './directed.ts';
 import { claims, failureModesHold, fourFailureModes } from './claims.ts';
 import { fromData } from './from-data.ts';
 import type { History } from './history.ts';
+import * as bodies from './rules/bodies.ts';
 import * as failures from './rules/failures.ts';
 import * as keys from './rules/keys.ts';
 import * as money from './rules/money.ts';
 import * as processing from './rules/processing.ts';
+import * as replays from './rules/replays.ts';
 import { asData, type Schedule } from './schedule.ts';
 import { seededSchedule } from './seeded.ts';
 import { smallerSchedules } from './smaller.ts';
@@ -29,17 +31,17 @@ const rules = [
   failures.callsAsAgreed,
   processing.oneCreateAtATime,
   processing.completedIsTerminal,
-  keys.otherBodyRefused,
-  keys.leftClaimKeepsItsBody,
+  bodies.otherBodyRefused,
+  bodies.leftClaimKeepsItsBody,
   keys.youngClaimLeftAlone,
-  keys.sameBodyIsTheSameRequest,
-  keys.headersDoNotMatter,
-  keys.memberOrderDoesNotMatter,
+  bodies.sameBodyIsTheSameRequest,
+  bodies.headersDoNotMatter,
+  bodies.memberOrderDoesNotMatter,
   money.answerNamesACharge,
-  keys.declinedIsFinal,
+  replays.declinedIsFinal,
   processing.noReprocessing,
-  keys.replayRepeatsTheAnswer,
-  keys.inFlightDuplicate,
+  replays.replayRepeatsTheAnswer,
+  replays.inFlightDuplicate,
   keys.keysExpire,
   failures.unavailableIs503,
   failures.processorFailureIsTold,

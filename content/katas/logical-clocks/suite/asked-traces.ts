@@ -7,6 +7,7 @@ import type { Random } from '../../../../grader/sim/random.ts';
 import { type Answer, ask, type Pair } from './answer.ts';
 import * as rule from './answer-invariants.ts';
 import { directedSchedules } from './directed-schedules.ts';
+import { fromData } from './from-data.ts';
 import { drawGiven, type Given, givenBy } from './given-trace.ts';
 import { kindWords } from './kinds.ts';
 import { liesByHand } from './directed-lies.ts';
@@ -38,6 +39,7 @@ export const concurrency = scenario<Schedule, Answer>({
   asked: (answer) => answer.function,
   smaller: smallerSchedules,
   asData,
+  fromData,
   trace: ({ given }) => drawGiven(given),
 });
 
@@ -61,6 +63,7 @@ export const verification = scenario<Schedule, Answer>({
   asked: (answer) => answer.function,
   smaller: smallerSchedules,
   asData,
+  fromData,
   trace: ({ given }) => drawGiven(given),
 });
 

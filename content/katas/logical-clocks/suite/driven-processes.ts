@@ -11,6 +11,7 @@ import { directedSchedules } from './directed-schedules.ts';
 import { driven, type Driven, drawDriven, type DrivenEvent, wrongStart } from './driven.ts';
 import { driveProcess, type DrivenProcess, type Keepsake } from './driven-process.ts';
 import { type Happening, play, type Witness } from './execution.ts';
+import { fromData } from './from-data.ts';
 import { kindWords } from './kinds.ts';
 import * as own from './process-invariants.ts';
 import type { Schedule } from './schedule.ts';
@@ -42,6 +43,7 @@ export const drivenProcesses = scenario<Schedule, Driven>({
   ],
   smaller: smallerSchedules,
   asData,
+  fromData,
   trace: drawDriven,
 });
 

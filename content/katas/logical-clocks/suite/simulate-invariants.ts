@@ -1,5 +1,6 @@
 /** Rules for a single trace from `simulate`, other than the clock rules. */
-import { at, Citation, counted, finding } from '../../../../grader/check/finding.ts';
+import { counted } from '../../../../contract/text/counted.ts';
+import { at, Citation, finding } from '../../../../grader/check/finding.ts';
 import { sameVector } from '../../../../grader/check/vector-order.ts';
 import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
 import type { Clocked } from './clocked.ts';

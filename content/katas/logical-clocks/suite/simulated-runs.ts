@@ -6,6 +6,7 @@ import type { Subject } from '../../../../grader/kit/subject.ts';
 import type { Random } from '../../../../grader/sim/random.ts';
 import * as rule from './clock-invariants.ts';
 import { drawClocked } from './clocked.ts';
+import { callFromData } from './from-data.ts';
 import { kindWords } from './kinds.ts';
 import { sequence, type SequenceName, sequenceNames } from './sequences.ts';
 import * as own from './simulate-invariants.ts';
@@ -69,6 +70,7 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
       if (ticks >= 0 && ticks < call.ticks) yield { ...call, ticks };
   },
   asData: ({ between, ...call }) => [{ kind: 'simulate', ...call, ...(between === null ? {} : { between }) }],
+  fromData: callFromData,
   trace({ processes, books, trace }): Trace {
     const drawn = books ? drawClocked(books) : drawLines(processes, trace.lines);
     if (trace.malformed === null && drawn.events.length > 0) return drawn;

@@ -7,7 +7,7 @@ import { counted } from '../../../../../contract/text/counted.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import type { Reviewed, SelfAssessmentGiven } from '../../../../_server/review/record-review.ts';
 import { RefusalText } from '../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
 import { OfflineBar } from '../../../../_ui/draft/offline-bar.tsx';
 import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';

@@ -1,7 +1,7 @@
-import { judgingEvents } from '../../../../_server/event-stream/judging-events.ts';
+import { jobEvents } from '../../../../_server/event-stream/job-events.ts';
 
 export const dynamic = 'force-dynamic';
 
 export async function GET(request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
-  return judgingEvents('submission', (await params).id, request);
+  return jobEvents('submission', (await params).id, request);
 }

@@ -3,8 +3,8 @@
  * learners.
  */
 import { countLines, type LineCount } from '../../../../source/line-count.ts';
-import { handlerLimit } from '../../../../source/line-limit.ts';
 import type { StaticChecks, StaticFinding } from '../../../../../contract/static-checks.ts';
+import { handlerLimit } from '../../kata.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 

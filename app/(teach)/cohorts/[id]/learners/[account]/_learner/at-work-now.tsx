@@ -2,9 +2,9 @@
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
+import type { Mode } from '../../../../../../../contract/attempt.ts';
 import { countdownAt, timerText } from '../../../../../../_ui/attempt/countdown.ts';
 import { grantedText, modeNames, ordinal } from '../../../../../../_ui/attempt/mode-words.ts';
-import type { Mode } from '../../../../../../_ui/attempt/page-attempt.ts';
 import { spanText } from '../../../../../../_ui/history/time-words.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { Held } from '../../../../../../_ui/status.tsx';
