@@ -31,3 +31,7 @@ export const findFault = (kind: string): FaultRecord | undefined =>
 
 export const isNodeFault = (kind: string): kind is NodeFaultKind => findFault(kind)?.on === 'node';
 export const isLinkFault = (kind: string): kind is LinkFaultKind => findFault(kind)?.on === 'link';
+
+/** The condition that an event of this kind ends: `down` for a restart, `paused` for a resume, otherwise undefined. */
+export const conditionEndedBy = (kind: string): FaultRecord['leaves'] =>
+  Object.values<FaultRecord>(faults).find(({ endsWith }) => endsWith === kind)?.leaves;

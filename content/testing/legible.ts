@@ -1,10 +1,10 @@
 /** Whether a counterexample can be read as a picture: on a phone, beside its verdict and in the viewer, on a screen, and turned. */
 import { layoutSpaceTime } from '../../app/_ui/space-time/layout.ts';
 import { silentCauses, troubleReading } from '../../app/_ui/space-time/legibility.ts';
-import { outlineOf } from '../../app/_ui/verdict/outline.ts';
 import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
 import type { Trace } from '../../contract/trace.ts';
 import type { Violation } from '../../contract/verdict.ts';
+import { wordsOf } from '../words/lookup.ts';
 
 const places = [
   { size: 'mini', width: 374, direction: 'down' },
@@ -26,10 +26,10 @@ export function troubleSeeing({ invariant, counterexample }: Violation): string[
 
 /** The same for the sample of a pass. */
 export const troubleSeeingSample = (sample: Trace): string[] =>
-  places.flatMap((place) => troubleReading(layoutSpaceTime(outlineOf(sample), place)));
+  places.flatMap((place) => troubleReading(layoutSpaceTime(wordsOf(sample).outline(sample), place)));
 
 /** The labels that the verdict pane gives a sample's events, at a width in pixels. */
 export const labelsOfSample = (sample: Trace, width: number): string[] =>
-  layoutSpaceTime(outlineOf(sample), { size: 'mini', width })
+  layoutSpaceTime(wordsOf(sample).outline(sample), { size: 'mini', width })
     .labels.filter(({ about }) => about.kind === 'event')
     .map(({ text }) => text.join(' '));

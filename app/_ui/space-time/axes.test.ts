@@ -1,46 +1,51 @@
 import { describe, expect, test } from 'vitest';
-import type { Cut, Trace, TraceEvent } from '../../../contract/trace.ts';
+import { partitionInWords, partitionsOf } from '../../../content/words/partitions.ts';
+import { cutBetween, localEvent, traceOf } from '../../../content/words/testing/traces.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import { namesOf } from '../story/names.ts';
 import { headsOf } from './heads.ts';
 import { placesOf } from './lane-order.ts';
 import { layoutSpaceTime } from './layout.ts';
-import { partitionInWords, partitionsOf } from './partitions.ts';
-import { clipped, textWidth, wrapped } from './text-width.ts';
+import { breakingSpaces, clipped, textWidth, wrapped } from './text-width.ts';
 import { eventOnTheAxis, hairlineOf, onTheAxis } from './ticks.ts';
 
-const local = (at: number, node = 0): TraceEvent => ({ at, node, kind: 'local', state: {} });
-const both = (a: number, b: number, since: number, until?: number): Cut[] => [{ from: a, to: b, since, until }, { from: b, to: a, since, until }]; // prettier-ignore
-const words = (trace: Trace) => partitionsOf(trace).map((partition) => partitionInWords(trace, partition));
+const words = (trace: Trace) => partitionsOf(trace).map((partition) => partitionInWords(namesOf(trace), partition));
 
 describe('the order of lanes', () => {
   test('puts requests beside the store and the processor', () => {
     const lanes = ['Request A', 'Request B', 'Request C', 'Store', 'Processor'];
     const places = placesOf({ nodes: 5, lanes, events: [] });
-    expect(lanes.toSorted((a, b) => places[lanes.indexOf(a)]! - places[lanes.indexOf(b)]!)).toEqual(['Request A', 'Store', 'Request B', 'Processor', 'Request C']); // prettier-ignore
+    const order = lanes.toSorted((a, b) => places[lanes.indexOf(a)]! - places[lanes.indexOf(b)]!);
+    expect(order).toEqual(['Request A', 'Store', 'Request B', 'Processor', 'Request C']);
   });
 
   test('keeps the sides of a partition together', () => {
-    const cuts = [0, 2].flatMap((a) => [1, 3, 4].flatMap((b) => both(a, b, 5)));
+    const cuts = [0, 2].flatMap((a) => [1, 3, 4].flatMap((b) => cutBetween(a, b, 5)));
     const places = placesOf({ nodes: 5, events: [], cuts });
     expect(Math.abs(places[0]! - places[2]!)).toBe(1);
   });
 
   test('is that of the nodes where nothing speaks against it', () => {
-    expect(placesOf({ nodes: 4, events: [], cuts: both(0, 1, 5) })).toEqual([0, 1, 2, 3]);
+    expect(placesOf({ nodes: 4, events: [], cuts: cutBetween(0, 1, 5) })).toEqual([0, 1, 2, 3]);
   });
 });
 
 test('partitions are told by their sides, or by who is not heard', () => {
-  expect(words({ nodes: 3, events: [], cuts: [...both(0, 1, 5), ...both(0, 2, 5)] })).toEqual(['0 | 1 2']);
-  expect(words({ nodes: 3, ids: [7, 8, 9], events: [], cuts: [{ from: 2, to: 0, since: 1, until: 4 }, { from: 2, to: 1, since: 1, until: 4 }] })).toEqual(['9 can’t send']); // prettier-ignore
+  expect(words({ nodes: 3, events: [], cuts: [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5)] })).toEqual(['0 | 1 2']);
+  const cuts = [0, 1].map((to) => ({ from: 2, to, since: 1, until: 4 }));
+  expect(words({ nodes: 3, ids: [7, 8, 9], events: [], cuts })).toEqual(['9 can’t send']);
 });
 
 test('a partition that widens is told anew from then on', () => {
-  const cuts = [...both(0, 1, 5), ...both(0, 2, 5), ...both(1, 2, 9, 12)];
+  const cuts = [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5), ...cutBetween(1, 2, 9, 12)];
   expect(words({ nodes: 3, events: [], cuts })).toEqual(['0 | 1 2', '0 | 1 | 2', '0 | 1 2']);
 });
 
 describe('the time axis', () => {
-  const of = (ats: readonly number[], lanes?: string[]): Trace => ({ nodes: 1, lanes, events: ats.map((at) => local(at)) });
+  const of = (ats: readonly number[], lanes?: string[]): Trace => ({
+    ...traceOf(1, ...ats.map((at) => localEvent(at, 0))),
+    lanes,
+  });
   const ticks = (trace: Trace) => layoutSpaceTime(trace, { size: 'full', width: 806 }).ticks.map(({ text }) => text);
   const requests = of([0, 8, 150_008, 150_018, 150_028, 150_038], ['Request A']);
 
@@ -67,19 +72,21 @@ describe('the time axis', () => {
     expect(said).toEqual(['168.4', '10.1 s', '2 min 30 s', '23 h 55 min']);
     expect(onTheAxis(of([]), 27_712.3)).toBe('27712.3');
   });
-}); // prettier-ignore
+});
 
 test('names of lanes never touch: where whole ones would, they are short', () => {
   const lanes = ['Request A', 'Request B', 'Store', 'Processor'];
   const trace = { nodes: 4, lanes, events: [] };
   expect(headsOf(trace, [50, 150, 250, 350], 400, 'down').map(({ text }) => text)).toEqual(lanes);
-  expect(headsOf(trace, [20, 80, 140, 200], 220, 'down').map(({ text }) => text)).toEqual(['A', 'B', 'Store', 'Processor']); // prettier-ignore
+  const narrow = headsOf(trace, [20, 80, 140, 200], 220, 'down');
+  expect(narrow.map(({ text }) => text)).toEqual(['A', 'B', 'Store', 'Processor']);
 });
 
 test('texts are measured, broken and cut to a width', () => {
   expect(textWidth('iii', 12)).toBeLessThan(textWidth('mmm', 12));
-  expect(wrapped('votes for node 2', 12, 60, 3)).toEqual(['votes for', 'node 2']);
-  expect(wrapped('unbreakable', 12, 20, 3)).toBeNull();
+  const spaces = breakingSpaces(['node']);
+  expect(wrapped('votes for node 2', 12, 60, 3, spaces)).toEqual(['votes for', 'node 2']);
+  expect(wrapped('unbreakable', 12, 20, 3, spaces)).toBeNull();
   expect(clipped('k'.repeat(255), 12, 60)).toMatch(/^k+…$/);
 });
 

@@ -3,7 +3,6 @@ import type { Trace } from '../../../contract/trace.ts';
 import type { Segment } from './geometry.ts';
 import { type Causality, causalPast } from './happened-before.ts';
 import type { MessageLine } from './messages.ts';
-import { roleOf } from './vocabulary.ts';
 
 /** Whatever happened before the break or before anything that its sentence cites: of two leaders, both ways to the lead. */
 export function pastOf(direct: Causality, cited: readonly number[]): Set<number> {
@@ -33,20 +32,4 @@ export function coneStrokes(
   });
   const along = messages.filter((line) => line.receive !== undefined && cone.has(line.receive));
   return [...onLanes.values(), ...along.map(({ from, to }) => ({ from, to }))];
-}
-
-/** Who else leads the term that the event's node comes to lead. */
-export function rivalsOf({ nodes, events }: Trace, broken: number): number[] {
-  const winner = events[broken]!;
-  if (roleOf(winner.state) !== 'leader') return [];
-  return [...Array(nodes).keys()].filter((node) => {
-    const last = events.findLast((event, i) => event.node === node && i < broken);
-    return (
-      node !== winner.node &&
-      last !== undefined &&
-      last.kind !== 'crash' &&
-      roleOf(last.state) === 'leader' &&
-      last.state.currentTerm === winner.state.currentTerm
-    );
-  });
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { flightsAt, stopAt } from './cursor.ts';
 import { layoutSpaceTime } from './layout.ts';
 import { twoLeaders } from './testing/executions.ts';
-import { within, windowAt } from './window.ts';
+import { windowAt, within } from './window.ts';
 
 const { trace, violatedAt, causes } = twoLeaders;
 const layout = layoutSpaceTime(trace, { size: 'full', width: 806, violatedAt, causes });

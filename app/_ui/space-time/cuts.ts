@@ -1,7 +1,8 @@
 /** Partitions as bands between exactly the lanes that they divide, for exactly their time, with the sides by name. */
+import { type Partition, partitionInWords, partitionsOf } from '../../../content/words/partitions.ts';
 import type { Trace } from '../../../contract/trace.ts';
+import { namesOf } from '../story/names.ts';
 import type { Box } from './geometry.ts';
-import { type Partition, partitionInWords, partitionsOf } from './partitions.ts';
 import type { TimeScale } from './time-scale.ts';
 
 export interface CutBand extends Box {
@@ -24,7 +25,7 @@ export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale
     const { since, until } = partition;
     const y1 = Math.min(bottom - leastHeight, scale.at(since));
     const y2 = Math.min(bottom, Math.max(y1 + leastHeight, until === undefined ? bottom : scale.at(until)));
-    const text = partitionInWords(trace, partition);
+    const text = partitionInWords(namesOf(trace), partition);
     for (const gap of gapsOf(partition, order)) {
       const [x1, x2] = [xs[order[gap]!]! + off, xs[order[gap + 1]!]! - off];
       const there = bands.get(gap) ?? [];

@@ -1,14 +1,15 @@
 /** The diagram in words, for those who do not see it: a sentence for the whole, and one per event. */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import type { Names } from '../../../content/words/names.ts';
+import { capitalised } from '../../../content/words/reading.ts';
+import type { Telling } from '../../../content/words/telling.ts';
+import { counted } from '../../../contract/text/counted.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { type Kata, kataOf } from '../story/kata.ts';
-import { moment } from '../story/moment.ts';
-import { type Names, namesOf } from '../story/names.ts';
-import { capitalised } from '../story/reading.ts';
+import { momentOf } from '../story/moment-of.ts';
+import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
-import type { Telling } from '../story/words.ts';
 
 interface Narrator {
-  kata: Kata;
   names: Names;
   telling: Telling;
 }
@@ -19,7 +20,7 @@ const narrators = new WeakMap<Trace, Narrator>();
 function narratorOf(trace: Trace): Narrator {
   const known = narrators.get(trace);
   if (known) return known;
-  const narrator = { kata: kataOf(trace), names: namesOf(trace), telling: tellingOf(trace) };
+  const narrator = { names: namesOf(trace), telling: tellingOf(trace) };
   narrators.set(trace, narrator);
   return narrator;
 }
@@ -35,10 +36,6 @@ export function describeEvent(trace: Trace, index: number): string {
   return `${names.head(trace.events[index]!.node)}${link}${deed.charAt(0).toLowerCase()}${deed.slice(1)}`;
 }
 
-/** When, in the trace's own unit: kata 1 counts ticks, the others virtual milliseconds. */
-export const momentOf = (trace: Trace, index: number): string =>
-  moment(trace.events[index]!.at, narratorOf(trace).kata);
-
 /** What came of the event; empty where nothing did. */
 export const outcomeOf = (trace: Trace, index: number): string =>
   capitalised(narratorOf(trace).telling.event(index).outcome);
@@ -49,17 +46,9 @@ export function spokenEvent(trace: Trace, index: number): string {
   return `${describeEvent(trace, index)}, ${momentOf(trace, index)}${outcome ? `. ${outcome}` : ''}`;
 }
 
-const lanesIn: Readonly<Record<Kata, [one: string, many: string]>> = {
-  clocks: ['process', 'processes'],
-  election: ['node', 'nodes'],
-  payments: ['lane', 'lanes'],
-  source: ['source', 'sources'],
-  generic: ['node', 'nodes'],
-};
-
 export function describeTrace(trace: Trace, violatedAt?: number): string {
-  const [one, many] = lanesIn[kataOf(trace)];
-  const lanes = trace.nodes === 1 ? `One ${one}` : `${trace.nodes} ${many}`;
+  const noun = wordsOf(trace).laneNoun.toLowerCase();
+  const lanes = trace.nodes === 1 ? `One ${noun}` : counted(trace.nodes, noun);
   if (trace.events.length === 0) return `${lanes}, no events.`;
   const span = `${momentOf(trace, 0)} to ${momentOf(trace, trace.events.length - 1)}`;
   const broken =

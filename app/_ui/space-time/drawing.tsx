@@ -125,11 +125,16 @@ function Rule({ layout: { rule, measures }, pen }: Part) {
 export function Heads({ layout, pen }: Part) {
   const turned = pen.direction === 'right';
   return layout.heads.map(({ node, x, text }) => (
-    <text key={node} className="head" {...(turned ? { x: 12, y: x + 4, textAnchor: 'start' } : { x, y: 15, textAnchor: 'middle' })} aria-hidden="true">
+    <text
+      key={node}
+      className="head"
+      {...(turned ? { x: 12, y: x + 4, textAnchor: 'start' } : { x, y: 15, textAnchor: 'middle' })}
+      aria-hidden="true"
+    >
       {text}
     </text>
   ));
-} // prettier-ignore
+}
 
 function emphasisOf(line: MessageLine, relations?: readonly (Relation | null)[]): Emphasis {
   if (!relations) return null;

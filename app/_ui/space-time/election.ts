@@ -2,7 +2,8 @@
  * Two elections in a cluster of five, as a trace: node 1 is elected, leads, crashes; node 3 succeeds it. Not found by the judge but
  * composed, for the pages where one enters: each line below is one broadcast and what came of it.
  */
-import type { Trace, TraceEvent } from '../../../contract/trace.ts';
+import type { KataTrace } from '../../../content/words/lookup.ts';
+import type { TraceEvent } from '../../../contract/trace.ts';
 
 interface Broadcast {
   at: number;
@@ -54,4 +55,4 @@ function events(): TraceEvent[] {
   return all.toSorted((a, b) => a.at - b.at);
 }
 
-export const election: Trace = { nodes: 5, events: events() };
+export const election: KataTrace = { kata: 'raft-election', nodes: 5, events: events() };

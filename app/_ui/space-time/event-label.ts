@@ -1,5 +1,5 @@
 /** What is written beside an event, from the longest to the shortest: whole where lanes are far apart, else broken into lines or brief. */
-import type { EventWords } from '../story/words.ts';
+import type { EventWords } from '../../../content/words/telling.ts';
 import { clipped, wrapped } from './text-width.ts';
 
 /** Lanes as far apart as this have room for whole labels. */
@@ -19,14 +19,16 @@ interface Room {
   size: number;
   /** Whether the verdict's sentence is about it: then anything is better than nothing. */
   cited: boolean;
+  /** Matches the spaces at which a line may break. */
+  spaces: RegExp;
 }
 
 /** What breaks the rule is said whole or in brief, as half of it may say the opposite: "claim left behind" of "…, yet answers 409". */
 export function brokenVariantsOf(
   { label, brief }: EventWords,
-  { widths, size }: Room,
+  room: Room,
 ): { variants: string[][]; brief: string[][] } {
-  return { variants: [[...label], ...folded(label, 2, { widths, size })], brief: [[brief], ...inTwo(brief, size)] };
+  return { variants: [[...label], ...folded(label, 2, room)], brief: [[brief], ...inTwo(brief, room)] };
 }
 
 /** For thousands of events at once: the short form, in one line or broken at its comma. Measuring every way to wrap them takes too long. */
@@ -36,8 +38,8 @@ export function briefVariantsOf({ label: [first], brief }: EventWords): string[]
   return short.includes(', ') ? [[short], short.split(/(?<=,) /)] : [[short]];
 }
 
-export function variantsOf({ deed, label, brief }: EventWords, { gap, widths, size, cited }: Room): string[][] {
-  const room = { widths, size };
+export function variantsOf({ deed, label, brief }: EventWords, room: Room): string[][] {
+  const { gap, widths, size, cited } = room;
   // What it announces may be left out, and the word that announces it with it.
   const first = label[0]?.replace(/(?:,? yet|[,:])$/, '') ?? '';
   const variants: string[][] = [];
@@ -46,7 +48,7 @@ export function variantsOf({ deed, label, brief }: EventWords, { gap, widths, si
   // What changed nothing has no label, and its short form says only how the node stands; cited, even that is worth saying.
   const short = brief.endsWith('…') ? first : brief;
   if (first || cited)
-    variants.push([short], ...folded([short], 2, room), ...inTwo(short, size), [short.split(', ')[0]!]);
+    variants.push([short], ...folded([short], 2, room), ...inTwo(short, room), [short.split(', ')[0]!]);
   if (cited && !first && !brief) variants.push([deed.toLowerCase()], ...folded([deed.toLowerCase()], 3, room));
   // Beside its number on a phone, an amount fits only above its currency.
   if (cited && /^[\d.,]+ [A-Z]{3}$/.test(brief)) variants.push(brief.split(' '));
@@ -58,14 +60,14 @@ export function variantsOf({ deed, label, brief }: EventWords, { gap, widths, si
 }
 
 /** Each line broken into at most so many, for each of the widths at which that can be done. */
-const folded = (lines: readonly string[], most: number, { widths, size }: Pick<Room, 'widths' | 'size'>): string[][] =>
+const folded = (lines: readonly string[], most: number, { widths, size, spaces }: Room): string[][] =>
   widths.flatMap((width) => {
-    const all = lines.map((line) => wrapped(line, size, width, most));
+    const all = lines.map((line) => wrapped(line, size, width, most, spaces));
     return all.every((one) => one !== null) && all.length > 0 ? [all.flat()] : [];
   });
 
 /** Broken between its words, however little room the lanes leave: another place may have more. */
-function inTwo(text: string, size: number): string[][] {
-  const lines = wrapped(text, size, narrow, 2);
+function inTwo(text: string, { size, spaces }: Room): string[][] {
+  const lines = wrapped(text, size, narrow, 2, spaces);
   return lines ? [lines] : [];
 }

@@ -1,8 +1,9 @@
 /** The same story as text: what the screen reader hears, and what anybody can copy. */
 import type { Trace } from '../../../contract/trace.ts';
+import { momentOf } from '../story/moment-of.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';
 import { causeNumber } from '../verdict/citations.ts';
-import { describeEvent, momentOf, outcomeOf } from './describe.ts';
+import { describeEvent, outcomeOf } from './describe.ts';
 
 export function EventList({
   trace,

@@ -23,14 +23,19 @@ export function EventMark({ mark, measures, relation, pen }: EventMarkProps) {
   return (
     <g>
       {!broken && sign === 'dot' && <circle className={look} cx={x} cy={y} r={radius} />}
-      {!broken && sign === 'charge' && (
+      {!broken && sign === 'square' && (
         <rect className={look} x={round(x - half)} y={round(y - half)} width={half * 2} height={half * 2} />
       )}
-      {
-        mark.paired && sign === 'charge' &&
-        <rect className="pair" x={round(x - half - 4.5)} y={round(y - half - 4.5)} width={half * 2 + 9} height={half * 2 + 9} /> // prettier-ignore
-      }
-      {mark.paired && sign !== 'charge' && <circle className="pair" cx={x} cy={y} r={radius + 4.5} />}
+      {mark.paired && sign === 'square' && (
+        <rect
+          className="pair"
+          x={round(x - half - 4.5)}
+          y={round(y - half - 4.5)}
+          width={half * 2 + 9}
+          height={half * 2 + 9}
+        />
+      )}
+      {mark.paired && sign !== 'square' && <circle className="pair" cx={x} cy={y} r={radius + 4.5} />}
       {broken && (
         <path
           className="badge badge-broken"

@@ -45,7 +45,10 @@ export function apart(box: Box, line: Segment): number {
   if (crosses(line, box)) return 0;
   const { x1, y1, x2, y2 } = box;
   const corners = [x1, x2].flatMap((x) => [y1, y2].map((y) => toLine({ x, y }, line)));
-  return Math.min(...corners, ...[line.from, line.to].map(({ x, y }) => Math.hypot(Math.max(x1 - x, 0, x - x2), Math.max(y1 - y, 0, y - y2)))); // prettier-ignore
+  return Math.min(
+    ...corners,
+    ...[line.from, line.to].map(({ x, y }) => Math.hypot(Math.max(x1 - x, 0, x - x2), Math.max(y1 - y, 0, y - y2))),
+  );
 }
 
 function toLine({ x, y }: Point, { from, to }: Segment): number {

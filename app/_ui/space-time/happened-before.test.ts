@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../contract/trace.ts';
-import { causalPast, causality, relationsTo } from './happened-before.ts';
+import { localEvent } from '../../../content/words/testing/traces.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../contract/trace.ts';
+import { causality, causalPast, relationsTo } from './happened-before.ts';
 
-const local = (node: number): TraceEvent => ({ at: 0, node, kind: 'local', state: {} });
-const send = (node: number, to: number, id: number): TraceEvent => ({ at: 0, node, kind: 'send', message: { id, from: node, to }, state: {} }); // prettier-ignore
-const receive = (node: number, from: number, id: number): TraceEvent => ({ at: 0, node, kind: 'receive', message: { id, from, to: node }, state: {} }); // prettier-ignore
+const local = (node: number) => localEvent(0, node);
+const send = (node: number, to: number, id: number) => on(node, 'send', { id, from: node, to });
+const receive = (node: number, from: number, id: number) => on(node, 'receive', { id, from, to: node });
+const on = (node: number, kind: TraceEvent['kind'], message: TraceMessage) => ({ ...local(node), kind, message });
 const trace = (...events: TraceEvent[]): Trace => ({ nodes: 3, events });
 
 test('an event follows what its own node did before, and nothing of another node', () => {

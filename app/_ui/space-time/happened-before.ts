@@ -2,7 +2,9 @@
  * Lamport's relation over a trace: an event happened before another if it came earlier on the same node, or was the sending of what
  * the other received, and so on transitively. Total: a trace may be a learner's own, with receives that nothing sent.
  */
-import type { Trace, TraceEvent, TraceMessage } from '../../../contract/trace.ts';
+import { messagesSent } from '../../../content/words/messages.ts';
+import { isLinkFault } from '../../../contract/faults.ts';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 
 /** For each event its direct causes, as indices; `null` for what happens to the network and to no node. */
 export type Causality = readonly (readonly number[] | null)[];
@@ -10,17 +12,16 @@ export type Causality = readonly (readonly number[] | null)[];
 /** How an event stands to another one. */
 export type Relation = 'self' | 'past' | 'future' | 'concurrent';
 
-const ofTheNetwork: ReadonlySet<TraceEvent['kind']> = new Set(['drop', 'duplicate', 'partition', 'heal']);
+const networkKinds: ReadonlySet<TraceEvent['kind']> = new Set(['drop', 'duplicate', 'partition']);
 
-/** What an event sent: its own message where sending is an event, what its handler sent where it is not. */
-export const messagesSent = ({ kind, message, sent }: TraceEvent): readonly TraceMessage[] =>
-  kind === 'send' && message ? [message] : (sent ?? []);
+/** Whether an event happens to the network, rather than to its node. */
+export const isOfNetwork = ({ kind }: TraceEvent): boolean => networkKinds.has(kind) || isLinkFault(kind);
 
 export function causality(trace: Trace): Causality {
   const lastOn = new Map<number, number>();
   const sends = new Map<number, number>();
   return trace.events.map((event, index) => {
-    if (ofTheNetwork.has(event.kind)) return null;
+    if (isOfNetwork(event)) return null;
     const causes: number[] = [];
     const previous = lastOn.get(event.node);
     if (previous !== undefined) causes.push(previous);

@@ -1,8 +1,8 @@
 /** The lanes' names, in full where they fit beside one another, and none beyond the edge. */
 import type { Trace } from '../../../contract/trace.ts';
+import { namesOf } from '../story/names.ts';
 import type { Direction } from './sizes.ts';
 import { textWidth } from './text-width.ts';
-import { laneInShort, laneName } from './vocabulary.ts';
 
 export interface Head {
   node: number;
@@ -16,16 +16,17 @@ const apart = 8;
 
 export function headsOf(trace: Trace, xs: readonly number[], width: number, direction: Direction): Head[] {
   const order = xs.map((_, node) => node).toSorted((a, b) => xs[a]! - xs[b]!);
-  const withNames = (nameOf: (trace: Trace, node: number) => string) =>
+  const withNames = (nameOf: (node: number) => string) =>
     order.map((node): Head => {
-      const text = nameOf(trace, node);
+      const text = nameOf(node);
       const half = textWidth(text, size) / 2 + 2;
       return { node, x: direction === 'right' ? xs[node]! : Math.max(half, Math.min(width - half, xs[node]!)), text };
     });
-  const full = withNames(laneName);
+  const { head, abbreviated } = namesOf(trace);
+  const full = withNames(head);
   const fits = full.every(({ x, text }, place) => {
     const next = full[place + 1];
     return !next || next.x - x >= (textWidth(text, size) + textWidth(next.text, size)) / 2 + apart;
   });
-  return (fits || direction === 'right' ? full : withNames(laneInShort)).toSorted((a, b) => a.node - b.node);
+  return (fits || direction === 'right' ? full : withNames(abbreviated)).toSorted((a, b) => a.node - b.node);
 }

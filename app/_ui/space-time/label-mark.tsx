@@ -18,7 +18,16 @@ export function LabelMark({ label, pen }: LabelMarkProps) {
   const height = (b.y - a.y) / text.length;
   const looks = looksOf(label);
   const small = size < usual ? ' small' : '';
-  const ground = label.ground && <rect className="ground" x={a.x - 3} y={a.y - 1} width={b.x - a.x + 6} height={b.y - a.y + 2} data-since={label.since} />; // prettier-ignore
+  const ground = label.ground && (
+    <rect
+      className="ground"
+      x={a.x - 3}
+      y={a.y - 1}
+      width={b.x - a.x + 6}
+      height={b.y - a.y + 2}
+      data-since={label.since}
+    />
+  );
   const lines = text.map((line, place) => (
     <text
       key={place}

@@ -34,7 +34,10 @@ export function* candidates(
       if (direction === 'right' && badge)
         for (const side of first === 'left' ? [-1, 1] : [1, -1])
           yield { x: at.x + side * (off + extent.x / 2), y: at.y + extent.y / 2 - badgeRadius, side };
-      const places = [...rises.map((rise) => [0, rise]), ...outs.flatMap((out) => [0, beyond, ...past].map((rise) => [out, rise]))]; // prettier-ignore
+      const places = [
+        ...rises.map((rise) => [0, rise]),
+        ...outs.flatMap((out) => [0, beyond, ...past].map((rise) => [out, rise])),
+      ];
       const sides = first === 'left' ? [-1, 1] : [1, -1];
       // Further out there is room between two lines that meet at the event.
       for (const [out = 0, rise = 0] of places)

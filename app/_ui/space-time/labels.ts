@@ -107,7 +107,14 @@ function kept(obstacles: Obstacles, rank: number, ...parts: readonly Found[]): P
 }
 
 /** `taken`: room that is promised, but not kept yet; `isOver`: it may lie on lines. */
-function find(wanted: Wanted, text: readonly string[], obstacles: Obstacles, direction: Direction, taken?: Box, isOver = false): Found | null {
+function find(
+  wanted: Wanted,
+  text: readonly string[],
+  obstacles: Obstacles,
+  direction: Direction,
+  taken?: Box,
+  isOver = false,
+): Found | null {
   const { badge, size, about, since, anchor, broken = false, faint } = wanted;
   const ground = anchor.kind === 'under';
   const words = { x: Math.max(0, ...text.map((line) => textWidth(line, size))), y: text.length * size * lineHeight };
@@ -116,7 +123,8 @@ function find(wanted: Wanted, text: readonly string[], obstacles: Obstacles, dir
   const extent = direction === 'down' ? block : { x: block.y, y: block.x };
   for (const { x, y, side } of candidates(wanted, extent, direction, taken !== undefined)) {
     const box = { x1: x - extent.x / 2, x2: x + extent.x / 2, y1: y - extent.y / 2, y2: y + extent.y / 2 };
-    if ((taken && overlap(taken, box)) || (isOver ? obstacles.isCovered(box) : obstacles.isTaken(box, ground))) continue;
+    if ((taken && overlap(taken, box)) || (isOver ? obstacles.isCovered(box) : obstacles.isTaken(box, ground)))
+      continue;
     if (anchor.kind === 'along' && obstacles.isAnothers(box, anchor.line)) continue;
     const badgeFirst = direction === 'right' || side > 0;
     const inner = badge ? withoutBadge(box, gap, direction, badgeFirst) : box;
@@ -128,7 +136,7 @@ function find(wanted: Wanted, text: readonly string[], obstacles: Obstacles, dir
     };
   }
   return null;
-} // prettier-ignore
+}
 
 function withoutBadge(box: Box, gap: number, direction: Direction, badgeFirst: boolean): Box {
   if (direction === 'right') return { ...box, y1: box.y1 + gap };

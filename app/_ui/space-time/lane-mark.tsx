@@ -1,4 +1,4 @@
-/** A node's line: role by weight and dash, crash by a cap, restart by cap and ring, pause by hatching, cut time by a double stroke. */
+/** A node's line: look by weight and dash, crash by a cap, restart by cap and ring, pause by hatching, cut time by a double stroke. */
 import type { Lane } from './lanes.ts';
 import { across, type Pen } from './pen.ts';
 import type { Break } from './time-scale.ts';
@@ -21,13 +21,13 @@ export function LaneMark({ lane, breaks, cap, hatch, pen }: LaneMarkProps) {
   };
   return (
     <g>
-      {lane.strokes.map(({ role, y1, y2 }) => (
-        <path key={y1} className={`lane lane-${role}`} d={pen.line({ x, y: y1 }, { x, y: y2 })} />
+      {lane.strokes.map(({ look, y1, y2 }) => (
+        <path key={y1} className={`lane lane-${look}`} d={pen.line({ x, y: y1 }, { x, y: y2 })} />
       ))}
       {lane.records.map((record, index) => (
         <path
           key={index}
-          className={`lane ${record.look === 'claim' ? 'lane-candidate' : 'lane-leader'}`}
+          className={`lane lane-${record.look}`}
           d={pen.line({ x: record.x, y: record.y1 }, { x: record.x, y: record.y2 })}
         />
       ))}

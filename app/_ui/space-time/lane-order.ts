@@ -2,28 +2,19 @@
  * The place of each lane from left to right. Requests stand beside what they share (A, store, B, processor), and the sides of a partition
  * are neighbours, as far as one order allows it for the whole trace.
  */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { type Partition, partitionsOf } from '../../../content/words/partitions.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { type Partition, partitionsOf } from './partitions.ts';
 
 /** More lanes than this have too many orders to try. */
 const mostTried = 6;
 
 /** For each lane its place. */
 export function placesOf(trace: Trace): number[] {
-  const order = trace.lanes ? besideTheStore(trace.lanes, trace.nodes) : sidesTogether(trace);
+  const order = wordsOf(trace).diagram.laneOrder(trace) ?? sidesTogether(trace);
   const places = Array.from({ length: trace.nodes }, (_, lane) => lane);
   order.forEach((lane, place) => (places[lane] = place));
   return places;
-}
-
-/** Lanes in order: the first request, the store, the second, the processor, and then all others. */
-function besideTheStore(lanes: readonly string[], nodes: number): number[] {
-  const all = Array.from({ length: nodes }, (_, lane) => lane);
-  const shared = ['Store', 'Processor'].map((name) => lanes.indexOf(name)).filter((lane) => lane >= 0 && lane < nodes);
-  const requests = all.filter((lane) => !shared.includes(lane));
-  const order: number[] = [];
-  while (shared.length > 0 && requests.length > 0) order.push(requests.shift()!, shared.shift()!);
-  return [...order, ...shared, ...requests];
 }
 
 function sidesTogether(trace: Trace): number[] {
@@ -54,5 +45,9 @@ function tornIn(order: readonly number[], partitions: readonly Partition['sides'
 /** Every order, beginning with those that move the last lanes only. */
 function* ordersOf(rest: readonly number[], head: readonly number[] = []): Generator<number[]> {
   if (rest.length === 0) yield [...head];
-  for (const next of rest) yield* ordersOf(rest.filter((one) => one !== next), [...head, next]); // prettier-ignore
+  for (const next of rest)
+    yield* ordersOf(
+      rest.filter((one) => one !== next),
+      [...head, next],
+    );
 }

@@ -1,7 +1,10 @@
-/** One node's line down the page: its role by stretch, where it was down, paused, or came back; on a store's, what it holds. */
+/** One node's line down the page: its look by stretch, where it was down, paused, or came back; on a store's, what it holds. */
+import type { LaneLook } from '../../../content/words/diagram-words.ts';
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { playedByJudge } from '../../../content/words/on-lane.ts';
+import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '../../../contract/faults.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import type { Role } from './vocabulary.ts';
-import { playedByJudge, roleOf } from './vocabulary.ts';
+import { isOfNetwork } from './happened-before.ts';
 
 export interface Stretch {
   y1: number;
@@ -10,7 +13,7 @@ export interface Stretch {
 
 export interface LaneStroke extends Stretch {
   /** `judge`: nothing is known of this node but its messages. */
-  role: Role | 'down' | 'judge';
+  look: LaneLook | 'down' | 'judge';
 }
 
 export interface Lane {
@@ -26,71 +29,67 @@ export interface Lane {
 
 export interface RecordStroke extends Stretch {
   x: number;
-  look: 'claim' | 'completed';
+  look: Exclude<LaneLook, 'plain'>;
 }
 
 /** All lanes in one pass over the events, from `top` to `bottom`. */
-export function layoutLanes(trace: Trace, xs: readonly number[], ys: readonly number[], span: [number, number]): Lane[] {
+export function layoutLanes(
+  trace: Trace,
+  xs: readonly number[],
+  ys: readonly number[],
+  span: [number, number],
+): Lane[] {
   const [top, bottom] = span;
   const ofTheJudge = playedByJudge(trace);
-  const pens = xs.map((x, node) => new Pen(node, x, top, ofTheJudge.has(node) ? 'judge' : 'follower'));
-  trace.events.forEach(({ node, kind, state }, i) => {
-    const pen = pens[node];
-    const y = ys[i]!;
-    if (!pen) return;
-    switch (kind) {
-      case 'drop':
-      case 'duplicate':
-      case 'partition':
-      case 'heal':
-        return;
-      case 'crash':
-        pen.lane.crashes.push(y);
-        return pen.turn('down', y);
-      case 'restart':
-        pen.lane.restarts.push(y);
-        return pen.turn(roleOf(state), y);
-      case 'pause':
-        pen.pausedSince ??= y;
-        return pen.turn(roleOf(state), y);
-      case 'resume':
-        pen.resume(y);
-        return pen.turn(roleOf(state), y);
-      default:
-        if (pen.role !== 'down') pen.turn(roleOf(state), y);
-    }
+  const pens = xs.map((x, node) => new Pen(node, x, top, ofTheJudge.has(node) ? 'judge' : 'plain'));
+  const { laneLook } = wordsOf(trace).diagram;
+  trace.events.forEach((event, index) => {
+    const [pen, y] = [pens[event.node], ys[index]!];
+    if (!pen || isOfNetwork(event)) return;
+    if (isNodeFault(event.kind)) pen.suffer(event.kind, laneLook(event), y);
+    else if (pen.look !== 'down') pen.turn(laneLook(event), y);
   });
   return pens.map((pen) => pen.end(bottom));
-} // prettier-ignore
+}
 
 /** Draws one lane from the top to the bottom. */
 class Pen {
   readonly lane: Lane;
-  role: LaneStroke['role'];
-  pausedSince: number | null = null;
+  look: LaneStroke['look'];
+  private pausedSince: number | null = null;
   private since: number;
 
-  constructor(node: number, x: number, top: number, role: LaneStroke['role']) {
+  constructor(node: number, x: number, top: number, look: LaneStroke['look']) {
     this.lane = { node, x, strokes: [], crashes: [], restarts: [], pauses: [], records: [] };
-    this.role = role;
+    this.look = look;
     this.since = top;
   }
 
-  turn(next: LaneStroke['role'], y: number): void {
-    if (next === this.role) return;
-    if (y > this.since) this.lane.strokes.push({ role: this.role, y1: this.since, y2: y });
-    this.role = next;
+  turn(next: LaneStroke['look'], y: number): void {
+    if (next === this.look) return;
+    if (y > this.since) this.lane.strokes.push({ look: this.look, y1: this.since, y2: y });
+    this.look = next;
     this.since = y;
   }
 
-  resume(y: number): void {
+  /** `look` is how the lane continues, unless the fault takes the node down. */
+  suffer(kind: NodeFaultKind, look: LaneLook, y: number): void {
+    const [condition, ended] = [faults[kind].leaves, conditionEndedBy(kind)];
+    if (condition === 'down') this.lane.crashes.push(y);
+    if (ended === 'down') this.lane.restarts.push(y);
+    if (condition === 'paused') this.pausedSince ??= y;
+    if (ended === 'paused') this.resume(y);
+    this.turn(condition === 'down' ? 'down' : look, y);
+  }
+
+  private resume(y: number): void {
     if (this.pausedSince !== null) this.lane.pauses.push({ y1: this.pausedSince, y2: y });
     this.pausedSince = null;
   }
 
   end(bottom: number): Lane {
     this.resume(bottom);
-    this.lane.strokes.push({ role: this.role, y1: this.since, y2: bottom });
+    this.lane.strokes.push({ look: this.look, y1: this.since, y2: bottom });
     return this.lane;
   }
 }

@@ -1,12 +1,18 @@
 import { describe, expect, test } from 'vitest';
+import { localEvent } from '../../../content/words/testing/traces.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
-import { election } from './election.ts';
 import { layoutSpaceTime } from './layout.ts';
 
 const clock = (vector: number[]) => ({ lamport: Math.max(...vector), vector });
-const send = (at: number, node: number, to: number, id: number, vector: number[]): TraceEvent => ({ at, node, kind: 'send', message: { id, from: node, to }, state: clock(vector) }); // prettier-ignore
-const receive = (at: number, node: number, from: number, id: number, vector: number[]): TraceEvent => ({ at, node, kind: 'receive', message: { id, from, to: node }, state: clock(vector) }); // prettier-ignore
-const local = (at: number, node: number, vector: number[]): TraceEvent => ({ at, node, kind: 'local', state: clock(vector) }); // prettier-ignore
+const local = (at: number, node: number, vector: number[]) => localEvent(at, node, clock(vector));
+
+function send(at: number, node: number, to: number, id: number, vector: number[]): TraceEvent {
+  return { ...local(at, node, vector), kind: 'send', message: { id, from: node, to } };
+}
+
+function receive(at: number, node: number, from: number, id: number, vector: number[]): TraceEvent {
+  return { ...local(at, node, vector), kind: 'receive', message: { id, from, to: node } };
+}
 
 const threeProcesses: Trace = {
   nodes: 3,
@@ -45,9 +51,12 @@ describe('a diagram of three processes', () => {
 
   test('labels each event with its vector clock, also in a pane of 340 px', () => {
     const { labels } = layoutSpaceTime(threeProcesses, { size: 'mini', width: 340 });
-    const clocks = labels.filter(({ about }) => about.kind === 'event').toSorted((a, b) => a.about.index - b.about.index);
-    expect(clocks.map(({ text }) => text.join(' '))).toEqual(['[1,0,0]', '[0,0,1]', '[1,1,0]', '[1,2,0]', '[1,2,2]', '[2,0,0]']);
-  }); // prettier-ignore
+    const clocks = labels
+      .filter(({ about }) => about.kind === 'event')
+      .toSorted((a, b) => a.about.index - b.about.index);
+    const texts = clocks.map(({ text }) => text.join(' '));
+    expect(texts).toEqual(['[1,0,0]', '[0,0,1]', '[1,1,0]', '[1,2,0]', '[1,2,2]', '[2,0,0]']);
+  });
 });
 
 describe('a violation', () => {
@@ -101,20 +110,6 @@ describe('time', () => {
     expect(height).toBe(108);
     expect(Math.max(...events.map((mark) => mark.y))).toBeLessThanOrEqual(100);
   });
-});
-
-test('an election that goes well shows candidates, leaders, a crash and a restart', () => {
-  const { lanes, messages } = layoutSpaceTime(election, { size: 'art', width: 620 });
-  expect(lanes[1]!.strokes.map((stroke) => stroke.role)).toEqual([
-    'follower',
-    'candidate',
-    'leader',
-    'down',
-    'follower',
-  ]);
-  expect(lanes[3]!.strokes.map((stroke) => stroke.role)).toEqual(['follower', 'candidate', 'leader']);
-  expect(lanes[1]!.crashes).toHaveLength(1);
-  expect(messages.filter((line) => line.fate === 'received').length).toBeGreaterThan(20);
 });
 
 test('a lost message ends between the lanes, one still under way before its goal', () => {

@@ -3,10 +3,13 @@
  * picture exchanges the axes when it is drawn. The causal cone of a violation is the happened-before relation over process order and
  * messages, computed here and not taken from the trace.
  */
+import type { LegendWords } from '../../../content/words/diagram-words.ts';
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { playedByJudge } from '../../../content/words/on-lane.ts';
+import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';
-import type { Telling } from '../story/words.ts';
 import { pastOf } from './cone.ts';
 import { causality } from './happened-before.ts';
 import { type Head, headsOf } from './heads.ts';
@@ -16,8 +19,7 @@ import type { Marks, Plan, SpaceTimeOptions } from './picture-marks.ts';
 import { type Direction, type Measures, measuresOf, type Size } from './sizes.ts';
 import { placeWords } from './speaking.ts';
 import { textWidth } from './text-width.ts';
-import { onTheAxis, type Tick, ticksOf } from './ticks.ts';
-import { playedByJudge } from './vocabulary.ts';
+import { onTheAxis, spansHours, type Tick, ticksOf } from './ticks.ts';
 
 export interface SpaceTimeLayout extends Marks {
   size: Size;
@@ -28,6 +30,7 @@ export interface SpaceTimeLayout extends Marks {
   heads: Head[];
   ticks: Tick[];
   labels: Label[];
+  legendWords: LegendWords;
   /** Pixels along the time, of every event of the trace, drawn or folded. */
   ys: readonly number[];
 }
@@ -40,8 +43,11 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
   const cone = broken === undefined ? null : pastOf(direct, [broken, ...causes]);
   const { xs, gap } = lanesAcross(trace, width, measures);
   const folded = foldedBy(options.lines ?? []);
-  const plan = { trace, options, direct, measures, gap, xs, broken, cone, folded };
-  const telling = options.telling ?? (measures.words ? tellingOf(trace, { violatedAt, causes, rule: options.rule }) : null);
+  const { diagram } = wordsOf(trace);
+  const rivals = broken === undefined ? { lanes: [], labels: [] } : diagram.rivals(trace, broken);
+  const plan = { trace, diagram, rivals, options, direct, measures, gap, xs, broken, cone, folded };
+  const telling =
+    options.telling ?? (measures.words ? tellingOf(trace, { violatedAt, causes, rule: options.rule }) : null);
   const { marks, labels, scale } = filled(plan, telling);
   const { rule } = marks;
   const ticks = measures.axis > 0 ? ticksOf(trace, scale, causes, direction) : [];
@@ -53,17 +59,21 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
     width,
     height: options.height ?? marks.span.y2 + 4,
     heads: measures.words ? headsOf(trace, xs, width, direction) : [],
-    ticks: ticks.filter(({ y, text }) => !rule || Math.abs(y - rule.y) > (direction === 'down' ? 14 : textWidth(text + rule.text, 11) / 2 + 12)),
+    ticks: ticks.filter((tick) => !rule || isClearOf(rule, tick, direction)),
+    legendWords: diagram.legend,
     labels,
     ys: scale.ys,
   };
-} // prettier-ignore
+}
+
+const isClearOf = (rule: Tick, { y, text }: Tick, direction: Direction): boolean =>
+  Math.abs(y - rule.y) > (direction === 'down' ? 14 : textWidth(text + rule.text, 11) / 2 + 12);
 
 /** Later moments have longer names. */
 function withAxisFor(trace: Trace, measures: Measures, direction: Direction): Measures {
   if (direction === 'right' || measures.axis === 0) return measures;
   const { events } = trace;
-  const moments = trace.lanes ? events.map(({ at }) => at) : events.slice(-1).map(({ at }) => at);
+  const moments = spansHours(trace) ? events.map(({ at }) => at) : events.slice(-1).map(({ at }) => at);
   const longest = Math.max(0, ...new Set(moments.map((at) => textWidth(onTheAxis(trace, at), 11))));
   return { ...measures, axis: Math.max(measures.axis, Math.min(74, longest + 12)) };
 }
@@ -78,23 +88,23 @@ function filled(plan: Plan, telling: Telling | null) {
   return wider > 1.05 ? placeWords({ ...plan, measures: { ...plan.measures, row: row * wider } }, telling) : usual;
 }
 
-/** Beside a processor on a phone: pixels for the amount that it charged. */
-const amountRoom = 74;
+/** Pixels beside a wordy last lane on a phone. */
+const wordyRoom = 74;
 
 /**
  * Lanes at equal distances. Where the judge plays all but one of three or more, that one gets the room beside it for its words; so does the
  * processor, where it is the last lane.
  */
 function lanesAcross(trace: Trace, width: number, { axis, side }: Measures): { xs: number[]; gap: number } {
-  const { nodes, lanes } = trace;
+  const { nodes } = trace;
   if (nodes === 1) return { xs: [(axis + width) / 2], gap: (width - axis) / 2 };
   const places = placesOf(trace);
   const isNarrow = side > 0.24 && side < 0.5;
   const isAlone = isNarrow && nodes > 2 && places[0] === 0 && playedByJudge(trace).size === nodes - 1;
   const left = nodes === 2 ? Math.max(side, 0.5) : isAlone ? 0.8 : side;
-  const endsAtProcessor = isNarrow && places[lanes?.indexOf('Processor') ?? -1] === nodes - 1;
-  const gap = endsAtProcessor
-    ? (width - axis - amountRoom) / (nodes - 1 + left)
+  const endsWordy = isNarrow && places[wordsOf(trace).diagram.wordyLane(trace)] === nodes - 1;
+  const gap = endsWordy
+    ? (width - axis - wordyRoom) / (nodes - 1 + left)
     : (width - axis) / (nodes - 1 + left + (nodes === 2 ? left : side));
   return { xs: places.map((place) => axis + gap * (left + place)), gap };
 }

@@ -22,16 +22,16 @@ export function LegendMarks({ legend, id }: LegendMarksProps) {
 function SignMark({ sign, id }: { sign: Sign; id: string }) {
   switch (sign) {
     case 'dashed':
-      return <path className="lane lane-candidate" d="M0 0h21" />;
+      return <path className="lane lane-dashed" d="M0 0h21" />;
     case 'thick':
-      return <path className="lane lane-leader" d="M0 0h22" />;
+      return <path className="lane lane-thick" d="M0 0h22" />;
     case 'cone':
       return <path className="cone" strokeWidth="12" d="M6 0h10" />;
-    case 'charge':
+    case 'square':
       return <rect className="event" x="6" y="-5" width="10" height="10" />;
     case 'ring':
       return <circle className="pair" cx="11" cy="0" r="6" />;
-    case 'ringed-charge':
+    case 'ringed-square':
       return <rect className="pair" x="5" y="-6" width="12" height="12" />;
     case 'judge':
       return <path className="lane lane-judge" d="M0 0h22" />;

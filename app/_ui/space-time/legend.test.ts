@@ -9,7 +9,9 @@ const told = (layout: ReturnType<typeof layoutSpaceTime>) => legendOf(layout, 80
 
 test('the legend explains the signs that occur, and no others', () => {
   const election = told(layoutSpaceTime(twoLeaders.trace, { ...wide, ...twoLeaders }));
-  expect(election).toEqual(['candidate', 'leader', 'what led to it', 'the other leader', 'refused', 'in flight', 'lost', 'cut off', 'paused']); // prettier-ignore
+  const lanes = ['candidate', 'leader'];
+  const messages = ['refused', 'in flight', 'lost'];
+  expect(election).toEqual([...lanes, 'what led to it', 'the other leader', ...messages, 'cut off', 'paused']);
   const payments = told(layoutSpaceTime(chargedTwice.trace, { ...wide, ...chargedTwice }));
   expect(payments).toEqual(expect.arrayContaining(['claim', 'money moved', 'the first charge']));
   expect(payments).not.toContain('candidate');

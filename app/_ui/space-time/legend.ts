@@ -2,7 +2,19 @@
 import type { SpaceTimeLayout } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
-export type Sign = 'dashed' | 'thick' | 'cone' | 'charge' | 'ring' | 'ringed-charge' | 'judge' | 'refused' | 'flying' | 'lost' | 'cut' | 'paused'; // prettier-ignore
+export type Sign =
+  | 'dashed'
+  | 'thick'
+  | 'cone'
+  | 'square'
+  | 'ring'
+  | 'ringed-square'
+  | 'judge'
+  | 'refused'
+  | 'flying'
+  | 'lost'
+  | 'cut'
+  | 'paused';
 
 export interface LegendEntry {
   sign: Sign;
@@ -37,27 +49,26 @@ export function legendOf(layout: SpaceTimeLayout, width: number): Legend {
 }
 
 /** In the order in which one meets them: lanes, what lies under them, events, messages. */
-function signsIn({ lanes, cone, events, rivals, messages, cuts }: SpaceTimeLayout): [Sign, string][] {
-  const roles = new Set(lanes.flatMap(({ strokes }) => strokes.map(({ role }) => role)));
-  const records = new Set(lanes.flatMap((lane) => lane.records.map(({ look }) => look)));
+function signsIn({ lanes, cone, events, rivals, messages, cuts, legendWords: own }: SpaceTimeLayout): [Sign, string][] {
+  const records = lanes.flatMap((lane) => lane.records);
+  const looks = new Set([...lanes.flatMap(({ strokes }) => strokes), ...records].map(({ look }) => look));
   const fates = new Set(messages.map(({ fate }) => fate));
   const pair = events.find(({ paired }) => paired);
-  const signs: [Sign, string, boolean][] = [
-    ['dashed', 'candidate', roles.has('candidate')],
-    ['thick', 'leader', roles.has('leader')],
-    ['dashed', 'claim', records.has('claim')],
-    ['thick', 'completed record', records.has('completed')],
-    ['judge', 'played by the judge', lanes.some(({ strokes }) => strokes[0]?.role === 'judge')],
+  const refused = (records.length > 0 && own.refusedWithRecords) || 'refused';
+  const signs: [sign: Sign, text: string | undefined, occurs: boolean][] = [
+    ['dashed', own.dashed, looks.has('dashed')],
+    ['thick', own.thick, looks.has('thick')],
+    ['judge', 'played by the judge', lanes.some(({ strokes }) => strokes[0]?.look === 'judge')],
     ['cone', 'what led to it', cone.some(({ from, to }) => from.x !== to.x || from.y !== to.y)],
-    ['charge', 'money moved', events.some(({ sign }) => sign === 'charge')],
-    ['ring', 'the other leader', rivals.length > 0],
-    ['ring', 'compare with this event', pair !== undefined && pair.sign !== 'charge'],
-    ['ringed-charge', 'the first charge', pair?.sign === 'charge'],
-    ['refused', records.size > 0 ? 'refused or failed' : 'refused', messages.some(({ tone, fate }) => tone === 'refuse' && fate === 'received')],
+    ['square', own.square, events.some(({ sign }) => sign === 'square')],
+    ['ring', own.rival, rivals.length > 0],
+    ['ring', 'compare with this event', pair !== undefined && pair.sign !== 'square'],
+    ['ringed-square', own.ringedSquare, pair?.sign === 'square'],
+    ['refused', refused, messages.some(({ tone, fate }) => tone === 'refuse' && fate === 'received')],
     ['flying', 'in flight', fates.has('flying')],
     ['lost', 'lost', fates.has('lost')],
     ['cut', 'cut off', cuts.length > 0],
     ['paused', 'paused', lanes.some(({ pauses }) => pauses.length > 0)],
   ];
-  return signs.flatMap(([sign, text, occurs]) => (occurs ? [[sign, text]] : []));
-} // prettier-ignore
+  return signs.flatMap(([sign, text, occurs]) => (occurs && text ? [[sign, text]] : []));
+}

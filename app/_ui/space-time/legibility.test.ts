@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { paidTwice } from '../story/testing/paid-twice.ts';
+import { paidTwice } from '../../../content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { exchange } from './exchange.ts';
 import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 import { silentCauses, troubleReading } from './legibility.ts';
@@ -50,8 +50,8 @@ describe('two leaders of one term', () => {
 
 test('a second charge is a pair of squares, the first ringed, beside the claim that should have prevented it', () => {
   const { events, lanes } = layoutSpaceTime(chargedTwice.trace, { size: 'full', width: 806, ...chargedTwice });
-  expect(events.filter(({ sign }) => sign === 'charge')).toMatchObject([{ paired: true }, { broken: true }]);
-  expect(lanes[2]!.records).toMatchObject([{ look: 'claim' }]);
+  expect(events.filter(({ sign }) => sign === 'square')).toMatchObject([{ paired: true }, { broken: true }]);
+  expect(lanes[2]!.records).toMatchObject([{ look: 'dashed' }]);
   const order = lanes.toSorted((one, other) => one.x - other.x).map(({ node }) => node);
   expect(order).toEqual([0, 2, 1, 3]);
 });
@@ -60,7 +60,8 @@ test('trouble is told in sentences', () => {
   const layout = layoutSpaceTime(exchange, { size: 'full', width: 806, violatedAt: 8, causes: [3, 8] });
   const { x, y } = layout.events[0]!;
   const about = { kind: 'event', index: 0 } as const;
-  const label = { x1: x - 20, x2: x + 20, y1: y - 5, y2: y + 5, about, text: ['here'], size: 12, align: 'start', broken: false, since: 0 } as const; // prettier-ignore
+  const box = { x1: x - 20, x2: x + 20, y1: y - 5, y2: y + 5 };
+  const label = { ...box, about, text: ['here'], size: 12, align: 'start', broken: false, since: 0 } as const;
   const spoilt: SpaceTimeLayout = { ...layout, labels: [label] };
   expect(troubleReading(spoilt)).toEqual(
     expect.arrayContaining(['“here” covers event 0', 'Lane 0 runs through “here”']),

@@ -22,7 +22,8 @@ export function troubleReading(layout: SpaceTimeLayout): string[] {
     for (const other of labels.slice(place + 1))
       if (overlap(label, other)) trouble.push(`${name} covers ${quoted(other)}`);
     for (const { what, box } of things) if (overlap(label, box)) trouble.push(`${name} covers ${what}`);
-    for (const { what, line, isLane } of lines) if (!(isLane && label.ground) && crosses(line, grown(label, -0.5))) trouble.push(`${what} runs through ${name}`); // prettier-ignore
+    for (const { what, line, isLane } of lines)
+      if (!(isLane && label.ground) && crosses(line, grown(label, -0.5))) trouble.push(`${what} runs through ${name}`);
   });
   return [...trouble, ...namesMistaken(layout), ...numbersCovered(layout), ...momentsCovered(layout)];
 }
@@ -42,10 +43,12 @@ function namesMistaken({ labels, messages }: SpaceTimeLayout): string[] {
     const own = label.about.kind === 'line' ? messages[label.about.index] : undefined;
     if (!own) return [];
     const distance = apart(label, own);
-    const nearer = messages.find((line) => line !== own && (apart(label, line) < distance || apart(label, { from: line.to, to: line.to }) < 10));
+    const nearer = messages.find(
+      (line) => line !== own && (apart(label, line) < distance || apart(label, { from: line.to, to: line.to }) < 10),
+    );
     return nearer ? [`${quoted(label)} of message ${own.id} seems to be message ${nearer.id}’s`] : [];
   });
-} // prettier-ignore
+}
 
 /** Cited events that have neither words nor a number. */
 export function silentCauses({ events, labels }: SpaceTimeLayout): number[] {
@@ -59,8 +62,10 @@ const quoted = ({ text }: Label): string => `“${text.join(' / ')}”`;
 function thingsOf({ events, measures, rivals }: SpaceTimeLayout): { what: string; box: Box }[] {
   return [
     ...events.map((mark) => ({ what: `event ${mark.index}`, box: around(mark, reachOf(mark, measures) - 1) })),
-    ...events.flatMap(({ badge, badgeAt }) => (badgeAt ? [{ what: `number ${badge}`, box: around(badgeAt, badgeRadius) }] : [])), // prettier-ignore
-    ...rivals.map((at) => ({ what: 'the other leader’s ring', box: around(at, measures.event + 5) })),
+    ...events.flatMap(({ badge, badgeAt }) =>
+      badgeAt ? [{ what: `number ${badge}`, box: around(badgeAt, badgeRadius) }] : [],
+    ),
+    ...rivals.map((at) => ({ what: 'a rival’s ring', box: around(at, measures.event + 5) })),
   ];
 }
 
@@ -73,16 +78,25 @@ function linesOf({
   const down = (x: number, { y1, y2 }: { y1: number; y2: number }) => ({ from: { x, y: y1 }, to: { x, y: y2 } });
   return [
     ...messages.map((line) => ({ what: `Message ${line.id}`, line })),
-    ...lanes.flatMap(({ x, node, strokes }) => strokes.map((stroke) => ({ what: `Lane ${node}`, line: down(x, stroke), isLane: true }))), // prettier-ignore
+    ...lanes.flatMap(({ x, node, strokes }) =>
+      strokes.map((stroke) => ({ what: `Lane ${node}`, line: down(x, stroke), isLane: true })),
+    ),
     ...cuts.map((cut) => ({ what: 'A cut', line: down(cut.edge, cut) })),
     ...(rule ? [{ what: 'The rule', line: { from: { x: rule.x1, y: rule.y }, to: { x: rule.x2, y: rule.y } } }] : []),
   ];
 }
 
 function numbersCovered({ events, measures }: SpaceTimeLayout): string[] {
-  const numbers = events.flatMap(({ badge, badgeAt, index }) => (badgeAt ? [{ badge, index, box: around(badgeAt, badgeRadius) }] : [])); // prettier-ignore
+  const numbers = events.flatMap(({ badge, badgeAt, index }) =>
+    badgeAt ? [{ badge, index, box: around(badgeAt, badgeRadius) }] : [],
+  );
   return numbers.flatMap(({ badge, index, box }, place) => [
-    ...numbers.slice(place + 1).filter((other) => overlap(box, other.box)).map((other) => `Number ${badge} covers number ${other.badge}`),
-    ...events.filter((mark) => mark.index !== index && overlap(box, around(mark, reachOf(mark, measures) - 1))).map((mark) => `Number ${badge} covers event ${mark.index}`),
+    ...numbers
+      .slice(place + 1)
+      .filter((other) => overlap(box, other.box))
+      .map((other) => `Number ${badge} covers number ${other.badge}`),
+    ...events
+      .filter((mark) => mark.index !== index && overlap(box, around(mark, reachOf(mark, measures) - 1)))
+      .map((mark) => `Number ${badge} covers event ${mark.index}`),
   ]);
-} // prettier-ignore
+}

@@ -1,6 +1,7 @@
 /** The events of a trace as marks on their lanes. */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { isNodeFault } from '../../../contract/faults.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { movesOf } from '../story/payments/moves.ts';
 import { causeNumber } from '../verdict/citations.ts';
 import type { Point } from './geometry.ts';
 import type { Causality } from './happened-before.ts';
@@ -18,7 +19,7 @@ export interface EventMark extends Point {
   /** The other half of the pair that breaks the rule. */
   paired: boolean;
   /** `own`: its lane draws it, as it does a crash; `charge`: money moved. */
-  sign: 'dot' | 'own' | 'charge';
+  sign: 'dot' | 'own' | 'square';
 }
 
 interface Cited {
@@ -31,37 +32,28 @@ interface Cited {
   folded: ReadonlyMap<number, string>;
 }
 
-const drawnByLane: ReadonlySet<string> = new Set(['crash', 'restart', 'pause', 'resume']);
-
-export function layoutEvents(trace: Trace, direct: Causality, xs: readonly number[], ys: readonly number[], cited: Cited): EventMark[] {
+export function layoutEvents(
+  trace: Trace,
+  direct: Causality,
+  xs: readonly number[],
+  ys: readonly number[],
+  cited: Cited,
+): EventMark[] {
   const { broken, causes, cone, hasRivals, folded } = cited;
-  const moves = new Map(trace.lanes ? movesOf(trace).map((move) => [move.event, move.key]) : []);
-  const chargedTwice = keyChargedTwice(moves, broken);
+  const squares = wordsOf(trace).diagram.squares(trace, broken);
   return trace.events.flatMap((event, index): EventMark[] => {
     const x = xs[event.node];
     if (!direct[index] || x === undefined || folded.has(index)) return [];
     const number = causeNumber(causes, index);
     const isCited = number > 0;
     const isBroken = index === broken;
-    const charge = moves.get(index);
-    const isPair = causes.length === 2 && isCited && moves.size === 0;
-    const paired = broken !== undefined && !isBroken && !hasRivals && (isPair || (charge !== undefined && charge === chargedTwice)); // prettier-ignore
-    return [{
-      index, x, y: ys[index]!, lit: !cone || cone.has(index) || isCited, badge: isCited ? number : undefined, broken: isBroken, paired,
-      sign: charge !== undefined ? 'charge' : drawnByLane.has(event.kind) ? 'own' : 'dot',
-    }];
-  });
-} // prettier-ignore
 
-/** The key for which money had moved more than once when the rule broke. */
-function keyChargedTwice(moves: ReadonlyMap<number, string>, broken: number | undefined): string | undefined {
-  const seen = new Set<string>();
-  for (const [index, key] of moves) {
-    if (broken === undefined || index > broken) break;
-    if (seen.has(key)) return key;
-    seen.add(key);
-  }
-  return undefined;
+    const isPair = causes.length === 2 && isCited && squares.all.size === 0;
+    const paired = broken !== undefined && !isBroken && !hasRivals && (isPair || squares.ringed.has(index));
+    const sign = squares.all.has(index) ? 'square' : isNodeFault(event.kind) ? 'own' : 'dot';
+    const lit = !cone || cone.has(index) || isCited;
+    return [{ index, x, y: ys[index]!, lit, badge: isCited ? number : undefined, broken: isBroken, paired, sign }];
+  });
 }
 
 /** Pixels from an event's middle to where it ends. */

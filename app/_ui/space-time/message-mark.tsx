@@ -42,7 +42,9 @@ export function MessageMark({ line, measures, emphasis, pen, atDiamond }: Messag
 }
 
 /** Filled where a node of the judge's sent it, open where it is still on its way. */
-const Dot = ({ at, look }: { at: Point; look: 'sent' | 'flying' }) => <circle className={look} cx={at.x} cy={at.y} r="2.5" />; // prettier-ignore
+const Dot = ({ at, look }: { at: Point; look: 'sent' | 'flying' }) => (
+  <circle className={look} cx={at.x} cy={at.y} r="2.5" />
+);
 
 const cross = ({ x, y }: Point): string => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`;
 

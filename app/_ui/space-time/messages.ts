@@ -1,14 +1,13 @@
 /** Each message as a line from its sending to where it ended: received, lost, or still under way when the trace ends. */
+import type { MessageTone } from '../../../content/words/diagram-words.ts';
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { playedByJudge } from '../../../content/words/on-lane.ts';
+import { isLate, type Passage, passagesOf } from '../../../content/words/passages.ts';
 import type { Trace, TraceMessage } from '../../../contract/trace.ts';
-import { kataOf } from '../story/kata.ts';
-import { isAsked, isError, resultOf } from '../story/payments/calls.ts';
 import type { CutBand } from './cuts.ts';
 import type { Point, Segment } from './geometry.ts';
-import { isLate, type Passage, passagesOf } from './passages.ts';
 import { repliesAfterRequests } from './replies.ts';
 import type { TimeScale } from './time-scale.ts';
-import type { MessageTone } from './vocabulary.ts';
-import { playedByJudge, toneOf } from './vocabulary.ts';
 
 export interface MessageLine extends Segment {
   id: number;
@@ -50,7 +49,7 @@ const mostStrays = 3;
 export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
   const { xs, folded } = place;
   const ofTheJudge = playedByJudge(trace);
-  const isTimed = kataOf(trace) === 'election';
+  const { tone, lateAfter, requestAmong } = wordsOf(trace).diagram;
   const isHidden = (index: number | undefined) => index === undefined || folded.has(index);
   const lines: MessageLine[] = [];
   for (const passage of passagesOf(trace, place.arrivesLater)) {
@@ -61,22 +60,16 @@ export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
     if (start === undefined || goal === undefined || (send === undefined && !ofTheJudge.has(message.from))) continue;
     const lit = receive === undefined ? place.isSentLit(send!, ofTheJudge.has(message.to)) : place.isLit(receive);
     const ends = endsOf(passage, start, goal, place);
-    lines.push({ id: message.id, message, tone: toneIn(trace, message), send, receive, lit, late: isTimed && isLate(trace, passage), duplicate, ...ends }); // prettier-ignore
+    const late = isLate(trace, passage, lateAfter);
+    lines.push({ id: message.id, message, tone: tone(trace, message), send, receive, lit, late, duplicate, ...ends });
   }
-  const told = isTimed && ofTheJudge.size > 0 ? repliesAfterRequests(lines) : lines;
+  const told = ofTheJudge.size > 0 ? repliesAfterRequests(lines, requestAmong) : lines;
   const strays = told.filter(isStray);
   return strays.length > mostStrays ? told.filter((line) => !isStray(line)) : told;
 }
 
 /** Still under way at the end, and no part of the story. */
 const isStray = ({ fate, lit }: MessageLine): boolean => fate === 'flying' && !lit;
-
-/** Heavier for what was granted or done, hollow for what was refused or failed. */
-function toneIn(trace: Trace, message: TraceMessage): MessageTone {
-  if (!trace.lanes) return toneOf(message);
-  if (isAsked(trace, message)) return 'plain';
-  return isError(message) || resultOf(message) === 'false' ? 'refuse' : 'grant';
-}
 
 function endsOf({ send, receive, arrives, fate }: Passage, start: number, goal: number, place: Place) {
   const { scale, bottom, fall, room } = place;
@@ -93,11 +86,17 @@ function endsOf({ send, receive, arrives, fate }: Passage, start: number, goal: 
   switch (fate) {
     case 'received':
     case 'taken':
-      return { fate: 'received' as const, from, to: along(1, arrives === undefined ? from.y + fall * 0.6 : Math.max(from.y + 4, scale.at(arrives))) }; // prettier-ignore
+      return {
+        fate: 'received' as const,
+        from,
+        to: along(1, arrives === undefined ? from.y + fall * 0.6 : Math.max(from.y + 4, scale.at(arrives))),
+      };
     case 'down':
       return { fate: 'lost' as const, from, to: along(0.94, Math.max(from.y + fall * 0.4, scale.at(arrives!))) };
     case 'lost': {
-      const band = place.cuts.find(({ edge, y1, y2 }) => from.y >= y1 - 1 && from.y <= y2 && (edge - start) * (edge - goal) < 0); // prettier-ignore
+      const band = place.cuts.find(
+        ({ edge, y1, y2 }) => from.y >= y1 - 1 && from.y <= y2 && (edge - start) * (edge - goal) < 0,
+      );
       return { fate, from, to: along(band ? (band.edge - start) / (goal - start) : 0.62, from.y + fall * 0.5) };
     }
     case 'flying': {

@@ -45,7 +45,8 @@ export class Obstacles {
     const distance = apart(box, own) + further;
     for (let at = Math.floor(box.y1 / shelf); at <= Math.floor(box.y2 / shelf); at++)
       for (const line of this.messages.get(at) ?? [])
-        if (line !== own && (apart(box, line) < distance || apart(box, { from: line.to, to: line.to }) < offEnds)) return true; // prettier-ignore
+        if (line !== own && (apart(box, line) < distance || apart(box, { from: line.to, to: line.to }) < offEnds))
+          return true;
     return false;
   }
 

@@ -45,7 +45,10 @@ export function PictureCursor({ trace, layout, stop, cursor, part }: CursorProps
     <div ref={layer} className="picture-cursor" aria-hidden="true">
       <div
         className="picture-veil"
-        style={{ ...moved(0, stop.edge), ...(turned ? { width: rest, height: '100%' } : { height: rest, width: '100%' }) }}
+        style={{
+          ...moved(0, stop.edge),
+          ...(turned ? { width: rest, height: '100%' } : { height: rest, width: '100%' }),
+        }}
       />
       <div className={`picture-now ${stop.broken ? 'picture-now-broken' : ''}`} style={moved(0, stop.y)}>
         <span style={{ minWidth: turned ? 28 : layout.measures.axis }}>{eventOnTheAxis(trace, cursor)}</span>
@@ -57,7 +60,7 @@ export function PictureCursor({ trace, layout, stop, cursor, part }: CursorProps
       ))}
     </div>
   );
-} // prettier-ignore
+}
 
 /**
  * Set by hand, as drawing every target and every word anew would cost a frame. One event can be reached with Tab, the current one; the focus

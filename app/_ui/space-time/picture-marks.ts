@@ -1,8 +1,9 @@
 /** Everything in a picture but its words: where lanes, events, messages and all other marks lie. */
+import type { DiagramWords, Rivals } from '../../../content/words/diagram-words.ts';
+import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
-import type { Telling } from '../story/words.ts';
-import { coneStrokes, rivalsOf } from './cone.ts';
+import { coneStrokes } from './cone.ts';
 import { type CutBand, layoutCuts } from './cuts.ts';
 import type { Box, Point, Segment } from './geometry.ts';
 import type { Causality } from './happened-before.ts';
@@ -56,6 +57,8 @@ export interface Marks {
 /** What does not change when events get more room. */
 export interface Plan {
   trace: Trace;
+  diagram: DiagramWords;
+  rivals: Rivals;
   options: SpaceTimeOptions;
   direct: Causality;
   measures: Measures;
@@ -69,38 +72,53 @@ export interface Plan {
 
 /** Everything but the words, where events have so much more room than usual. */
 export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
-  const { trace, options, direct, measures, xs, broken, cone, folded } = plan;
+  const { trace, diagram, options, direct, measures, xs, broken, cone, folded } = plan;
   const { causes = [] } = options;
   const { top, row } = measures;
   const proportional = options.size === 'art';
   const free = timeScale(trace, direct, { top, row, proportional, folded, room });
   const lowest = free.ys.at(-1) ?? top;
-  const scale = options.height ? squeezed(free, top, (options.height - measures.bottom - top) / Math.max(1, lowest - top)) : free; // prettier-ignore
+  const scale = options.height
+    ? squeezed(free, top, (options.height - measures.bottom - top) / Math.max(1, lowest - top))
+    : free;
   const { ys, breaks } = scale;
   // Room for the words of the last event lies below it.
   const bottom = (ys.at(-1) ?? top) + measures.bottom + (room.get(ys.length) ?? 0);
   const fall = options.height ? (row * (options.height - top)) / Math.max(1, lowest - top) : row;
   const cuts = layoutCuts(trace, xs, scale, bottom);
   const messages = layoutMessages(trace, {
-    xs, scale, cuts, bottom, fall, folded, room,
+    xs,
+    scale,
+    cuts,
+    bottom,
+    fall,
+    folded,
+    room,
     isLit: (receive) => !cone || cone.has(receive),
     // What a cited event sent is what its sentence is about, such as a call; nobody but the judge may have received it.
-    isSentLit: (send, toJudge) => !cone || (causes.includes(send) && (toJudge || causes.length === 1 || trace.lanes !== undefined)),
+    isSentLit: (send, toJudge) =>
+      !cone || (causes.includes(send) && (toJudge || causes.length === 1 || diagram.labelsEveryMessage)),
     arrivesLater: options.arrivesLater ?? new Set(),
-  }); // prettier-ignore
+  });
   const lanes = layoutLanes(trace, xs, ys, [measures.words ? top - 24 : 0, bottom]);
-  const store = trace.lanes?.indexOf('Store') ?? -1;
-  if (lanes[store]) lanes[store].records = layoutRecords(trace, lanes[store].x, scale, bottom);
-  const rivals = broken === undefined ? [] : rivalsOf(trace, broken).map((node) => ({ x: xs[node]!, y: ys[broken]! }));
+  const records = diagram.records(trace);
+  const holder = records && lanes[records.lane];
+  if (holder) holder.records = layoutRecords(records, holder.x, scale, bottom);
+  const rivals = plan.rivals.lanes.map((node) => ({ x: xs[node]!, y: ys[broken!]! }));
   const hasRivals = rivals.length > 0;
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
+  const ruleEnds = measures.words ? { x1: measures.axis, x2: options.width } : { x1: left - 8, x2: right + 8 };
   const marks: Marks = {
-    lanes, breaks, cuts, messages, rivals,
+    lanes,
+    breaks,
+    cuts,
+    messages,
+    rivals,
     events: layoutEvents(trace, direct, xs, ys, { broken, causes, cone, hasRivals, folded }),
     cone: cone ? coneStrokes(trace, cone, messages, xs, ys) : [],
-    rule: broken === undefined ? null : { x1: measures.words ? measures.axis : left - 8, x2: measures.words ? options.width : right + 8, y: ys[broken]!, text: eventOnTheAxis(trace, broken) },
+    rule: broken === undefined ? null : { ...ruleEnds, y: ys[broken]!, text: eventOnTheAxis(trace, broken) },
     span: { x1: left, x2: right, y1: top, y2: bottom },
-  }; // prettier-ignore
+  };
   return { marks, scale };
 }
 

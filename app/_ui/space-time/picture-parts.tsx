@@ -1,16 +1,15 @@
 'use client';
 /** What of the large picture does not move: the marks near the viewport with their targets, and the lanes' names. */
 import { type KeyboardEvent, memo, useMemo } from 'react';
+import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { kataOf } from '../story/kata.ts';
-import { moment } from '../story/moment.ts';
+import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
-import type { Telling } from '../story/words.ts';
 import { Drawing, Heads } from './drawing.tsx';
 import type { Relation } from './happened-before.ts';
 import type { SpaceTimeLayout } from './layout.ts';
-import { legendOf } from './legend.ts';
 import { LegendMarks } from './legend-marks.tsx';
+import { legendOf } from './legend.ts';
 import { penOf } from './pen.ts';
 import type { Window } from './window.ts';
 import { Words } from './words-mark.tsx';
@@ -32,15 +31,15 @@ interface MarksProps {
   onPoint: (index: number | null) => void;
 }
 
-export const PictureMarks = memo(function PictureMarks({ trace, layout, part, telling, id, title, description, from, to, relations, onPick, onPoint }: MarksProps) {
+export const PictureMarks = memo(function PictureMarks(props: MarksProps) {
+  const { trace, layout, part, telling, id, title, description, from, to, relations, onPick, onPoint } = props;
   const sheet = sheetOf(layout, { from, to });
   const pen = penOf(layout.direction);
   const names = useMemo(() => namesOf(trace), [trace]);
-  const kata = kataOf(trace);
   const spoken = (index: number) => {
-    const { at, node } = trace.events[index]!;
+    const { node } = trace.events[index]!;
     const { deed, outcome } = telling.event(index);
-    return `${names.head(node)}, ${moment(at, kata)}: ${deed}${outcome ? `; ${outcome}` : ''}`;
+    return `${names.head(node)}, ${momentOf(trace, index)}: ${deed}${outcome ? `; ${outcome}` : ''}`;
   };
   const pressed = (event: KeyboardEvent, index: number) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -82,16 +81,22 @@ export const PictureMarks = memo(function PictureMarks({ trace, layout, part, te
       })}
     </svg>
   );
-}); // prettier-ignore
+});
+
+interface WordsProps {
+  layout: SpaceTimeLayout;
+  part: SpaceTimeLayout;
+  near: Window;
+}
 
 /** Words lie over the veil: each is faint until its event has happened, and whole from then on. */
-export const PictureWords = memo(function PictureWords({ layout, part, near }: { layout: SpaceTimeLayout; part: SpaceTimeLayout; near: Window }) {
+export const PictureWords = memo(function PictureWords({ layout, part, near }: WordsProps) {
   return (
     <svg className={`st st-${layout.size} picture-words`} {...sheetOf(layout, near)} aria-hidden="true">
       <Words layout={part} />
     </svg>
   );
-}); // prettier-ignore
+});
 
 /** Where an SVG of only a part of the time lies within the whole. */
 function sheetOf(layout: SpaceTimeLayout, { from, to }: Window) {
@@ -99,8 +104,13 @@ function sheetOf(layout: SpaceTimeLayout, { from, to }: Window) {
   const length = Math.max(1, Math.min(layout.height, to) - start);
   const turned = layout.direction === 'right';
   const [left, top, width, height] = turned ? [start, 0, length, layout.width] : [0, start, layout.width, length];
-  return { viewBox: `${left} ${top} ${width} ${height}`, width, height, style: { position: 'absolute', left, top } } as const;
-} // prettier-ignore
+  return {
+    viewBox: `${left} ${top} ${width} ${height}`,
+    width,
+    height,
+    style: { position: 'absolute', left, top },
+  } as const;
+}
 
 /** The lanes' names stay in view while the time scrolls by. */
 export const PictureHeads = memo(function PictureHeads({ layout }: { layout: SpaceTimeLayout }) {
@@ -115,12 +125,18 @@ export const PictureHeads = memo(function PictureHeads({ layout }: { layout: Spa
   );
 });
 
+interface LegendProps {
+  layout: SpaceTimeLayout;
+  width: number;
+  id: string;
+}
+
 /** Beneath the picture, and as wide as what is in sight. */
-export const PictureLegend = memo(function PictureLegend({ layout, width, id }: { layout: SpaceTimeLayout; width: number; id: string }) {
+export const PictureLegend = memo(function PictureLegend({ layout, width, id }: LegendProps) {
   const legend = useMemo(() => legendOf(layout, width), [layout, width]);
   return (
     <svg className="st picture-legend" width={width} height={legend.height} role="group" aria-label="Diagram legend">
       <LegendMarks legend={legend} id={id} />
     </svg>
   );
-}); // prettier-ignore
+});

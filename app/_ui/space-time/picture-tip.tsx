@@ -1,9 +1,8 @@
 'use client';
 /** The words of the event that is pointed at, beside it, over whatever is there. */
+import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { kataOf } from '../story/kata.ts';
-import { moment } from '../story/moment.ts';
-import type { Telling } from '../story/words.ts';
+import { momentOf } from '../story/moment-of.ts';
 import type { Relation } from './happened-before.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { penOf } from './pen.ts';
@@ -32,7 +31,7 @@ export function EventTip({ trace, layout, telling, pointed, relations }: TipProp
       style={{ top: y + 14, ...(toTheLeft ? { right: width - x - 8 } : { left: x - 8 }) }}
     >
       <p>
-        <b>{deed}</b> <span className="text-ink-3">{moment(trace.events[pointed]!.at, kataOf(trace))}</span>
+        <b>{deed}</b> <span className="text-ink-3">{momentOf(trace, pointed)}</span>
       </p>
       {outcome && <p className="text-ink-2">{outcome}</p>}
       {relations && <RelationCounts relations={relations} />}

@@ -3,21 +3,22 @@
  * The large space-time diagram with a cursor. It is laid out once; stepping moves a veil over what is still to come, the tag of the
  * present moment and the ring of the current event, and draws no mark anew. Only what is near the viewport is drawn at all.
  */
-import { startTransition, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { kataOf } from '../story/kata.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';
 import { stopAt } from './cursor.ts';
 import { describeTrace } from './describe.ts';
 import { causality, relationsTo } from './happened-before.ts';
-import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';
+import { layoutSpaceTime } from './layout.ts';
 import { PictureCursor } from './picture-cursor.tsx';
 import { PictureHeads, PictureLegend, PictureMarks, PictureWords } from './picture-parts.tsx';
 import { EventTip } from './picture-tip.tsx';
 import type { Direction } from './sizes.ts';
 import { type BoxSize, useBox } from './use-box.ts';
-import { windowAt, within } from './window.ts';
+import { type Scroller, useInView, useNear } from './use-scrolling.ts';
+import { within } from './window.ts';
 
 /** The trace, its lines and its causes must be the same objects from one rendering to the next: they are what is laid out. */
 export interface PictureProps {
@@ -64,7 +65,7 @@ const legendRoom = 52;
 /** Pixels that a lane has at least: more of them than fit are scrolled to. */
 const leastLane = { down: 44, right: 64 };
 
-function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scroller: React.RefObject<HTMLDivElement | null> }) {
+function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scroller: Scroller }) {
   const { trace, lines, violatedAt, causes, rule, cursor, onPick, direction, title } = props;
   const id = useId();
   const telling = useMemo(() => tellingOf(trace, { violatedAt, causes, rule }), [trace, violatedAt, causes, rule]);
@@ -72,33 +73,47 @@ function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scr
   const beneath = size.height - legendRoom;
   const [room, along, fill] = turned ? [beneath, size.width, size.width] : [size.width, size.height, beneath];
   const across = Math.max(room, trace.nodes * leastLane[direction]);
+  const scale = size.width >= wide ? 'full' : 'mini';
   const layout = useMemo(
-    () => layoutSpaceTime(trace, { size: size.width >= wide ? 'full' : 'mini', width: across, fill, direction, violatedAt, causes, lines, telling }), // prettier-ignore
-    [trace, size.width, across, fill, direction, violatedAt, causes, lines, telling],
+    () => layoutSpaceTime(trace, { size: scale, width: across, fill, direction, violatedAt, causes, lines, telling }),
+    [trace, scale, across, fill, direction, violatedAt, causes, lines, telling],
   );
-  const stop = useMemo(() => (cursor === null ? null : stopAt(layout, cursor, violatedAt)), [layout, cursor, violatedAt]);
+  const stop = useMemo(
+    () => (cursor === null ? null : stopAt(layout, cursor, violatedAt)),
+    [layout, cursor, violatedAt],
+  );
   const near = useNear(scroller, along, turned);
   const part = useMemo(() => within(layout, near), [layout, near]);
   const pick = useLatest(onPick);
   useInView(scroller, layout, stop?.y, turned);
   const description = useMemo(() => describeTrace(trace, violatedAt), [trace, violatedAt]);
   const [pointed, setPointed] = useState<number | null>(null);
-  const direct = useMemo(() => (kataOf(trace) === 'clocks' ? causality(trace) : null), [trace]);
-  const relations = useMemo(() => (direct && pointed !== null ? relationsTo(direct, pointed) : undefined), [direct, pointed]);
+  const direct = useMemo(() => (wordsOf(trace).diagram.showsCausality ? causality(trace) : null), [trace]);
+  const relations = useMemo(
+    () => (direct && pointed !== null ? relationsTo(direct, pointed) : undefined),
+    [direct, pointed],
+  );
   const [width, height] = turned ? [layout.height, layout.width] : [layout.width, layout.height];
   return (
     <>
-    <div className="picture-sheet" style={{ width, height }}>
-      <PictureMarks {...{ trace, layout, part, telling, id, title, relations }} onPick={pick} from={near.from} to={near.to} onPoint={setPointed} description={description} />
-      {stop && cursor !== null && <PictureCursor {...{ trace, layout, stop, cursor, part }} />}
-      <PictureWords {...{ layout, part, near }} />
-      <PictureHeads layout={layout} />
-      {pointed !== null && <EventTip {...{ trace, layout, telling, pointed, relations }} />}
-    </div>
-    <PictureLegend layout={layout} width={size.width} id={id} />
+      <div className="picture-sheet" style={{ width, height }}>
+        <PictureMarks
+          {...{ trace, layout, part, telling, id, title, relations }}
+          onPick={pick}
+          from={near.from}
+          to={near.to}
+          onPoint={setPointed}
+          description={description}
+        />
+        {stop && cursor !== null && <PictureCursor {...{ trace, layout, stop, cursor, part }} />}
+        <PictureWords {...{ layout, part, near }} />
+        <PictureHeads layout={layout} />
+        {pointed !== null && <EventTip {...{ trace, layout, telling, pointed, relations }} />}
+      </div>
+      <PictureLegend layout={layout} width={size.width} id={id} />
     </>
   );
-} // prettier-ignore
+}
 
 /** The same function for as long as the picture stands, whatever the page passes: a new one would draw every mark anew. */
 function useLatest(onPick: (index: number) => void): (index: number) => void {
@@ -108,40 +123,3 @@ function useLatest(onPick: (index: number) => void): (index: number) => void {
   });
   return useCallback((index) => latest.current(index), []);
 }
-
-/** The part of the picture to draw: it changes only every few hundred pixels of scrolling. */
-function useNear(scroller: React.RefObject<HTMLDivElement | null>, along: number, turned: boolean) {
-  const [near, setNear] = useState(() => windowAt(0, along));
-  const drawn = useRef(near);
-  useEffect(() => {
-    const element = scroller.current;
-    if (!element) return;
-    const look = () => {
-      const offset = turned ? element.scrollLeft : element.scrollTop;
-      const next = windowAt(offset, along);
-      const { from, to } = drawn.current;
-      if (next.from === from && next.to === to) return;
-      // What is in sight is drawn at once; what may come into sight, when there is time.
-      const isInSight = offset < from || offset + along > to;
-      drawn.current = next;
-      if (isInSight) setNear(next);
-      else startTransition(() => setNear(next));
-    };
-    look();
-    element.addEventListener('scroll', look, { passive: true });
-    return () => element.removeEventListener('scroll', look);
-  }, [scroller, along, turned]);
-  return near;
-}
-
-/** Keeps the cursor off the edges, and scrolls no more than it must. */
-function useInView(scroller: React.RefObject<HTMLDivElement | null>, layout: SpaceTimeLayout, y: number | undefined, turned: boolean): void {
-  useEffect(() => {
-    const element = scroller.current;
-    if (!element || y === undefined) return;
-    const [seen, room] = turned ? [element.scrollLeft, element.clientWidth] : [element.scrollTop, element.clientHeight];
-    const margin = Math.min(room * 0.25, 140);
-    const goal = y - margin < seen ? y - margin : y + margin > seen + room ? y + margin - room : seen;
-    if (goal !== seen) element.scrollTo(turned ? { left: goal } : { top: goal });
-  }, [scroller, layout, y, turned]);
-} // prettier-ignore

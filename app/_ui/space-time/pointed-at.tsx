@@ -1,7 +1,8 @@
 /** Below the diagram, at a fixed height: which event is pointed at, and how many others it knew of. Also the key to the three marks. */
+import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { describeEvent, momentOf, outcomeOf, spokenEvent } from './describe.ts';
-import { isElection } from '../story/kata.ts';
+import { momentOf } from '../story/moment-of.ts';
+import { describeEvent, outcomeOf, spokenEvent } from './describe.ts';
 import type { Relation } from './happened-before.ts';
 
 interface PointedAtProps {
@@ -12,7 +13,7 @@ interface PointedAtProps {
 
 export function PointedAt({ trace, pointed, relations }: PointedAtProps) {
   const known = relations && pointed !== null && trace.events[pointed] !== undefined;
-  const inTwoLines = isElection(trace);
+  const inTwoLines = wordsOf(trace).diagram.hasLongOutcomes;
   return (
     <div className={`mt-2 text-12 text-ink-2 ${inTwoLines ? 'min-h-[3.75rem]' : 'min-h-[3.25rem]'}`} aria-hidden="true">
       {known ? (

@@ -1,6 +1,5 @@
 /** What the store of kata 3 holds, as strokes on its lane: a claim from when it was written, then the completed record. */
-import type { Trace } from '../../../contract/trace.ts';
-import { writesOf } from '../story/payments/records.ts';
+import type { Records } from '../../../content/words/diagram-words.ts';
 import type { RecordStroke } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';
 
@@ -8,8 +7,7 @@ import type { TimeScale } from './time-scale.ts';
 const apart = 10;
 const most = 3;
 
-export function layoutRecords(trace: Trace, x: number, scale: TimeScale, bottom: number): RecordStroke[] {
-  const writes = writesOf(trace);
+export function layoutRecords({ writes }: Records, x: number, scale: TimeScale, bottom: number): RecordStroke[] {
   const keys = [...new Set(writes.map(({ key }) => key))];
   const tracks = Math.min(keys.length, most);
   return keys.flatMap((key, index) => {
@@ -20,7 +18,7 @@ export function layoutRecords(trace: Trace, x: number, scale: TimeScale, bottom:
       const next = ofKey[place + 1];
       const expires = record.expires === null ? bottom : expiryAt(scale, record.expires);
       const y2 = Math.min(bottom, expires, next ? scale.ys[next.event]! : bottom);
-      return [{ x: track, y1: scale.ys[event]!, y2, look: record.status === 'completed' ? 'completed' : 'claim' }];
+      return [{ x: track, y1: scale.ys[event]!, y2, look: record.look }];
     });
   });
 }

@@ -9,14 +9,26 @@ const whole = layoutSpaceTime(exchange, { size: 'mini', width: 376, violatedAt: 
 test('one step after the other, events appear where they will stay', () => {
   for (let shown = 1; shown <= exchange.events.length; shown += 1) {
     const { events, height, heads } = soFar(whole, shown);
-    expect(events.map(({ index, x, y }) => [index, x, y])).toEqual(whole.events.slice(0, shown).map(({ index, x, y }) => [index, x, y])); // prettier-ignore
+    expect(events.map(({ index, x, y }) => [index, x, y])).toEqual(
+      whole.events.slice(0, shown).map(({ index, x, y }) => [index, x, y]),
+    );
     expect({ height, heads }).toEqual({ height: whole.height, heads: whole.heads });
   }
 });
 
 test('a message is under way from its sending until it arrives', () => {
   const fates = [1, 2, 3].map((shown) => soFar(whole, shown).messages.map(({ id, fate }) => [id, fate]));
-  expect(fates).toEqual([[[1, 'flying']], [[1, 'flying'], [2, 'flying']], [[1, 'received'], [2, 'flying']]]); // prettier-ignore
+  expect(fates).toEqual([
+    [[1, 'flying']],
+    [
+      [1, 'flying'],
+      [2, 'flying'],
+    ],
+    [
+      [1, 'received'],
+      [2, 'flying'],
+    ],
+  ]);
   for (const { to } of soFar(whole, 2).messages)
     expect(to.y).toBeLessThanOrEqual(soFar(whole, 2).lanes[0]!.strokes.at(-1)!.y2);
 });

@@ -19,7 +19,14 @@ export function soFar(layout: SpaceTimeLayout, shown: number): SpaceTimeLayout {
     rule: null,
     cone: [],
     rivals: [],
-    events: events.map((mark) => ({ ...mark, lit: true, badge: undefined, badgeAt: undefined, broken: false, paired: false })), // prettier-ignore
+    events: events.map((mark) => ({
+      ...mark,
+      lit: true,
+      badge: undefined,
+      badgeAt: undefined,
+      broken: false,
+      paired: false,
+    })),
     lanes: layout.lanes.map((lane) =>
       until(lane, new Set(events.filter(({ x }) => x === lane.x).map(({ y }) => y)), now),
     ),

@@ -2,15 +2,15 @@
  * Puts the words into a picture. Where one that matters finds no place, or a line runs through an event, that gets more room, and everything is laid out again:
  * a few times for small pictures, which people read in full, and once for traces of thousands of events, which they walk through.
  */
-import { kataOf } from '../story/kata.ts';
-import type { Telling } from '../story/words.ts';
+import type { Telling } from '../../../content/words/telling.ts';
 import { around, type Box } from './geometry.ts';
 import { type Label, place } from './labels.ts';
 import type { Lane } from './lanes.ts';
-import { layoutMarks, type Marks, type Plan } from './picture-marks.ts';
 import { reachOf } from './marks.ts';
-import { piercedBy } from './pierced.ts';
 import { Obstacles } from './obstacles.ts';
+import { layoutMarks, type Marks, type Plan } from './picture-marks.ts';
+import { piercedBy } from './pierced.ts';
+import { breakingSpaces } from './text-width.ts';
 import { wantedWords } from './wanted.ts';
 
 const mostRounds = 7;
@@ -41,18 +41,24 @@ export function placeWords(plan: Plan, telling: Telling | null) {
 }
 
 /** `crowded`: events whose words, or whose message's, found no place. */
-function speak(plan: Plan, marks: Marks, telling: Telling, everyCause: boolean): { labels: Label[]; crowded: number[] } {
-  const { trace, measures, options, broken, gap } = plan;
+function speak(
+  plan: Plan,
+  marks: Marks,
+  telling: Telling,
+  everyCause: boolean,
+): { labels: Label[]; crowded: number[] } {
+  const { trace, diagram, rivals, measures, options, broken, gap } = plan;
   const direction = options.direction ?? 'down';
   const obstacles = obstaclesOf(plan, marks);
-  const term = broken === undefined ? null : trace.events[broken]!.state.currentTerm;
-  const rival = [`still leader of term ${typeof term === 'number' ? term : '–'}`, 'still leader'];
+  const brief = trace.events.length > manyEvents;
+  const spaces = breakingSpaces(diagram.numberedNouns);
+  const speech = { trace, diagram, telling, measures, direction, gap, rival: rivals.labels, brief, spaces };
   const labels: Label[] = [];
   const crowded: number[] = [];
   /** Messages with words, by place. */
   const spoken = new Set<number>();
   const byIndex = new Map(marks.events.map((mark) => [mark.index, mark]));
-  for (const wanted of wantedWords(marks, { telling, measures, direction, gap, rival, brief: trace.events.length > manyEvents, trace, kata: kataOf(trace) })) {
+  for (const wanted of wantedWords(marks, speech)) {
     const { about, unless } = wanted;
     if (unless !== undefined && spoken.has(unless)) continue;
     const { label, badge, found, whole } = place(wanted, obstacles, direction);
@@ -67,10 +73,10 @@ function speak(plan: Plan, marks: Marks, telling: Telling, everyCause: boolean):
     if (mark && (isCited || everyCause)) crowded.push(mark.index);
     if (about.kind === 'rival' && broken !== undefined) crowded.push(broken);
     const line = about.kind === 'line' && everyCause ? marks.messages[about.index] : undefined;
-    if (line && (line.lit || trace.lanes)) crowded.push(line.receive ?? line.send!);
+    if (line && (line.lit || diagram.labelsEveryMessage)) crowded.push(line.receive ?? line.send!);
   }
   return { labels, crowded: [...new Set(crowded)] };
-} // prettier-ignore
+}
 
 function obstaclesOf({ measures, options }: Plan, marks: Marks): Obstacles {
   const { events, messages, lanes, cuts, rule, rivals, span, breaks } = marks;
@@ -84,14 +90,15 @@ function obstaclesOf({ measures, options }: Plan, marks: Marks): Obstacles {
   }
   for (const { edge, y1, y2 } of cuts) obstacles.addLine({ from: { x: edge, y: y1 }, to: { x: edge, y: y2 } });
   if (rule) obstacles.addLine({ from: { x: rule.x1, y: rule.y }, to: { x: rule.x2, y: rule.y } });
-  for (const { y } of breaks) for (const { x } of lanes) obstacles.addBox({ x1: x - 8, x2: x + 8, y1: y - 6, y2: y + 6 });
+  for (const { y } of breaks)
+    for (const { x } of lanes) obstacles.addBox({ x1: x - 8, x2: x + 8, y1: y - 6, y2: y + 6 });
   return obstacles;
-} // prettier-ignore
+}
 
 /** What a lane covers: half its width to either side. */
 const strokesOf = ({ x, strokes }: Lane): Box[] =>
-  strokes.map(({ role, y1, y2 }) => ({ x1: x - halfWidths[role], x2: x + halfWidths[role], y1, y2 }));
+  strokes.map(({ look, y1, y2 }) => ({ x1: x - halfWidths[look], x2: x + halfWidths[look], y1, y2 }));
 
 const recordsOf = ({ records }: Lane): Box[] => records.map(({ x, y1, y2 }) => ({ x1: x - 4, x2: x + 4, y1, y2 }));
 
-const halfWidths = { follower: 1, candidate: 3, leader: 4, down: 1, judge: 1 };
+const halfWidths = { plain: 1, dashed: 3, thick: 4, down: 1, judge: 1 };

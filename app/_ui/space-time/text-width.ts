@@ -6,10 +6,11 @@
 
 /** Hundredths of the font's size, from U+0020 to U+007E. */
 const advances = [
-  27, 33, 50, 67, 64, 100, 75, 27, 36, 36, 58, 64, 33, 42, 33, 29, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 36, 36, 64, 64, 64, 50,
-  92, 68, 67, 67, 73, 64, 58, 75, 75, 46, 58, 68, 55, 83, 75, 75, 67, 75, 67, 64, 58, 73, 67, 95, 67, 65, 64, 36, 46, 36, 64, 58,
-  64, 58, 64, 55, 64, 58, 36, 58, 59, 28, 28, 58, 33, 92, 59, 58, 64, 64, 42, 50, 36, 59, 55, 83, 58, 55, 55, 36, 42, 36, 64,
-]; // prettier-ignore
+  27, 33, 50, 67, 64, 100, 75, 27, 36, 36, 58, 64, 33, 42, 33, 29, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 36, 36, 64,
+  64, 64, 50, 92, 68, 67, 67, 73, 64, 58, 75, 75, 46, 58, 68, 55, 83, 75, 75, 67, 75, 67, 64, 58, 73, 67, 95, 67, 65,
+  64, 36, 46, 36, 64, 58, 64, 58, 64, 55, 64, 58, 36, 58, 59, 28, 28, 58, 33, 92, 59, 58, 64, 64, 42, 50, 36, 59, 55,
+  83, 58, 55, 55, 36, 42, 36, 64,
+];
 const accented = 72;
 /** Arrows, ideographs and whatever else another font has to lend. */
 const foreign = 105;
@@ -24,13 +25,16 @@ export function textWidth(text: string, size: number): number {
   return (hundredths / 100) * size;
 }
 
-/** Figures stay beside what they count: "19.99 EUR", "node 1". */
-const breakable = / (?!(?:[A-Z]{3}|ms|min|s|h)\b)(?<!\b(?:node|term|tick|leader) (?=\d))/;
+/** Matches every space except those between a number and its unit or noun: "19.99 EUR", "node 1". */
+export function breakingSpaces(numberedNouns: readonly string[]): RegExp {
+  const afterNoun = numberedNouns.map((noun) => String.raw`(?<!\b${noun} (?=\d))`);
+  return new RegExp(String.raw` (?!(?:[A-Z]{3}|ms|min|s|h)\b)${afterNoun.join('')}`);
+}
 
 /** Breaks a text between words into at most `most` lines of `width`; null where it does not fit. */
-export function wrapped(text: string, size: number, width: number, most: number): string[] | null {
+export function wrapped(text: string, size: number, width: number, most: number, spaces: RegExp): string[] | null {
   const lines: string[] = [];
-  for (const word of text.split(breakable)) {
+  for (const word of text.split(spaces)) {
     const longer = `${lines.at(-1) ?? ''} ${word}`.trim();
     if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);

@@ -2,8 +2,9 @@
  * The time axis: round moments, close enough to read any other by them. After a long while, as after a day in which a key expires, a
  * stretch begins with its moment in full and counts on from there.
  */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { duration } from '../../../content/words/moment.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { moment } from '../story/moment.ts';
 import type { Box, Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';
 import { textWidth } from './text-width.ts';
@@ -23,19 +24,23 @@ const clearance = 3;
 /** Milliseconds that are told as such. */
 const inFull = 10_000;
 
+/** Whether the kata counts in durations, so that late moments appear in seconds, minutes and hours. */
+export const spansHours = (trace: Trace): boolean => wordsOf(trace).time === 'durations';
+
 /** `cited`: events whose moments the sentence names, and so does the axis. */
 export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[], direction: Direction): Tick[] {
   // Turned, moments stand side by side and need their width.
   const isApart = (one: Tick, other: Tick) =>
     Math.abs(one.y - other.y) >=
     (direction === 'down' ? least : Math.max(least, textWidth(one.text + other.text, 11) / 2 + 8));
-  const { events, lanes } = trace;
+  const { events } = trace;
+  const isLong = spansHours(trace);
   const named: Tick[] = [];
   for (const index of cited.filter((one) => one in events).sort((one, other) => one - other)) {
     const [{ at }, y, last] = [events[index]!, scale.ys[index]!, named.at(-1)];
     const text = onTheAxis(trace, at);
     const isFree = !last || (isApart({ y, text }, last) && text !== last.text);
-    if (isFree && !(lanes && at >= inFull)) named.push({ y, text });
+    if (isFree && !(isLong && at >= inFull)) named.push({ y, text });
   }
   const ticks: Tick[] = [];
   const put = (y: number, text: string) => {
@@ -51,7 +56,7 @@ export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[]
     const [from, to] = [events[first]!.at, events[end - 1]!.at];
     const [y1, y2] = [scale.ys[first]!, scale.ys[end - 1]!];
     const before = ticks.length;
-    const zero = lanes && from >= inFull ? originOf(trace, from) : 0;
+    const zero = isLong && from >= inFull ? originOf(trace, from) : 0;
     if (zero === from && zero > 0) put(y1, onTheAxis(trace, from));
     if (to > from && y2 > y1) {
       const step = roundStep(((to - from) * wished) / (y2 - y1));
@@ -79,13 +84,13 @@ function roundStep(atLeast: number): number {
 }
 
 /** "168", "168.4"; of requests, which come hours apart, from ten seconds on as sentences say it: "2 min 30 s". */
-export const onTheAxis = ({ lanes }: Trace, at: number): string =>
-  lanes && at >= inFull ? moment(at, 'payments') : short(at);
+export const onTheAxis = (trace: Trace, at: number): string =>
+  spansHours(trace) && at >= inFull ? duration(at) : short(at);
 
 /** The same for one event. Soon after a late beginning, which stands on the axis in full, it counts on from there: "+152 ms". */
 export function eventOnTheAxis(trace: Trace, index: number): string {
   const { at } = trace.events[index]!;
-  const origin = trace.lanes && at >= inFull ? originOf(trace, at) : at;
+  const origin = spansHours(trace) && at >= inFull ? originOf(trace, at) : at;
   return onTheAxis(trace, origin) === onTheAxis(trace, at) && at > origin
     ? `+${short(at - origin)} ms`
     : onTheAxis(trace, at);

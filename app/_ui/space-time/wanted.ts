@@ -1,8 +1,7 @@
 /** Which words a picture needs, in the order in which they matter: where the rule broke, what its sentence cites, partitions, causes. */
+import type { DiagramWords } from '../../../content/words/diagram-words.ts';
+import type { MessageWords, Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { isUnreceived } from '../story/clocks/unreceived.ts';
-import type { Kata } from '../story/kata.ts';
-import type { MessageWords, Telling } from '../story/words.ts';
 import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
 import type { Wanted } from './labels.ts';
 import { type EventMark, reachOf } from './marks.ts';
@@ -21,7 +20,9 @@ export interface Speech {
   /** Long traces have words at events, and at the messages of cited ones only. */
   brief: boolean;
   trace: Trace;
-  kata: Kata;
+  diagram: DiagramWords;
+  /** Matches the spaces at which a label may break. */
+  spaces: RegExp;
 }
 
 /** Lanes closer than this need smaller letters. */
@@ -51,7 +52,8 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
     // Once is enough for all that an event sent in vain.
     const wanted = isLost && lost.has(line.send) ? null : ofLine(line, index, speech);
     if (isLost) lost.add(line.send);
-    if (wanted && line.lit && line.send !== undefined) said.set(line.send, { text: speech.telling.message(line.message)!.label, line: index });
+    if (wanted && line.lit && line.send !== undefined)
+      said.set(line.send, { text: speech.telling.message(line.message)!.label, line: index });
     return wanted ? [{ wanted, isNear: concerns(line) }] : [];
   });
   const others = lit.filter((mark) => !isCited(mark)).map((mark) => ofEvent(mark, marks, speech));
@@ -59,22 +61,25 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
   // What an event did next stands on its message already, if that finds room.
   const twice = ({ about, variants }: Wanted) => variants[0]![0] === said.get(about.index)?.text;
   return [
-    ...lit.filter(isCited).toSorted((a, b) => Number(b.broken) - Number(a.broken)).map((mark) => ofEvent(mark, marks, speech)),
+    ...lit
+      .filter(isCited)
+      .toSorted((a, b) => Number(b.broken) - Number(a.broken))
+      .map((mark) => ofEvent(mark, marks, speech)),
     ...ofMoments(marks, speech),
     ...own.filter((wanted) => !twice(wanted)),
     ...lines.filter(({ isNear }) => isNear).map(({ wanted }) => wanted),
     ...lines.filter(({ isNear }) => !isNear).map(({ wanted }) => wanted),
     ...own.filter(twice).map((wanted) => ({ ...wanted, unless: said.get(wanted.about.index)?.line })),
-    ...(speech.brief ? [] : events.filter((mark) => explains(mark, messages, speech))).map((mark) => ({ ...ofEvent(mark, marks, speech), faint: true })),
+    ...(speech.brief ? [] : events.filter((mark) => explains(mark, messages, speech))).map((mark) => ({
+      ...ofEvent(mark, marks, speech),
+      faint: true,
+    })),
   ];
-} // prettier-ignore
-
-/** Whether an event that is no cause gets words all the same: any of a payment, and clocks that explain what became of a message. */
-function explains(mark: EventMark, messages: readonly MessageLine[], { kata, trace }: Speech): boolean {
-  if (mark.lit) return false;
-  if (kata === 'clocks') return isUnreceived(trace.events[mark.index]!) || isMeanwhile(mark, messages);
-  return kata === 'payments';
 }
+
+/** Whether an event that is not a cause still gets a label. */
+const explains = (mark: EventMark, messages: readonly MessageLine[], { diagram, trace }: Speech): boolean =>
+  !mark.lit && diagram.explains(trace.events[mark.index]!, () => isMeanwhile(mark, messages));
 
 /** An event of the sender's, after it sent a message of the story and before that arrived. */
 const isMeanwhile = ({ index, x }: EventMark, messages: readonly MessageLine[]): boolean =>
@@ -122,7 +127,8 @@ function ofMoments(
   ];
 }
 
-function ofEvent(mark: EventMark, { span, rule }: Marks, { telling, measures, gap, direction, brief }: Speech): Wanted {
+function ofEvent(mark: EventMark, { span, rule }: Marks, speech: Speech): Wanted {
+  const { telling, measures, gap, direction, brief, spaces } = speech;
   const badge = mark.badge !== undefined && !mark.broken;
   const reach = reachOf(mark, measures);
   const size = gap < tight ? small : large;
@@ -130,7 +136,7 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, { telling, measures, ga
   // Its number may stand beside the text or on the other side.
   const widths = [width, ...(badge ? [width - numberRoom] : []), ...(width > besideOuter ? [besideOuter] : [])];
   const words = telling.event(mark.index);
-  const room = { gap, widths, size, cited: isCited(mark) };
+  const room = { gap, widths, size, spaces, cited: isCited(mark) };
   const says =
     mark.broken && words.label.length > 0 && words.brief
       ? brokenVariantsOf(words, room)
@@ -169,10 +175,10 @@ function namesIn({ label, brief }: MessageWords, gap: number): string[] {
 }
 
 /** Causes and all of a payment's calls are named. Lost messages are no cause, but where there is room it is said what became of them. */
-function ofLine(line: MessageLine, index: number, { telling, gap, kata }: Speech): Wanted | null {
+function ofLine(line: MessageLine, index: number, { telling, gap, diagram }: Speech): Wanted | null {
   const words = telling.message(line.message);
   const lost = line.fate === 'lost';
-  const isNamed = line.lit || kata === 'payments';
+  const isNamed = line.lit || diagram.labelsEveryMessage;
   if (!words || !(isNamed || (lost && gap >= roomy))) return null;
   const state = lost ? 'lost' : line.duplicate ? 'duplicate' : line.late ? 'late' : '';
   const said = (text: string) => [[text, state].filter(Boolean).join(', ')];

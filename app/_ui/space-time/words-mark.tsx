@@ -1,6 +1,6 @@
 /** The words and numbers of a layout. Each says from which event on it is true, for those who uncover a picture step by step. */
-import { badgeRadius } from './label-places.ts';
 import { LabelMark } from './label-mark.tsx';
+import { badgeRadius } from './label-places.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { penOf } from './pen.ts';
 
@@ -25,4 +25,4 @@ export function Words({ layout }: { layout: SpaceTimeLayout }) {
       ))}
     </>
   );
-} // prettier-ignore
+}

@@ -1,13 +1,11 @@
 /** Which messages are under way after an event. */
+import { isUnreceived, messagesSent } from '../../../content/words/messages.ts';
+import { moment, type TimeUnit } from '../../../content/words/moment.ts';
+import type { Names } from '../../../content/words/names.ts';
+import { openSpans, type Span } from '../../../content/words/open-spans.ts';
+import { inLine } from '../../../content/words/reading.ts';
+import type { Flight } from '../../../content/words/state-view.ts';
 import type { Trace, TraceMessage } from '../../../contract/trace.ts';
-import { messagesSent } from '../space-time/happened-before.ts';
-import { isUnreceived } from './clocks/unreceived.ts';
-import type { Kata } from './kata.ts';
-import { moment } from './moment.ts';
-import type { Names } from './names.ts';
-import { openSpans, type Span } from './open-spans.ts';
-import { inLine } from './reading.ts';
-import type { Flight } from './state-view.ts';
 
 /** More than anybody reads. */
 const mostShown = 40;
@@ -17,11 +15,11 @@ interface Sending extends Span {
   message?: TraceMessage;
 }
 
-export function flightsOf(trace: Trace, names: Names, kata: Kata): (index: number) => readonly Flight[] {
+export function flightsOf(trace: Trace, names: Names, time: TimeUnit): (index: number) => readonly Flight[] {
   const outAfter = openSpans(sendingsOf(trace), mostShown);
   return (index) =>
     outAfter(index).map(({ message, from }) => {
-      const since = from === index ? 'now' : `since ${moment(trace.events[from]!.at, kata)}`;
+      const since = from === index ? 'now' : `since ${moment(trace.events[from]!.at, time)}`;
       if (!message) return { what: 'message', from: names.short(trace.events[from]!.node), to: '?', since };
       return {
         what: inLine(message.type ?? 'message', 40),
@@ -51,12 +49,18 @@ function sendingsOf(trace: Trace): readonly Sending[] {
 }
 
 /** A message is gone when it is received, when it arrives at a node that is down, and, where nobody noted when, when none was out for so long. */
-function lastOut({ events }: Trace, { arrives, id }: TraceMessage, from: number, received: ReadonlyMap<number, number>, longest: number): number {
+function lastOut(
+  { events }: Trace,
+  { arrives, id }: TraceMessage,
+  from: number,
+  received: ReadonlyMap<number, number>,
+  longest: number,
+): number {
   const arrival = received.get(id);
   if (arrival !== undefined && arrival > from) return arrival - 1;
   if (arrives?.length === 0) return from;
   return Math.max(from, lastAt(events, arrives?.at(-1) ?? events[from]!.at + longest));
-} // prettier-ignore
+}
 
 /** The last event at that time or before: they stand in its order. */
 function lastAt(events: Trace['events'], at: number): number {

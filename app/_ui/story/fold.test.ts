@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { localEvent, traceOf } from '../../../content/words/testing/traces.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { linesOf } from './fold.ts';
+import type { Line } from './lines.ts';
 
 const state = (role: string): TraceEvent['state'] => ({ currentTerm: 1, votedFor: 0, state: role });
 const start = (node: number, role: string): TraceEvent => ({ at: 0, node, kind: 'start', state: state(role) });
@@ -11,7 +13,15 @@ const beat = (at: number): TraceEvent[] => {
     { at: at + 1, node: 1, kind: 'receive', message, state: state('Follower') },
   ];
 };
-const beating = (beats: number): Trace => ({ nodes: 2, events: [start(0, 'Leader'), start(1, 'Follower'), ...Array.from({ length: beats }, (_, beat_) => beat(10 + 50 * beat_)).flat()] }); // prettier-ignore
+const beating = (beats: number): Trace => ({
+  nodes: 2,
+  events: [
+    start(0, 'Leader'),
+    start(1, 'Follower'),
+    ...Array.from({ length: beats }, (_, beat_) => beat(10 + 50 * beat_)).flat(),
+  ],
+});
+const inShort = (line: Line) => (line.kind === 'event' ? line.index : line.what);
 const none = new Set<number>();
 
 test('heartbeats that change nothing are one line with their number', () => {
@@ -35,7 +45,7 @@ test('folded heartbeats are called answered only if none lacks its answer', () =
 
 test('what is cited keeps its line, and the rest folds around it', () => {
   const lines = linesOf(beating(24), new Set([20]));
-  expect(lines.map((line) => (line.kind === 'event' ? line.index : line.what))).toEqual([0, 1, '9 heartbeats of node 0', 20, '15 heartbeats of node 0']); // prettier-ignore
+  expect(lines.map(inShort)).toEqual([0, 1, '9 heartbeats of node 0', 20, '15 heartbeats of node 0']);
 });
 
 test('a short run stays, and so does a heartbeat that changes something', () => {
@@ -54,7 +64,10 @@ test('every event is in exactly one line, in order, among 50,000', () => {
 });
 
 test('a handler that polls is folded, and what it is charged is not', () => {
-  const [ask, answer] = [{ id: 1, from: 0, to: 1, type: 'get' }, { id: 2, from: 1, to: 0, type: 'get → in_progress' }]; // prettier-ignore
+  const [ask, answer] = [
+    { id: 1, from: 0, to: 1, type: 'get' },
+    { id: 2, from: 1, to: 0, type: 'get → in_progress' },
+  ];
   const poll = (at: number): TraceEvent[] => [
     { at, node: 1, kind: 'receive', message: ask, sent: [answer], state: { k: 'in_progress' } },
     { at, node: 0, kind: 'receive', message: answer, sent: [ask], state: { request: 'A' } },
@@ -67,7 +80,8 @@ test('a handler that polls is folded, and what it is charged is not', () => {
 });
 
 test('a process that does nothing but count is folded only where it counts on for long', () => {
-  const counting = (length: number): Trace => ({ nodes: 1, events: Array.from({ length }, (_, at) => ({ at, node: 0, kind: 'local', state: { lamport: at + 1, vector: [at + 1] } })) }); // prettier-ignore
+  const count = (at: number) => localEvent(at, 0, { lamport: at + 1, vector: [at + 1] });
+  const counting = (length: number) => traceOf(1, ...Array.from({ length }, (_, at) => count(at)));
   expect(linesOf(counting(10), none)).toHaveLength(10);
-  expect(linesOf(counting(256), new Set([255])).map((line) => (line.kind === 'fold' ? line.what : line.index))).toEqual([0, '254 local events', 255]); // prettier-ignore
+  expect(linesOf(counting(256), new Set([255])).map(inShort)).toEqual([0, '254 local events', 255]);
 });

@@ -1,30 +1,31 @@
 /** Folds what repeats itself and changes nothing, such as heartbeats, into one line. */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { eventsAfterCutChanges } from '../../../content/words/partitions.ts';
+import { before } from '../../../content/words/scene.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { eventsAfterCutChanges } from './election/network.ts';
-import { idleness } from './idle.ts';
-import { kataOf } from './kata.ts';
 import type { Line } from './lines.ts';
-import { previousOnLane } from './on-lane.ts';
+import { sceneOf } from './scene.ts';
 
 /** `kept`: indices that never fold, such as what the verdict cites. */
 export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {
   const { events } = trace;
-  const { isIdle, leastFolded, inWords } = idleness[kataOf(trace)];
-  const previous = previousOnLane(trace);
+  const { isIdle, leastFolded, inWords } = wordsOf(trace).folding;
+  const scene = sceneOf(trace);
   const cutChanges = eventsAfterCutChanges(trace);
   const lines: Line[] = [];
   let first = 0;
   const close = (end: number): void => {
-    if (end - first < leastFolded) for (let index = first; index < end; index++) lines.push({ kind: 'event', index });
-    else lines.push({ kind: 'fold', first, last: end - 1, events: end - first, what: inWords(events.slice(first, end), trace) }); // prettier-ignore
+    const run = events.slice(first, end);
+    if (run.length < leastFolded) run.forEach((_, by) => lines.push({ kind: 'event', index: first + by }));
+    else lines.push({ kind: 'fold', first, last: end - 1, events: run.length, what: inWords(run, scene) });
   };
-  const gaps = new Set(trace.omitted?.map(({ before }) => before));
+  const gaps = new Set(trace.omitted?.map((gap) => gap.before));
   events.forEach((event, index) => {
     if (gaps.has(index)) {
       close(index);
       first = index;
     }
-    const earlier = events[previous[index]!];
+    const earlier = before(scene, index);
     if (earlier && !kept.has(index) && !cutChanges.has(index) && isIdle(event, earlier)) return;
     close(index);
     lines.push({ kind: 'event', index });

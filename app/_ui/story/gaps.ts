@@ -1,7 +1,7 @@
 /** What a trace does not tell, as the judge had no room for it: said wherever the story goes on after it. */
+import { inLine } from '../../../content/words/reading.ts';
 import type { Omitted, Trace } from '../../../contract/trace.ts';
 import type { Line } from './lines.ts';
-import { inLine } from './reading.ts';
 
 /** "2,455 more calls of get", "5,681 more events". */
 export const gapInWords = ({ events, what }: Omitted): string =>

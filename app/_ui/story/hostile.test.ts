@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { callRowsOf } from '../../../content/katas/idempotent-payments/words/call-rows.ts';
+import { brokenRoles } from '../../../content/katas/raft-election/words/broken-roles.ts';
 import { eventKinds, type Trace, type TraceEvent } from '../../../contract/trace.ts';
-import { brokenRoles } from './election/broken-roles.ts';
-import { callRowsOf } from './calls.ts';
 import { linesOf } from './fold.ts';
 import { stateReaderOf } from './state.ts';
 import { tellingOf } from './telling.ts';
@@ -17,9 +17,18 @@ function randomFrom(seed: number) {
 }
 type Random = ReturnType<typeof randomFrom>;
 
-const texts = ['', 'Leader', 'x'.repeat(5_000), '\u202egnp.exe', '\u001b[2J', 'a\nb', '\ud800', '__proto__', 'toString', '𝕏'.repeat(40), 'Z͑ͫ̓ͪ̂ͫ̽͏̴̙̤̞͉͚̯̞̠͍A̴']; // prettier-ignore
-const names = ['currentTerm', 'votedFor', 'state', 'vector', 'lamport', 'request', 'key', 'amount', 'answer', 'body', 'money moved', 'record', 'moved', 'votes', 'disk', 'term', 'voteGranted', 'given', 'response', 'status', '__proto__', 'constructor']; // prettier-ignore
-const types = ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply', 'get', 'insert', 'update', 'delete', 'create', 'insert → true', 'create → ch_1', 'constructor', 'x'.repeat(400), undefined]; // prettier-ignore
+const oddTexts = ['\u202egnp.exe', '\u001b[2J', 'a\nb', '\ud800', '𝕏'.repeat(40), 'Z͑ͫ̓ͪ̂ͫ̽͏̴̙̤̞͉͚̯̞̠͍A̴'];
+const texts = ['', 'Leader', 'x'.repeat(5_000), '__proto__', 'toString', ...oddTexts];
+const names = [
+  ...['currentTerm', 'votedFor', 'state', 'votes', 'disk', 'term', 'voteGranted', 'given'],
+  ...['request', 'key', 'amount', 'answer', 'body', 'money moved', 'record', 'moved', 'response', 'status'],
+  ...['vector', 'lamport', '__proto__', 'constructor'],
+];
+const types = [
+  ...['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply'],
+  ...['get', 'insert', 'update', 'delete', 'create', 'insert → true', 'create → ch_1'],
+  ...['constructor', 'x'.repeat(400), undefined],
+];
 
 function anything(random: Random, depth = 3): never {
   const kind = random.below(depth > 0 ? 8 : 6);
@@ -32,7 +41,14 @@ const record = (random: Random, depth = 3): Record<string, never> =>
   Object.fromEntries(Array.from({ length: random.below(9) }, () => [random.pick(names), anything(random, depth)]));
 
 function hostileTrace(random: Random): Trace {
-  const message = () => ({ id: random.below(9), from: random.below(6) - 1, to: random.below(6) - 1, type: random.pick(types), body: anything(random) }); // prettier-ignore
+  const lane = () => random.below(6) - 1;
+  const message = () => ({
+    id: random.below(9),
+    from: lane(),
+    to: lane(),
+    type: random.pick(types),
+    body: anything(random),
+  });
   const events = Array.from({ length: 1 + random.below(12) }, (_, at): TraceEvent => ({
     at,
     node: random.below(5),
@@ -42,21 +58,30 @@ function hostileTrace(random: Random): Trace {
     state: record(random),
     ...(random.below(2) ? { ledger: record(random) } : {}),
     ...(random.below(3) ? {} : { console: random.pick(texts), timers: [random.below(99)] }),
-  })); // prettier-ignore
+  }));
   const lanes = ['Request A', 'Request B', 'Store', 'Processor'];
   return { nodes: 4, events, ...(random.below(3) ? {} : { lanes }) };
 }
 
 const seeds = 300;
 
-const textsIn = (value: unknown): string[] =>
-  typeof value === 'string' ? [value] : typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : []; // prettier-ignore
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+}
 
 // eslint-disable-next-line no-control-regex -- these are what is looked for
 const unsafe = /[\u0000-\u0008\u000b-\u001f\u202a-\u202e]/;
 
-test('whatever a submission reports, nothing throws, overflows or turns what is read', () => {
-  const rules = [undefined, 'money-moves-once-per-key', 'replay-repeats-the-answer', 'vector-order-is-causality', 'candidacy-starts-new-term', ...Object.keys(brokenRoles)]; // prettier-ignore
+test('no reported state or message makes the words throw, overflow or reorder the text', () => {
+  const rules = [
+    undefined,
+    'money-moves-once-per-key',
+    'replay-repeats-the-answer',
+    'vector-order-is-causality',
+    'candidacy-starts-new-term',
+    ...Object.keys(brokenRoles),
+  ];
   const wrong: string[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     const random = randomFrom(seed);
@@ -66,10 +91,17 @@ test('whatever a submission reports, nothing throws, overflows or turns what is 
     const [telling, stateAfter] = [tellingOf(trace, cited), stateReaderOf(trace, cited)];
     const lines = linesOf(trace, new Set([violatedAt]));
     const messages = trace.events.flatMap(({ sent = [], message }) => (message ? [...sent, message] : sent));
-    const words = [...trace.events.map((_, index) => telling.event(index)), ...messages.map((one) => telling.message(one))]; // prettier-ignore
-    const tooLong = words.some((one) => one && ([one.label].flat().some((line) => line.length > 24) || one.brief.length > 18)); // prettier-ignore
+    const words = [
+      ...trace.events.map((_, index) => telling.event(index)),
+      ...messages.map((one) => telling.message(one)),
+    ];
+    const tooLong = words.some(
+      (one) => one && ([one.label].flat().some((line) => line.length > 24) || one.brief.length > 18),
+    );
     const states = trace.events.map((_, index) => stateAfter(index));
-    const unreadable = textsIn([words, states, lines, callRowsOf(trace)]).filter((text) => unsafe.test(text) || !text.isWellFormed()); // prettier-ignore
+    const unreadable = textsIn([words, states, lines, callRowsOf(trace)]).filter(
+      (text) => unsafe.test(text) || !text.isWellFormed(),
+    );
     if (tooLong || unreadable.length > 0) wrong.push(`seed ${seed}: ${JSON.stringify(unreadable).slice(0, 200)}`);
   }
   expect(wrong).toEqual([]);

@@ -1,7 +1,8 @@
-/** What the words of one event may need to know of the rest of the trace. Made once per trace. */
-import type { Trace, TraceEvent } from '../../../contract/trace.ts';
-import { type Names, namesOf } from './names.ts';
-import { previousOnLane } from './on-lane.ts';
+/** Prepares a trace for its kata's words. */
+import { previousOnLane } from '../../../content/words/on-lane.ts';
+import type { Scene } from '../../../content/words/scene.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import { namesOf } from './names.ts';
 
 /** What the verdict says of the trace: where the rule broke, and the events that its sentence cites. */
 export interface Cited {
@@ -11,19 +12,7 @@ export interface Cited {
   rule?: string;
 }
 
-export interface Scene {
-  trace: Trace;
-  names: Names;
-  /** For each event the one before it on the same lane; −1 for the first. */
-  previous: Int32Array;
-  /** Events that the verdict's sentence is about, in its order. */
-  causes: readonly number[];
-  cited: ReadonlySet<number>;
-  /** The broken rule's id, where one is. */
-  rule?: string;
-}
-
-export const sceneOf = (trace: Trace, { violatedAt, causes = [], rule }: Cited): Scene => ({
+export const sceneOf = (trace: Trace, { violatedAt, causes = [], rule }: Cited = {}): Scene => ({
   trace,
   names: namesOf(trace),
   previous: previousOnLane(trace),
@@ -31,7 +20,3 @@ export const sceneOf = (trace: Trace, { violatedAt, causes = [], rule }: Cited):
   cited: new Set(violatedAt === undefined ? causes : [...causes, violatedAt]),
   rule,
 });
-
-/** The event before this one on the same lane; undefined for the first. */
-export const before = ({ trace, previous }: Scene, index: number): TraceEvent | undefined =>
-  trace.events[previous[index]!];

@@ -1,17 +1,21 @@
 import { describe, expect, test } from 'vitest';
+import { paidTwice } from '../../../content/katas/idempotent-payments/words/testing/paid-twice.ts';
+import { twoLeaders } from '../../../content/katas/raft-election/words/testing/two-leaders.ts';
+import type { StateCell, StatePart, StateView } from '../../../content/words/state-view.ts';
+import { localEvent, traceOf } from '../../../content/words/testing/traces.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { stateReaderOf } from './state.ts';
-import type { StatePart, StateView } from './state-view.ts';
-import { paidTwice } from './testing/paid-twice.ts';
-import { twoLeaders } from './testing/two-leaders.ts';
 
 const signs = { changed: '*', odd: '~', broken: '!' } as const;
+const marks = ['changed', 'odd', 'broken'] as const;
 
 /** A part as lines of text, its cells with their marks: "votedFor 0 2~ 2*". */
 function lines({ rows }: StatePart): string[] {
-  return rows.map(({ name, cells }) => [name, ...cells.map((cell) => `${cell.text}${Object.entries(signs).map(([mark, sign]) => (cell[mark as keyof typeof signs] ? sign : '')).join('')}`)].join(' ')); // prettier-ignore
+  const marked = (cell: StateCell) => cell.text + marks.flatMap((mark) => (cell[mark] ? signs[mark] : [])).join('');
+  return rows.map(({ name, cells }) => [name, ...cells.map(marked)].join(' '));
 }
-const part = (view: StateView, title: string): string[] => lines(view.parts.find((one) => one.title.startsWith(title))!); // prettier-ignore
+const part = (view: StateView, title: string): string[] =>
+  lines(view.parts.find((one) => one.title.startsWith(title))!);
 
 describe('after two nodes have won one term', () => {
   const view = stateReaderOf(twoLeaders)(13);
@@ -23,7 +27,9 @@ describe('after two nodes have won one term', () => {
 
   test('a vote that is not on disk is odd in memory and on disk, and a sentence says what it leads to', () => {
     expect(part(view, 'Disk')).toEqual(['currentTerm 1 1 1', 'votedFor 0 null~ 2']);
-    expect(view.notes).toContain('Node 1 says that it voted for 2; its disk has no vote. A crash would let it vote again.'); // prettier-ignore
+    expect(view.notes).toContain(
+      'Node 1 says that it voted for 2; its disk has no vote. A crash would let it vote again.',
+    );
   });
 
   test('the node that voted twice is found by its votes', () => {
@@ -50,8 +56,18 @@ test('nodes that the judge plays are not shown, and those to come have not start
 
 test('the judge’s votes, timers, the console and a cut network are shown where the trace has them', () => {
   const last = twoLeaders.events[13]!;
-  const event = { ...last, timers: [241, 407], console: 'won\u001b[31m term 1\u202e', ledger: { ...last.ledger, votes: { given: [2], held: [2, 1] } } }; // prettier-ignore
-  const cuts = [{ from: 0, to: 2, since: 170 }, { from: 2, to: 0, since: 170 }, { from: 1, to: 2, since: 170 }, { from: 2, to: 1, since: 170, until: 200 }]; // prettier-ignore
+  const event = {
+    ...last,
+    timers: [241, 407],
+    console: 'won\u001b[31m term 1\u202e',
+    ledger: { ...last.ledger, votes: { given: [2], held: [2, 1] } },
+  };
+  const cuts = [
+    { from: 0, to: 2, since: 170 },
+    { from: 2, to: 0, since: 170 },
+    { from: 1, to: 2, since: 170 },
+    { from: 2, to: 1, since: 170, until: 200 },
+  ];
   const view = stateReaderOf({ ...twoLeaders, cuts, events: [...twoLeaders.events.slice(0, 13), event] })(13);
   expect(view.parts.find(({ title }) => title.startsWith('Votes'))!.title).toContain('counted by the judge');
   expect(part(view, 'Timers')).toEqual(['due at none none 241 and 407 ms*']);
@@ -63,22 +79,35 @@ describe('after a customer has paid twice', () => {
   const view = stateReaderOf(paidTwice)(13);
 
   test('the money comes first, with its sum', () => {
-    expect(part(view, 'Money moved')).toEqual(['ch_1 17 ms B 19.99 EUR', 'ch_2 26 ms* A* 19.99 EUR*', 'total for order-81   39.98 EUR!']); // prettier-ignore
+    expect(part(view, 'Money moved')).toEqual([
+      'ch_1 17 ms B 19.99 EUR',
+      'ch_2 26 ms* A* 19.99 EUR*',
+      'total for order-81   39.98 EUR!',
+    ]);
   });
 
   test('the record stands beside what it was, and who wrote over whom is marked', () => {
     expect(view.parts[1]).toMatchObject({ title: 'Store, order-81', columns: ['at 9 ms', 'now'] });
-    expect(part(view, 'Store')).toEqual(['status in_progress completed', 'written by A B~', 'answer null 201, ch_1', 'expires in 24 h in 24 h']); // prettier-ignore
+    expect(part(view, 'Store')).toEqual([
+      'status in_progress completed',
+      'written by A B~',
+      'answer null 201, ch_1',
+      'expires in 24 h in 24 h',
+    ]);
   });
 
   test('each request says what it waits for', () => {
-    expect(part(view, 'Requests')).toEqual(['A waiting for create 19.99 EUR since 12 ms', 'B waiting for update: completed since 20 ms']); // prettier-ignore
+    expect(part(view, 'Requests')).toEqual([
+      'A waiting for create 19.99 EUR since 12 ms',
+      'B waiting for update: completed since 20 ms',
+    ]);
   });
 });
 
 test('clocks stand beside what the judge counts only where that differs', () => {
-  const clock = (at: number, node: number, vector: number[], ledger?: object): Trace['events'][number] => ({ at, node, kind: 'local', state: { lamport: 1, vector }, ...(ledger ? { ledger: ledger as Record<string, never> } : {}) }); // prettier-ignore
-  const trace: Trace = { nodes: 2, events: [clock(0, 0, [1, 0]), clock(1, 1, [1, 1], { lamport: 1, vector: [0, 1] })] };
+  const right = localEvent(0, 0, { lamport: 1, vector: [1, 0] });
+  const wrong = { ...localEvent(1, 1, { lamport: 1, vector: [1, 1] }), ledger: { lamport: 1, vector: [0, 1] } };
+  const trace = traceOf(2, right, wrong);
   expect(stateReaderOf(trace)(0).parts).toHaveLength(1);
   expect(part(stateReaderOf(trace)(1), 'Clocks')).toEqual(['Lamport 1 1*', 'vector [1,0] [1,1]*!']);
   expect(part(stateReaderOf(trace)(1), 'Expected by the judge')).toEqual(['Lamport 1 1', 'vector [1,0] [0,1]']);

@@ -1,25 +1,17 @@
 /** Everything that stands after an event, as tables. */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import type { StateView } from '../../../content/words/state-view.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { visibleText } from '../verdict/visible-text.ts';
-import { clocksState } from './clocks/state.ts';
-import { electionState } from './election/state.ts';
 import { flightsOf } from './flights.ts';
 import { gapNotes } from './gaps.ts';
-import { genericState } from './generic.ts';
-import { type Kata, kataOf } from './kata.ts';
-import { paymentsState } from './payments/state.ts';
-import { type Cited, type Scene, sceneOf } from './scene.ts';
-import { sourceState } from './source.ts';
-import type { StateView } from './state-view.ts';
-
-/** A kata's own tables. Made once per trace, then fast for any event. */
-export type PartsReader = (index: number) => Pick<StateView, 'parts' | 'notes'>;
+import { type Cited, sceneOf } from './scene.ts';
 
 export function stateReaderOf(trace: Trace, cited: Cited = {}): (index: number) => StateView {
   const scene = sceneOf(trace, cited);
-  const kata = kataOf(trace);
-  const partsAfter = readers[kata](scene);
-  const flightsAfter = flightsOf(trace, scene.names, kata);
+  const { state, time } = wordsOf(trace);
+  const partsAfter = state(scene);
+  const flightsAfter = flightsOf(trace, scene.names, time);
   return (index) => {
     const { parts, notes } = partsAfter(index);
     return {
@@ -30,11 +22,3 @@ export function stateReaderOf(trace: Trace, cited: Cited = {}): (index: number) 
     };
   };
 }
-
-const readers: Record<Kata, (scene: Scene) => PartsReader> = {
-  clocks: clocksState,
-  election: electionState,
-  payments: paymentsState,
-  source: sourceState,
-  generic: genericState,
-};

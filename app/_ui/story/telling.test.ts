@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { paidTwice, paidTwiceCited } from '../../../content/katas/idempotent-payments/words/testing/paid-twice.ts';
+import { twoLeaders, twoLeadersCited } from '../../../content/katas/raft-election/words/testing/two-leaders.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { tellingOf } from './telling.ts';
-import { paidTwice, paidTwiceCited } from './testing/paid-twice.ts';
-import { twoLeaders, twoLeadersCited } from './testing/two-leaders.ts';
 
 const story = (trace: Trace, cited = {}): string[] => {
   const telling = tellingOf(trace, cited);
@@ -58,7 +58,12 @@ describe('two leaders of one term', () => {
       brief: 'asks',
     });
     expect(telling.message(granted)).toEqual({ label: 'granted', brief: 'granted' });
-    const late = { ...twoLeaders, events: twoLeaders.events.map((one, at) => (at === 3 ? { ...one, state: { ...one.state, currentTerm: 2 } } : one)) }; // prettier-ignore
+    const late = {
+      ...twoLeaders,
+      events: twoLeaders.events.map((one, at) =>
+        at === 3 ? { ...one, state: { ...one.state, currentTerm: 2 } } : one,
+      ),
+    };
     expect(tellingOf(late).message(granted)?.label).toBe('granted, term 1');
   });
 });
@@ -93,7 +98,10 @@ describe('a customer who pays twice', () => {
 });
 
 test('a clock that is wrong stands beside what it should be', () => {
-  const event = (vector: number[], ledger?: TraceEvent['ledger']): Trace => ({ nodes: 2, events: [{ at: 0, node: 0, kind: 'local', state: { lamport: 1, vector }, ledger }] }); // prettier-ignore
+  const event = (vector: number[], ledger?: TraceEvent['ledger']): Trace => ({
+    nodes: 2,
+    events: [{ at: 0, node: 0, kind: 'local', state: { lamport: 1, vector }, ledger }],
+  });
   expect(labels(event([2, 0], { lamport: 1, vector: [2, 1] }))).toEqual(['[2,0] / should be [2,1]']);
   expect(labels(event([2, 0]))).toEqual(['[2,0]']);
   expect(labels(event([1, 0], { lamport: 3, vector: [1, 0] }))).toEqual(['Lamport 1 / should be 3']);

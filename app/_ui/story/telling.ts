@@ -1,23 +1,19 @@
 /** The words for one trace, whichever kata it is of. */
+import type { Breach } from '../../../content/words/breach.ts';
+import { genericTelling } from '../../../content/words/generic.ts';
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { clip } from '../../../content/words/reading.ts';
+import type { EventWords, MessageWords, Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { clocksTelling } from './clocks/telling.ts';
-import { electionTelling } from './election/telling.ts';
-import { genericTelling } from './generic.ts';
-import { type Kata, kataOf } from './kata.ts';
-import type { KataTelling } from './kata-telling.ts';
-import type { Breach } from './breach.ts';
-import { paymentsTelling } from './payments/telling.ts';
-import { clip } from './reading.ts';
-import { sourceTelling } from './source.ts';
-import { type Cited, type Scene, sceneOf } from './scene.ts';
-import type { EventWords, MessageWords, Telling } from './words.ts';
+import { type Cited, sceneOf } from './scene.ts';
 
 /** What fits beside an event of the picture, and into a phone's: characters. */
 const lineMost = 24;
 const briefMost = 18;
 
 export function tellingOf(trace: Trace, cited: Cited = {}): Telling {
-  const telling = tellings[kataOf(trace)](sceneOf(trace, cited));
+  const scene = sceneOf(trace, cited);
+  const telling = { ...genericTelling(scene), ...wordsOf(trace).tell(scene) };
   const { violatedAt, rule } = cited;
   const isBroken = (index: number): boolean => index === violatedAt && rule !== undefined;
   return {
@@ -34,14 +30,6 @@ export function tellingOf(trace: Trace, cited: Cited = {}): Telling {
     },
   };
 }
-
-const tellings: Record<Kata, (scene: Scene) => KataTelling> = {
-  clocks: clocksTelling,
-  election: electionTelling,
-  payments: paymentsTelling,
-  source: sourceTelling,
-  generic: genericTelling,
-};
 
 function broken({ deed }: EventWords, { label, brief }: Breach): EventWords {
   const wrong = label.join(' ');

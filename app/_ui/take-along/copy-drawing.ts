@@ -15,10 +15,20 @@ const geometry = new Set(
 
 /** Style as presentation attributes, with what holds where nobody says anything. */
 const inherited: Readonly<Record<string, string>> = {
-  fill: '#000000', 'fill-opacity': '1', stroke: 'none', 'stroke-opacity': '1', 'stroke-width': '1',
-  'stroke-dasharray': 'none', 'stroke-linecap': 'butt', 'stroke-linejoin': 'miter',
-  'font-family': '', 'font-size': '', 'font-weight': '400', 'font-style': 'normal', 'text-anchor': 'start',
-}; // prettier-ignore
+  fill: '#000000',
+  'fill-opacity': '1',
+  stroke: 'none',
+  'stroke-opacity': '1',
+  'stroke-width': '1',
+  'stroke-dasharray': 'none',
+  'stroke-linecap': 'butt',
+  'stroke-linejoin': 'miter',
+  'font-family': '',
+  'font-size': '',
+  'font-weight': '400',
+  'font-style': 'normal',
+  'text-anchor': 'start',
+};
 const own: Readonly<Record<string, string>> = { opacity: '1', 'clip-path': 'none' };
 
 type Styles = Readonly<Record<string, string>>;

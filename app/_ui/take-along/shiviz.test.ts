@@ -26,8 +26,17 @@ function parse(log: string): Entry[] {
 }
 
 const executionOf = (trace: Trace): Execution => ({
-  kata: 'raft-election', invariant: 'single-leader-per-term', message: '', suite: '', seed: 7, schedule: [], causes: [], violatedAt: 0, shrunkFrom: 0, trace,
-}); // prettier-ignore
+  kata: 'raft-election',
+  invariant: 'single-leader-per-term',
+  message: '',
+  suite: '',
+  seed: 7,
+  schedule: [],
+  causes: [],
+  violatedAt: 0,
+  shrunkFrom: 0,
+  trace,
+});
 
 const happenedBefore = (a: Entry, b: Entry) => a !== b && (b.clock[a.host] ?? 0) >= a.clock[a.host]!;
 const state = {};
@@ -88,8 +97,12 @@ describe('a log for ShiViz', () => {
 
   it('survives what a submission writes and lanes are called', () => {
     const says = (type: string, node: number): TraceEvent => ({
-      at: 0, node, kind: 'receive', message: { id: node, from: 0, to: node, type }, state: { 'a {': '}\n{"x":1}' },
-    }); // prettier-ignore
+      at: 0,
+      node,
+      kind: 'receive',
+      message: { id: node, from: 0, to: node, type },
+      state: { 'a {': '}\n{"x":1}' },
+    });
     const lanes = ['constructor', '__proto__', 'A {"A":1}', 'A\n{"A":1}', '', '=== x ==='];
     const texts = ['x {"y":1}\nNode-0 {"Node-0":9}', '\r\n=== x ===\r', '\u2028{', '\u0000}', '"', '=== x ==='];
     const hostile = parse(writeShiviz(executionOf({ nodes: 6, lanes, events: texts.map(says) })));

@@ -3,10 +3,10 @@
  * second one parts several executions. Each event follows as two lines: its text, then its host and vector clock. This is the order
  * that ShiViz expects by default, so the log can also be pasted.
  */
+import { ofKata } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
-import { kataOf } from '../story/kata.ts';
-import { moment } from '../story/moment.ts';
+import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
 import type { Execution } from './execution.ts';
@@ -17,9 +17,10 @@ export const parser = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 export const delimiter = '=== (?<trace>.*) ===';
 
 export function writeShiviz(execution: Execution): string {
-  const { kata, invariant, seed, trace } = execution;
+  const marked = ofKata(execution.kata, execution);
+  const { kata, invariant, seed, trace } = marked;
   const hosts = hostNames(trace);
-  const lineOf = lineIn(execution);
+  const lineOf = lineIn(marked);
   const events = vectorClocks(trace).map(({ host, clock }, index) => {
     const known = clock.flatMap((time, other) => (time > 0 ? [`${JSON.stringify(hosts[other])}:${time}`] : []));
     return `${lineOf(index)}\n${hosts[host]} {${known.join(',')}}`;
@@ -31,13 +32,10 @@ export function writeShiviz(execution: Execution): string {
 /** "168 ms: Receives RequestVote from node 0; adopts term 1, votes for node 0", and before it what the trace leaves out. */
 function lineIn({ trace, causes, violatedAt, invariant: rule }: Execution): (index: number) => string {
   const telling = tellingOf(trace, { causes, violatedAt, rule });
-  const kata = kataOf(trace);
   const left = new Map(trace.omitted?.map((gap) => [gap.before, `after ${gapInWords(gap)}`]));
   return (index) => {
     const { deed, outcome } = telling.event(index);
-    return inOneLine(
-      `${moment(trace.events[index]!.at, kata)}: ${[deed, outcome, left.get(index)].filter(Boolean).join('; ')}`,
-    );
+    return inOneLine(`${momentOf(trace, index)}: ${[deed, outcome, left.get(index)].filter(Boolean).join('; ')}`);
   };
 }
 

@@ -1,10 +1,10 @@
 /** An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for each event. */
+import { ofKata } from '../../../content/words/lookup.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { linesOf } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';
-import { kataOf } from '../story/kata.ts';
 import type { Line } from '../story/lines.ts';
-import { moment } from '../story/moment.ts';
+import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
 import { causeNumber, citedParts } from '../verdict/citations.ts';
@@ -44,7 +44,7 @@ interface Row {
 
 /** Up to the broken rule, where what follows is another story. */
 function story(execution: Execution): string[] {
-  const shown = upToTheBreak(execution);
+  const shown = upToTheBreak(ofKata(execution.kata, execution));
   const left = execution.trace.events.length - shown.trace.events.length;
   const later = left > 0 ? ['', `${counted(left, 'event')} after the violation omitted.`] : [];
   return [...aligned(rowsOf(shown, execution.invariant)), ...later];
@@ -53,8 +53,7 @@ function story(execution: Execution): string[] {
 function rowsOf({ trace, causes, violatedAt }: Shown, rule?: string): Row[] {
   const names = namesOf(trace);
   const telling = tellingOf(trace, { causes, violatedAt, rule });
-  const kata = kataOf(trace);
-  const when = (index: number) => moment(trace.events[index]!.at, kata);
+  const when = (index: number) => momentOf(trace, index);
   const lines = linesOf(trace, new Set([...causes, violatedAt ?? -1]));
   return lines.flatMap((line, place): Row[] => {
     const missing = gapBefore(trace, lines, place);

@@ -2,8 +2,9 @@
  * A vector clock for every event of a trace, computed from what happened before what. Kata 1's submissions keep clocks of their own, and
  * those may be wrong.
  */
+import { messagesSent } from '../../../content/words/messages.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { causality, messagesSent } from '../space-time/happened-before.ts';
+import { causality } from '../space-time/happened-before.ts';
 
 export interface Stamped {
   /** Index of the lane; `trace.nodes` for what happens to the network and to no node. */

@@ -4,10 +4,11 @@
  */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { ofKata } from '../../../content/words/lookup.ts';
 import { Drawing, Heads } from '../space-time/drawing.tsx';
-import { type Legend, legendOf } from '../space-time/legend.ts';
-import { LegendMarks } from '../space-time/legend-marks.tsx';
 import { layoutSpaceTime, type SpaceTimeLayout } from '../space-time/layout.ts';
+import { LegendMarks } from '../space-time/legend-marks.tsx';
+import { type Legend, legendOf } from '../space-time/legend.ts';
 import { penOf } from '../space-time/pen.ts';
 import { type Direction, measuresOf } from '../space-time/sizes.ts';
 import { within } from '../space-time/window.ts';
@@ -43,7 +44,7 @@ export function withWholeDrawing<T>(
   lengthMax: number,
   take: (svg: SVGSVGElement, sheet: Sheet) => T,
 ): T {
-  const shown = upToTheBreak(execution);
+  const shown = upToTheBreak(ofKata(execution.kata, execution));
   const layout = layoutOf(shown, direction, execution.invariant);
   const to = endOf(layout, shown, lengthMax);
   const from = Math.max(0, to - lengthMax);

@@ -1,7 +1,7 @@
 'use client';
 /** What happened, in a violation’s own sentence, with the numbers of its causes: each leads to its event. */
-import { type Citing, citedParts } from './citations.ts';
-import { visibleText } from './visible-text.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
+import { citedParts, type Citing } from './citations.ts';
 
 interface CitedSentenceProps {
   message: string;

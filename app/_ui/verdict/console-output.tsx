@@ -1,5 +1,5 @@
 /** What the submission printed, as text and nothing but text. */
-import { visibleText } from './visible-text.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 
 export function ConsoleOutput({ output }: { output: string }) {
   if (output === '') return null;

@@ -1,5 +1,5 @@
 /** What ended an execution before it said anything about the rules: the same words for a verdict and for a run. */
-import { explainEnding, lineOf, type Ending } from './words.ts';
+import { type Ending, explainEnding, lineOf } from './words.ts';
 
 export interface LineLinks {
   /** Where a line of the judged source is now; null where it was changed since. */

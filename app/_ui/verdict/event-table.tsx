@@ -1,101 +1,81 @@
-/** A trace as a table, one dense row per event: what happened, and what the submission said of itself after it. */
+/** Draws the table that a kata's words make of a trace. */
+import { Fragment, type ReactNode, useMemo } from 'react';
+import { wordsOf } from '../../../content/words/lookup.ts';
+import type { TableCell, TableColumn, TraceTable } from '../../../content/words/trace-table.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { isElection } from '../story/kata.ts';
 import type { Relation } from '../space-time/happened-before.ts';
-import { laneInShort, laneNoun } from '../space-time/vocabulary.ts';
-import { CallTable } from './call-table.tsx';
+import { sceneOf } from '../story/scene.ts';
 import { CauseNumber } from './cause-number.tsx';
 import { causeNumber } from './citations.ts';
-import { ElectionTable } from './election-table.tsx';
 import { RelationSign, relationWords } from './relation-sign.tsx';
-import { cellOf, deedInShort, fieldsOf, headOf, messageOf } from './trace-columns.ts';
 
-export interface EventTableProps {
+interface EventTableProps {
   trace: Trace;
-  /** For screen readers: what the table is about. */
+  /** Names the table for screen readers. */
   caption: string;
   causes?: readonly number[];
   violatedAt?: number;
-  /** Rows to mark, by index of their event. */
+  /** The rows to highlight, by event index. */
   marked?: ReadonlySet<number>;
   onPoint?: (index: number | null) => void;
-  /** How each event stands to the one that is pointed at: in the column of the messages' numbers, which stand with the events then. */
+  /** How each event relates to the one under the pointer. */
   relations?: readonly (Relation | null)[];
 }
 
-/** Each kata's own columns, where it has any. */
-export function EventTable(props: EventTableProps) {
-  if (props.trace.lanes) return <CallTable {...props} />;
-  return isElection(props.trace) ? <ElectionTable {...props} /> : <StateTable {...props} />;
-}
+const layoutClasses: Record<TraceTable['layout'], string> = {
+  plain: 'ledger ledger-dense event-table',
+  stacked: 'ledger ledger-dense event-table stacked-table',
+  wrapping: 'ledger ledger-dense event-table wrapping-table',
+};
 
-function StateTable({ trace, caption, causes = [], violatedAt, marked, onPoint, relations }: EventTableProps) {
-  const fields = fieldsOf(trace);
+const cellClasses: Record<NonNullable<TableColumn['kind']>, string | undefined> = {
+  text: undefined,
+  number: 'num',
+  value: 'num font-mono',
+  code: 'font-mono',
+  phrase: 'whitespace-nowrap',
+  fill: 'event-cell',
+  relation: 'relation',
+};
+
+export function EventTable({ trace, caption, causes, violatedAt, marked, onPoint, relations }: EventTableProps) {
+  const relates = relations !== undefined;
+  const { layout, columns, rows } = useMemo(
+    () => wordsOf(trace).table(sceneOf(trace, { causes }), relates),
+    [trace, causes, relates],
+  );
   return (
-    <table className="ledger ledger-dense event-table" onPointerLeave={() => onPoint?.(null)}>
+    <table className={layoutClasses[layout]} onPointerLeave={() => onPoint?.(null)}>
       <caption className="sr-only">{caption}</caption>
       <thead>
         <tr>
-          <th scope="col" className="num">
-            {trace.events.every(({ at }, index) => at === index) ? 'Tick' : 'Time'}
-          </th>
-          <th scope="col" className="num">
-            <span className={relations && 'sr-only'}>{laneNoun(trace)}</span>
-          </th>
-          <th scope="col">Event</th>
-          {relations ? (
-            <th scope="col">Relation</th>
-          ) : (
-            <th scope="col" className="num">
-              Message
-            </th>
-          )}
-          {fields.map((field) => (
-            <th key={field} scope="col" className="num">
-              {headOf(field)}
-            </th>
+          {columns.map((column, place) => (
+            <Head key={place} {...column} />
           ))}
         </tr>
       </thead>
       <tbody>
-        {trace.events.map((event, index) => (
+        {rows.map(({ event, cells }) => (
           <tr
-            key={index}
-            data-event={index}
-            aria-current={marked?.has(index) ? 'true' : undefined}
-            onPointerEnter={() => onPoint?.(index)}
+            key={event}
+            data-event={event}
+            aria-current={marked?.has(event) ? 'true' : undefined}
+            onPointerEnter={() => onPoint?.(event)}
           >
-            <th scope="row" className="num">
-              <span className="mr-2 empty:hidden">
-                <CauseNumber number={causeNumber(causes, index)} broken={index === violatedAt} />
-              </span>
-              {event.at}
-            </th>
-            <td className="num">{relations ? laneInShort(trace, event.node) : event.node}</td>
-            <td className="whitespace-nowrap">{deedInShort(event, relations !== undefined)}</td>
-            {relations ? (
-              <RelationCell relation={relations[index] ?? null} />
-            ) : (
-              <td className="num">{messageOf(event)}</td>
-            )}
-            {fields.map((field) => {
-              const { text, judge } = cellOf(event, field);
-              return (
-                <td key={field} className="num font-mono" translate="no">
-                  {judge === undefined ? (
-                    text
-                  ) : (
-                    <>
-                      <span className="contradicted">{text}</span>
-                      <span className="judge">
-                        <span className="sr-only">, the judge expected </span>
-                        {judge}
-                      </span>
-                    </>
-                  )}
-                </td>
-              );
-            })}
+            {columns.map((column, place) => (
+              <Cell
+                key={place}
+                column={column}
+                cell={cells[place]!}
+                headsRow={place === 0}
+                relation={relations?.[event]}
+                cause={
+                  column.cites && (
+                    <CauseNumber number={causeNumber(causes ?? [], event)} broken={event === violatedAt} />
+                  )
+                }
+              />
+            ))}
           </tr>
         ))}
       </tbody>
@@ -103,14 +83,68 @@ function StateTable({ trace, caption, causes = [], violatedAt, marked, onPoint, 
   );
 }
 
-function RelationCell({ relation }: { relation: Relation | null }) {
+function Head({ head, headHidden, kind }: TableColumn) {
+  const lines = head.split('\n').map((line, place) => (
+    <Fragment key={place}>
+      {place > 0 && <br />}
+      {line}
+    </Fragment>
+  ));
   return (
-    <td className="relation">
-      {relation && (
-        <>
-          <RelationSign relation={relation} /> {relationWords[relation]}
-        </>
-      )}
+    <th scope="col" className={kind === 'number' || kind === 'value' ? 'num' : undefined}>
+      {headHidden ? <span className="sr-only">{lines}</span> : lines}
+    </th>
+  );
+}
+
+interface CellProps {
+  column: TableColumn;
+  cell: TableCell;
+  headsRow: boolean;
+  relation?: Relation | null;
+  /** The event's number in the sentence, if this column shows it. */
+  cause: ReactNode;
+}
+
+function Cell({ column: { kind = 'text' }, cell, headsRow, relation, cause }: CellProps) {
+  const className = [cellClasses[kind], cell.strong && 'text-ai'].filter(Boolean).join(' ') || undefined;
+  if (kind === 'relation')
+    return (
+      <td className={className}>
+        {relation && (
+          <>
+            <RelationSign relation={relation} /> {relationWords[relation]}
+          </>
+        )}
+      </td>
+    );
+  if (headsRow)
+    return (
+      <th scope="row" className={className}>
+        {cause && <span className="mr-2 empty:hidden">{cause}</span>}
+        <Value {...cell} />
+      </th>
+    );
+  return (
+    <td className={className} translate={kind === 'value' || kind === 'code' ? 'no' : undefined}>
+      <Value {...cell} />
+      {cause && <> {cause}</>}
+      {cell.below && <span className="block text-ink-3">{cell.below}</span>}
     </td>
+  );
+}
+
+function Value({ text, unit, versus }: TableCell) {
+  return (
+    <>
+      {versus && text !== '' ? <span className="contradicted">{text}</span> : text}
+      {unit && <span className="unit">{` ${unit}`}</span>}
+      {versus && (
+        <span className={versus.kind}>
+          <span className="sr-only">{versus.spoken}</span>
+          {versus.text}
+        </span>
+      )}
+    </>
   );
 }

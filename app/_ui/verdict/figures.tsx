@@ -55,7 +55,7 @@ function Figure({ name, children }: { name: string; children: ReactNode }) {
   );
 }
 
-export function Coverage({ coverage }: { coverage: Verdict['coverage'] }) {
+export function Coverage({ kata, coverage }: Pick<Verdict, 'kata' | 'coverage'>) {
   const rows = Object.entries(coverage);
   if (rows.length === 0) return null;
   return (
@@ -64,7 +64,7 @@ export function Coverage({ coverage }: { coverage: Verdict['coverage'] }) {
       <dl className="reached">
         {rows.map(([name, times]) => (
           <div key={name}>
-            <dt>{coverageLabel(name)}</dt>
+            <dt>{coverageLabel(kata, name)}</dt>
             <dd>{count(times)}</dd>
           </div>
         ))}

@@ -2,6 +2,7 @@
 /** Further broken rules, folded: their execution is drawn only once it is asked for. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
+import { ofKata } from '../../../content/words/lookup.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Violation } from '../../../contract/verdict.ts';
 import { smallIcon } from '../icon.ts';
@@ -12,6 +13,8 @@ import { ViolationView } from './violation-view.tsx';
 interface Links extends LineLinks {
   /** The submission's id. */
   submission: string;
+  /** The kata's slug. */
+  kata: string;
 }
 
 export function FurtherViolations({ violations, ...links }: { violations: readonly Violation[] } & Links) {
@@ -41,7 +44,7 @@ function Folded({ violation, ...links }: { violation: Violation } & Links) {
         </span>
         {violation.bonus && <span className="tag">missed bonus</span>}
         <span className="num text-ink-3">
-          {counted(upToTheBreak(violation.counterexample).trace.events.length, 'event')}
+          {counted(upToTheBreak(ofKata(links.kata, violation.counterexample)).trace.events.length, 'event')}
         </span>
       </button>
       {open && (

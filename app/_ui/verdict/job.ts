@@ -2,7 +2,7 @@
  * Something handed to the judge and followed until it is done: a submission, or a run. Pure: what arrives goes in, what the page shows comes
  * out. At most one is on its way at a time, and an answer that belongs to an earlier one changes nothing.
  */
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 
 /** What was handed in. */
 export interface Subject {
@@ -15,18 +15,18 @@ export interface Subject {
 }
 
 /** What a stream tells of it; `done` carries the outcome. */
-export interface JudgingState {
+export interface JobState {
   kind: 'queued' | 'running' | 'done';
 }
 
-export interface Followed<State extends JudgingState> {
+export interface Followed<State extends JobState> {
   subject: Subject;
   state: State;
   /** Whether the event stream is open, as far as this browser knows. */
   connection: 'live' | 'lost';
 }
 
-export interface Job<State extends JudgingState> {
+export interface Job<State extends JobState> {
   followed: Followed<State> | null;
   sending:
     | { kind: 'idle' }
@@ -38,7 +38,7 @@ export interface Job<State extends JudgingState> {
     | { kind: 'reconnected' };
 }
 
-export type JobEvent<State extends JudgingState> =
+export type JobEvent<State extends JobState> =
   | { kind: 'sent' }
   | { kind: 'accepted'; subject: Subject; state: State }
   | { kind: 'unsent'; message: string }
@@ -52,11 +52,11 @@ export type JobEvent<State extends JudgingState> =
 export const noJob = { followed: null, sending: { kind: 'idle' } } as const;
 
 /** Whether something is on its way: then nothing else may be sent. */
-export const isUnderWay = ({ followed, sending }: Job<JudgingState>): boolean =>
+export const isUnderWay = ({ followed, sending }: Job<JobState>): boolean =>
   sending.kind === 'sending' || (followed !== null && followed.state.kind !== 'done');
 
 /** The next state. Total, and indifferent to what comes late or twice. */
-export function follow<State extends JudgingState>(job: Job<State>, event: JobEvent<State>): Job<State> {
+export function follow<State extends JobState>(job: Job<State>, event: JobEvent<State>): Job<State> {
   const { followed } = job;
   switch (event.kind) {
     case 'sent':
@@ -85,7 +85,7 @@ export function follow<State extends JudgingState>(job: Job<State>, event: JobEv
 }
 
 /** An answer without a name may be late: something else may have been sent since, and may even be judged. */
-function takesPlace(job: Job<JudgingState>, shown: Extract<JobEvent<JudgingState>, { kind: 'shown' }>): boolean {
+function takesPlace(job: Job<JobState>, shown: Extract<JobEvent<JobState>, { kind: 'shown' }>): boolean {
   const [id, inView] = [shown.followed.subject.id, job.followed?.subject.id];
   return shown.named ? id !== inView : !isUnderWay(job) && (inView === undefined || id > inView);
 }

@@ -1,12 +1,15 @@
 /** Finds in a sentence the words for the events that it cites, as the judge writes them: "at tick 7", "event 7", "at 168.4 ms", "at 2 min 30 s". */
+import { duration, inMilliseconds } from '../../../content/words/moment.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { moment } from '../story/moment.ts';
 
 const anyMention = /\b(?:at tick \d+|event \d+|at (?:\d+ h(?: \d+ min)?|\d+ min(?: \d+ s)?|\d+(?:\.\d+)? m?s))\b/g;
 
 /** For each cause where its words end; null where there are none. No words are about two. */
 export function mentionsOf(message: string, causes: readonly number[], trace: Trace): (number | null)[] {
-  const mentions = [...message.matchAll(anyMention)].map(({ 0: words, index }) => ({ words, end: index + words.length }));
+  const mentions = [...message.matchAll(anyMention)].map(({ 0: words, index }) => ({
+    words,
+    end: index + words.length,
+  }));
   const open = new Set(mentions);
   const found = causes.map((event) => {
     const names = namesOf(event, trace);
@@ -17,10 +20,10 @@ export function mentionsOf(message: string, causes: readonly number[], trace: Tr
   // A charge may be named by when it was asked for, and not by when the money moved: where each has its words, their order tells.
   const isSure = !found.includes(null) || mentions.length !== causes.length;
   return isSure ? found : mentions.map(({ end }) => end);
-} // prettier-ignore
+}
 
 function namesOf(event: number, { events }: Trace): ReadonlySet<string> {
   const at = events[event]?.at;
-  const times = at === undefined ? [] : [`${at} ms`, `${Math.round(at)} ms`, moment(at, 'election'), moment(at, 'payments')];
+  const times = at === undefined ? [] : [`${at} ms`, `${Math.round(at)} ms`, inMilliseconds(at), duration(at)];
   return new Set([`at tick ${event}`, `event ${event}`, ...times.map((time) => `at ${time}`)]);
-} // prettier-ignore
+}

@@ -1,10 +1,9 @@
 /** How two events stand to one another, and why: the way by which one could cause the other, or what each of the two lanes did not know yet. */
+import { capitalised } from '../../../content/words/reading.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { type Causality, causalPast } from '../space-time/happened-before.ts';
-import { kataOf } from '../story/kata.ts';
-import { moment } from '../story/moment.ts';
+import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
-import { capitalised } from '../story/reading.ts';
 
 /** Empty where one of the two is the network's, which happens to no node. */
 export function pairInWords(trace: Trace, direct: Causality, one: number, another: number): string {
@@ -57,4 +56,3 @@ function wayBetween(direct: Causality, first: number, last: number): number[] | 
 }
 
 const laneInside = (trace: Trace, index: number): string => namesOf(trace).inText(trace.events[index]!.node);
-const momentOf = (trace: Trace, index: number): string => moment(trace.events[index]!.at, kataOf(trace));

@@ -1,10 +1,11 @@
 /** The event that is pointed at, and how many others came before it, after it or beside it; for a second event, how the two stand to one another. */
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { describeEvent, momentOf } from '../space-time/describe.ts';
+import { describeEvent } from '../space-time/describe.ts';
 import type { Causality, Relation } from '../space-time/happened-before.ts';
+import { momentOf } from '../story/moment-of.ts';
 import { pairInWords } from './pair-in-words.ts';
 import { RelationSign } from './relation-sign.tsx';
-import { visibleText } from './visible-text.ts';
 import { count } from './words.ts';
 
 interface RelationsToldProps {

@@ -1,7 +1,7 @@
 /** What may explain how a submission fares and broke no rule: a global that it reached for in vain. */
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { Remark } from '../../../contract/verdict.ts';
 import { type LineLinks, Place } from './ending-view.tsx';
-import { visibleText } from './visible-text.ts';
 
 export function Remarks({ remarks, ...links }: { remarks: readonly Remark[] | undefined } & LineLinks) {
   if (!remarks?.length) return null;

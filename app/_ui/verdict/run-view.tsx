@@ -2,19 +2,18 @@
 /** The report of a run: the trace as the learner's own code made it, printed and drawn, compared with no rule. */
 import { Play } from 'lucide-react';
 import { useMemo } from 'react';
+import { ofKata, wordsOf } from '../../../content/words/lookup.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { RunReport } from '../../../contract/run-report.ts';
 import { counted } from '../../../contract/text/counted.ts';
-import { laneNoun } from '../space-time/vocabulary.ts';
 import { outcomes, Status } from '../status.tsx';
-import { leadersInWords } from '../story/election/leaders.ts';
-import { isElection } from '../story/kata.ts';
+import { sceneOf } from '../story/scene.ts';
 import { ConsoleOutput } from './console-output.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { LocalTime } from './local-time.tsx';
 import { Remarks } from './remarks.tsx';
 import { RunTrace } from './run-trace.tsx';
 import { withoutIdleTimers } from './up-to.ts';
-import { visibleText } from './visible-text.ts';
 import { headingOf, seconds } from './words.ts';
 
 export interface RunViewProps extends LineLinks {
@@ -46,12 +45,14 @@ export function RunView({ report, createdAt, edited, ...links }: RunViewProps) {
 
 function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }> } & LineLinks) {
   const { pairs, complaints } = report;
-  const { trace, idle } = useMemo(() => withoutIdleTimers(report.trace), [report.trace]);
+  const { trace, idle } = useMemo(() => withoutIdleTimers(ofKata(report.kata, report).trace), [report]);
+  const { laneNoun, summary } = wordsOf(trace);
+  const achieved = useMemo(() => summary(sceneOf(trace)), [summary, trace]);
   return (
     <>
       <p className="explain mt-2">
-        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun(trace).toLowerCase())}.{' '}
-        {isElection(trace) && `${leadersInWords(trace)} `}A run isn’t judged or recorded.
+        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun.toLowerCase())}.{' '}
+        {achieved && `${achieved} `}A run isn’t judged or recorded.
       </p>
       {complaints.length > 0 && (
         <ul className="note note-shu mt-3 flex-col gap-1" aria-label="Contract mismatches">

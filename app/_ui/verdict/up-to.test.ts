@@ -1,15 +1,24 @@
 import { expect, test } from 'vitest';
+import { traceOf } from '../../../content/words/testing/traces.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { upToTheBreak, withoutIdleTimers } from './up-to.ts';
 
-const event = (at: number, rest: Partial<TraceEvent> = {}): TraceEvent => ({ at, node: 0, kind: 'timer', state: { currentTerm: 1 }, ...rest }); // prettier-ignore
+const timer = { node: 0, kind: 'timer', state: { currentTerm: 1 } } as const;
+const event = (at: number, rest?: Partial<TraceEvent>): TraceEvent => ({ ...timer, at, ...rest });
 const arriving = { id: 7, from: 1, to: 0 };
 const trace = {
   nodes: 2,
   events: [event(1), event(2, { sent: [{ id: 1, from: 0, to: 1 }] }), event(3, { kind: 'receive', message: arriving })],
 };
 
-const counterexample = (violatedAt: number, of: Trace = trace, causes = [violatedAt]) => ({ seed: 1, schedule: [], shrunkFrom: 9, trace: of, causes, violatedAt }); // prettier-ignore
+const counterexample = (violatedAt: number, of: Trace = trace, causes = [violatedAt]) => ({
+  seed: 1,
+  schedule: [],
+  shrunkFrom: 9,
+  trace: of,
+  causes,
+  violatedAt,
+});
 
 test('an election ends where its rule broke, and what was under way then is known to arrive', () => {
   const told = upToTheBreak(counterexample(1));
@@ -35,7 +44,8 @@ test('a trace of another kata is never cut', () => {
 });
 
 const term = (currentTerm: number) => ({ state: { currentTerm } });
-const ticking: Trace = { nodes: 2, events: [event(0, { kind: 'start' }), event(10), event(20, { node: 1 }), event(30), event(40, term(2)), event(50, term(2)), event(60, term(2))] }; // prettier-ignore
+const inTermTwo = [40, 50, 60].map((at) => event(at, term(2)));
+const ticking = traceOf(2, event(0, { kind: 'start' }), event(10), event(20, { node: 1 }), event(30), ...inTermTwo);
 
 test('timers that changed nothing are left out, and causes are numbered among what is left', () => {
   const told = upToTheBreak(counterexample(5, ticking, [1, 4, 5]));

@@ -2,10 +2,10 @@
  * An execution as far as it tells why a rule broke. What came after the break is another story; a timer that fired and changed nothing,
  * as in a node that looks at the clock every few milliseconds, is none at all.
  */
+import { wordsOf } from '../../../content/words/lookup.ts';
 import { omittedAmong } from '../../../contract/omitted.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import type { Counterexample } from '../../../contract/verdict.ts';
-import { isElection } from '../story/kata.ts';
 
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */
@@ -18,7 +18,7 @@ export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' 
 /** Kata 2's schedules go on after a broken rule; other katas' rules may be about a trace as a whole, and theirs are told as they are. */
 export function upToTheBreak({ trace, causes, cited, violatedAt }: Told | Counterexample): Told {
   const { events } = trace;
-  const last = isElection(trace) ? Math.min(violatedAt, events.length - 1) : events.length - 1;
+  const last = wordsOf(trace).endsAtViolation ? Math.min(violatedAt, events.length - 1) : events.length - 1;
   const matters = new Set([...causes, violatedAt, last]);
   const idle = idleTimers(trace);
   const kept = events.flatMap((_, index) => (index <= last && (matters.has(index) || !idle.has(index)) ? [index] : []));
@@ -49,7 +49,7 @@ function only({ omitted, ...trace }: Trace, kept: readonly number[]): Trace {
 /** Timers of kata 2 after which a node has sent nothing and is as it was after its event before. */
 function idleTimers(trace: Trace): ReadonlySet<number> {
   const idle = new Set<number>();
-  if (!isElection(trace)) return idle;
+  if (!wordsOf(trace).hidesIdleTimers) return idle;
   const before = new Map<number, string>();
   trace.events.forEach((event, index) => {
     const now = standing(event);

@@ -2,11 +2,11 @@
 /** A job joined to the network: a server action that accepts, and an event stream that tells. */
 import { useCallback, useEffect, useReducer, useRef } from 'react';
 import type { ZodType } from 'zod';
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { followStream } from '../event-stream.ts';
-import { follow, isUnderWay, type Job, type JobEvent, type Followed, type JudgingState } from './job.ts';
+import { follow, type Followed, isUnderWay, type Job, type JobEvent, type JobState } from './job.ts';
 
-export interface Work {
+export interface JobRequest {
   kata: string;
   language: Language;
   source: string;
@@ -17,8 +17,8 @@ export interface Work {
 }
 export type Answer = { kind: 'accepted'; id: string } | { kind: 'refused'; message: string };
 
-export interface JobWiring<State extends JudgingState> {
-  send(work: Work): Promise<Answer>;
+export interface JobWiring<State extends JobState> {
+  send(request: JobRequest): Promise<Answer>;
   /** The event stream of one id. */
   eventsPath(id: string): string;
   schema: ZodType<State>;
@@ -26,7 +26,7 @@ export interface JobWiring<State extends JudgingState> {
   initial: Followed<State> | null;
 }
 
-export function useJob<State extends JudgingState>(wiring: JobWiring<State>) {
+export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   const [job, dispatch] = useReducer(follow<State>, { followed: wiring.initial, sending: { kind: 'idle' } });
   const busy = useRef(false);
   const wires = useRef(wiring);
@@ -48,14 +48,14 @@ export function useJob<State extends JudgingState>(wiring: JobWiring<State>) {
     return () => window.removeEventListener('online', online);
   }, []);
 
-  const send = useCallback(async (work: Work): Promise<void> => {
+  const send = useCallback(async (request: JobRequest): Promise<void> => {
     if (busy.current || isUnderWay(state.current)) return;
     busy.current = true;
     dispatch({ kind: 'sent' });
     try {
-      const answer = await wires.current.send(work);
+      const answer = await wires.current.send(request);
       if (answer.kind === 'refused') return dispatch({ kind: 'unsent', message: answer.message });
-      const subject = { id: answer.id, language: work.language, source: work.source, createdAt: Date.now() };
+      const subject = { id: answer.id, language: request.language, source: request.source, createdAt: Date.now() };
       dispatch({ kind: 'accepted', subject, state: wires.current.queued });
     } catch {
       dispatch({ kind: 'unreachable' });
@@ -72,7 +72,7 @@ export function useJob<State extends JudgingState>(wiring: JobWiring<State>) {
 }
 
 /** Follows the event stream at `path` until it says that all is done; the returned function ends that. */
-export function listen<State extends JudgingState>(
+export function listen<State extends JobState>(
   path: string,
   schema: ZodType<State>,
   id: string,

@@ -1,8 +1,7 @@
 'use client';
 /** Follows one submission that was handed in elsewhere until it is judged. */
 import { useEffect, useReducer } from 'react';
-import { submissionStateSchema } from '../../../contract/progress.ts';
-import type { SubmissionState } from '../../../contract/progress.ts';
+import { type SubmissionState, submissionStateSchema } from '../../../contract/progress.ts';
 import { follow, type Followed, type Subject } from './job.ts';
 import { listen } from './use-job.ts';
 

@@ -1,6 +1,7 @@
 'use client';
 /** A verdict: every kind with its own heading, what it says, and what it rests on. */
 import { useMemo, useState } from 'react';
+import { type KataTrace, wordsOf } from '../../../content/words/lookup.ts';
 import type { RuleNotes } from '../../../contract/progress.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Counterexample, Verdict } from '../../../contract/verdict.ts';
@@ -12,7 +13,6 @@ import { EndingView, type LineLinks } from './ending-view.tsx';
 import { Coverage, Figures } from './figures.tsx';
 import { FurtherViolations } from './further-violations.tsx';
 import { LocalTime } from './local-time.tsx';
-import { outlineOf } from './outline.ts';
 import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
 import { Bonuses, RuleList } from './rule-list.tsx';
@@ -47,7 +47,7 @@ export function VerdictView({ verdict, ruleNotes, createdAt, edited, ...links }:
       </div>
       <Body verdict={verdict} ruleNotes={ruleNotes} {...links} />
       <RuleList key={links.submission} verdict={verdict} notes={ruleNotes} />
-      <Coverage coverage={verdict.coverage} />
+      <Coverage kata={verdict.kata} coverage={verdict.coverage} />
     </div>
   );
 }
@@ -65,8 +65,8 @@ function Body({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
         <>
           <Figures verdict={verdict} notes={ruleNotes} />
           <Remarks remarks={verdict.remarks} lineNow={links.lineNow} onReveal={links.onReveal} />
-          {worst && <ViolationView violation={worst} first {...links} />}
-          <FurtherViolations violations={further} {...links} />
+          {worst && <ViolationView violation={worst} kata={verdict.kata} first {...links} />}
+          <FurtherViolations violations={further} kata={verdict.kata} {...links} />
         </>
       );
     }
@@ -76,7 +76,7 @@ function Body({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
           <EndingView ending={verdict} {...links} />
           <Figures verdict={verdict} />
           {verdict.counterexample && (
-            <UpToTheThrow counterexample={verdict.counterexample} submission={links.submission} />
+            <UpToTheThrow kata={verdict.kata} counterexample={verdict.counterexample} submission={links.submission} />
           )}
         </>
       );
@@ -98,16 +98,19 @@ function Passed({ verdict, ruleNotes, ...links }: BodyProps<'passed'>) {
       <p className="explain mt-2">{summarisePassed(verdict, countRules(verdict, ruleNotes, 'held'))}</p>
       <Bonuses verdict={verdict} />
       <Figures verdict={verdict} notes={ruleNotes} />
-      <FurtherViolations violations={verdict.bonusViolations} {...links} />
+      <FurtherViolations violations={verdict.bonusViolations} kata={verdict.kata} {...links} />
       {verdict.sample.events.length > 0 && <Sample verdict={verdict} submission={links.submission} />}
     </>
   );
 }
 
-function Sample({ verdict: { sample, rules }, submission }: Pick<BodyProps<'passed'>, 'verdict' | 'submission'>) {
+function Sample({ verdict: { kata, sample, rules }, submission }: Pick<BodyProps<'passed'>, 'verdict' | 'submission'>) {
   // Older verdicts kept whichever schedule came first.
   const name = rules ? 'A typical schedule' : 'The first schedule';
-  const trace = useMemo(() => (rules ? outlineOf(sample) : sample), [sample, rules]);
+  const trace = useMemo(() => {
+    const whole: KataTrace = { ...sample, kata };
+    return rules ? wordsOf(whole).outline(whole) : whole;
+  }, [kata, sample, rules]);
   return (
     <figure>
       <figcaption className="quiet-h">
@@ -120,9 +123,15 @@ function Sample({ verdict: { sample, rules }, submission }: Pick<BodyProps<'pass
   );
 }
 
-function UpToTheThrow({ counterexample, submission }: { counterexample: Counterexample; submission: string }) {
+interface UpToTheThrowProps {
+  kata: string;
+  counterexample: Counterexample;
+  submission: string;
+}
+
+function UpToTheThrow({ kata, counterexample, submission }: UpToTheThrowProps) {
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(counterexample);
+  const telling = useTelling(kata, counterexample);
   return (
     <>
       <StepThrough submission={submission} name={crashName} first />

@@ -1,33 +1,32 @@
 'use client';
 /** One broken rule: its sentence with numbered causes, the shortest execution that breaks it, and what the submission said in it. */
 import { useMemo, useState } from 'react';
+import { ofKata, wordsOf } from '../../../content/words/lookup.ts';
 import { counted } from '../../../contract/text/counted.ts';
-import type { Trace } from '../../../contract/trace.ts';
 import type { Counterexample, Violation } from '../../../contract/verdict.ts';
-import { isElection } from '../story/kata.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
-import { nodeName, playedByJudge } from '../space-time/vocabulary.ts';
+import { sceneOf } from '../story/scene.ts';
 import { StepThrough } from '../viewer/step-through.tsx';
 import { CitedSentence } from './cited-sentence.tsx';
-import { electionRows, isUnsaved } from './election-rows.ts';
 import { type LineLinks, Place } from './ending-view.tsx';
 import { EventTable } from './event-table.tsx';
-import { isContradicted } from './trace-columns.ts';
 import { type Told, upToTheBreak } from './up-to.ts';
-import { leftOut, nodesNamed } from './words.ts';
+import { leftOut } from './words.ts';
 
 interface ViolationViewProps extends LineLinks {
   violation: Violation;
   /** The submission's id. */
   submission: string;
+  /** The kata's slug. */
+  kata: string;
   /** It is the worst of them. */
   first?: boolean;
 }
 
-export function ViolationView({ violation, submission, first = false, ...links }: ViolationViewProps) {
+export function ViolationView({ violation, submission, kata, first = false, ...links }: ViolationViewProps) {
   const { invariant, bonus, message, line, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(counterexample);
+  const telling = useTelling(kata, counterexample);
   return (
     <article>
       <h3 className={`invariant text-14 ${bonus ? 'text-ink-2' : 'text-shu'}`} translate="no">
@@ -68,7 +67,8 @@ interface Telling {
 }
 
 /** How a counterexample is told: up to the broken rule, or, where one asks for it, every event. */
-export function useTelling(counterexample: Counterexample): Telling {
+export function useTelling(kata: string, stored: Counterexample): Telling {
+  const counterexample = useMemo(() => ofKata(kata, stored), [kata, stored]);
   const [whole, setWhole] = useState(false);
   const short = useMemo(() => upToTheBreak(counterexample), [counterexample]);
   const told = useMemo(
@@ -87,6 +87,7 @@ export function Execution({ name, rule, counterexample, telling, active, setActi
   const { trace, causes, violatedAt, arrivesLater } = told;
   const { shrunkFrom } = counterexample;
   const missing = trace.omitted?.reduce((sum, { events }) => sum + events, 0) ?? 0;
+  const note = useMemo(() => wordsOf(trace).tableNote(sceneOf(trace)), [trace]);
   if (trace.events.length === 0) return null;
   return (
     <>
@@ -111,7 +112,7 @@ export function Execution({ name, rule, counterexample, telling, active, setActi
           </>
         )}
         {'. '}
-        {remarkOn(trace)}
+        {note}
       </p>
       <div
         className={`mt-1 ${trace.events.length > unscrolledMax ? 'scroll-area' : 'scroll-sideways'}`}
@@ -128,14 +129,4 @@ export function Execution({ name, rule, counterexample, telling, active, setActi
       </div>
     </>
   );
-}
-
-/** What one must know to read the diagram and the table of this very execution. */
-function remarkOn(trace: Trace): string {
-  if (!isElection(trace))
-    return isContradicted(trace) ? 'Your code’s value is underlined, next to the expected value.' : '';
-  const others = [...playedByJudge(trace)].map((node) => nodeName(trace, node));
-  const played = others.length > 0 ? `The judge plays ${nodesNamed(others)}.` : '';
-  const unsaved = isUnsaved(electionRows(trace)) ? 'Underlined: in memory, but not on disk.' : '';
-  return [played, unsaved].filter((remark) => remark !== '').join(' ');
 }

@@ -1,20 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '../../../contract/verdict.ts';
-import {
-  coverageLabel,
-  explainEnding,
-  headingOf,
-  leftOut,
-  lineOf,
-  nodesNamed,
-  seconds,
-  summarisePassed,
-} from './words.ts';
+import { coverageLabel, explainEnding, headingOf, leftOut, lineOf, seconds, summarisePassed } from './words.ts';
 
 const common = {
-  kata: 'logical-clocks', suite: '9f2c41a0b1c2', seed: 7301, schedules: 1000, events: 1284117, elapsedMs: 312, traceHash: '', coverage: {},
+  kata: 'logical-clocks',
+  suite: '9f2c41a0b1c2',
+  seed: 7301,
+  schedules: 1000,
+  events: 1284117,
+  elapsedMs: 312,
+  traceHash: '',
+  coverage: {},
   invariants: 20,
-}; // prettier-ignore
+};
 const exhausted = (resource: 'time' | 'memory' | 'output', limit: number) =>
   ({ ...common, kind: 'exhausted', resource, limit }) satisfies Verdict;
 
@@ -74,12 +72,7 @@ it('counts what is left out of an execution', () => {
   expect(leftOut(140, 1)).toBe('140 idle timers and 1 event after the violation');
 });
 
-it('names one node or several', () => {
-  expect(nodesNamed([1])).toBe('node 1');
-  expect(nodesNamed([0, 11, 20])).toBe('nodes 0, 11 and 20');
-});
-
 it('labels a stored coverage key, and shows a key without a label as it is', () => {
-  expect(coverageLabel('Charges asked for')).toBe('Charge calls');
-  expect(coverageLabel('Elections')).toBe('Elections');
+  expect(coverageLabel('idempotent-payments', 'Charges asked for')).toBe('Charge calls');
+  expect(coverageLabel('raft-election', 'Elections')).toBe('Elections');
 });

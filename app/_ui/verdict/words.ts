@@ -1,8 +1,10 @@
 /** What a verdict is called and says in one sentence, for every kind. Numbers with their units; never how the suite finds anything. */
+import { wordsOfKata } from '../../../content/words/lookup.ts';
+import { textIn } from '../../../content/words/reading.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { RunReport } from '../../../contract/run-report.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
-import { visibleText } from './visible-text.ts';
 
 const number = new Intl.NumberFormat('en-GB');
 /** "1,204" */
@@ -13,9 +15,7 @@ export function leftOut(idle: number, after: number): string {
   const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : count(after)} after the violation`] : [];
   return [...timers, ...later].join(' and ');
 }
-/** "node 1", "nodes 0, 1 and 2" */
-export const nodesNamed = (names: readonly number[]): string =>
-  names.length === 1 ? `node ${names[0]}` : `nodes ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+
 /** "0.31 s" */
 export const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
 
@@ -96,11 +96,5 @@ export function summarisePassed(verdict: Extract<Verdict, { kind: 'passed' }>, h
   return `${counted(held, rule)} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
 }
 
-const coverageLabels = new Map([
-  ['Charges asked for', 'Charge calls'],
-  ['Failure modes tried', 'Failure modes tested'],
-  ['Pairs whose stamps deny their order', 'Pairs whose stamps contradict their order'],
-]);
-
 /** The label for a coverage key. Keys are stored in verdicts and cannot change, but most read well as they are. */
-export const coverageLabel = (key: string): string => coverageLabels.get(key) ?? key;
+export const coverageLabel = (kata: string, key: string): string => textIn(wordsOfKata(kata).coverage, key) ?? key;

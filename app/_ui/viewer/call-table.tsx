@@ -1,7 +1,8 @@
 'use client';
 /** Kata 3's story: a row for each call, at the moment in which it takes effect. */
 import { Fragment, memo, type MouseEvent, useMemo } from 'react';
-import type { CallRow } from '../story/calls.ts';
+import type { CallRow } from '../../../content/words/kata-words.ts';
+import { wordsOf } from '../../../content/words/lookup.ts';
 import { gapBefore } from '../story/gaps.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';
 import type { Narration } from './narration.ts';
@@ -24,12 +25,11 @@ export const CallTable = memo(function CallTable(props: StoryProps & { calls: re
       <table className="calls">
         <thead>
           <tr>
-            <th scope="col" className="num">
-              ms
-            </th>
-            <th scope="col">From</th>
-            <th scope="col">Call</th>
-            <th scope="col">Result</th>
+            {wordsOf(narration.trace).calls?.heads.map((head, place) => (
+              <th key={head} scope="col" className={place === 0 ? 'num' : undefined}>
+                {head}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>

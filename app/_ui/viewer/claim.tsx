@@ -2,12 +2,12 @@
 /** What the execution shows: the rule and where it comes from, and what happened, with the numbers of its causes. */
 import { memo } from 'react';
 import type { RuleWords } from '../../../content/kata-files/read-rules.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { Status } from '../status.tsx';
 import { CitedSentence } from '../verdict/cited-sentence.tsx';
-import { visibleText } from '../verdict/visible-text.ts';
 import type { Execution } from './execution.ts';
 
 /** Of a rule, what is shown here. */

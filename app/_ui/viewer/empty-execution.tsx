@@ -2,9 +2,9 @@
 /** An execution in which nothing happened, as when a submission threw before the first event. */
 import { EmptyRing } from '../empty-ring.tsx';
 import { Claim } from './claim.tsx';
+import { useCopyLink } from './use-copy-link.ts';
 import { ViewerBar } from './viewer-bar.tsx';
 import type { ViewerProps } from './viewer.tsx';
-import { useCopyLink } from './use-copy-link.ts';
 
 const address = () => window.location.href;
 

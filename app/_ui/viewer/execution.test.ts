@@ -3,11 +3,24 @@ import type { Counterexample, Verdict, Violation } from '../../../contract/verdi
 import { executionOf, executionPath, firstExecution, shownOf } from './execution.ts';
 
 const provenance = {
-  kata: 'raft-election', suite: '', seed: 1, schedules: 1, events: 1, elapsedMs: 1, traceHash: '', coverage: {}, invariants: 1,
-}; // prettier-ignore
+  kata: 'raft-election',
+  suite: '',
+  seed: 1,
+  schedules: 1,
+  events: 1,
+  elapsedMs: 1,
+  traceHash: '',
+  coverage: {},
+  invariants: 1,
+};
 const counterexample: Counterexample = {
-  seed: 1, schedule: [], violatedAt: 0, causes: [0], shrunkFrom: 1, trace: { nodes: 1, events: [{ at: 0, node: 0, kind: 'start', state: {} }] },
-}; // prettier-ignore
+  seed: 1,
+  schedule: [],
+  violatedAt: 0,
+  causes: [0],
+  shrunkFrom: 1,
+  trace: { nodes: 1, events: [{ at: 0, node: 0, kind: 'start', state: {} }] },
+};
 const broken = (invariant: string, bonus = false): Violation => ({ invariant, bonus, message: '', counterexample });
 const failed: Verdict = { ...provenance, kind: 'failed', violations: [broken('one-leader'), broken('one-vote')] };
 const crashed: Verdict = { ...provenance, kind: 'crashed', error: 'TypeError', counterexample };

@@ -1,7 +1,7 @@
 /** The executions that a verdict holds, and the names by which the viewer's address calls them. */
+import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
-import { kataOf } from '../story/kata.ts';
+import { type Counterexample, type Verdict, type Violation, violationsOf } from '../../../contract/verdict.ts';
 import type { Execution as Taken } from '../take-along/execution.ts';
 
 export type Execution =
@@ -31,9 +31,6 @@ export function firstExecution(verdict: Verdict): string | null {
   return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
 }
 
-const violationsOf = (verdict: Verdict): readonly Violation[] =>
-  verdict.kind === 'failed' ? verdict.violations : verdict.kind === 'passed' ? verdict.bonusViolations : [];
-
 /** What of an execution is shown. `causes`: those that its sentence cites, in its order; none where nothing broke. */
 export interface Shown {
   trace: Trace;
@@ -61,7 +58,7 @@ export function shownOf(execution: Execution): Shown {
 export function upToTheBreak(shown: Shown): Shown {
   const { trace, causes, violatedAt } = shown;
   const last = Math.max(violatedAt ?? Infinity, ...causes);
-  if (last >= trace.events.length - 1 || kataOf(trace) !== 'election') return shown;
+  if (last >= trace.events.length - 1 || !wordsOf(trace).endsAtViolation) return shown;
   return { ...shown, trace: { ...trace, events: trace.events.slice(0, last + 1) } };
 }
 

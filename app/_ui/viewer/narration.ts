@@ -1,10 +1,10 @@
 /** All that the viewer says of an execution's events, made once for each. */
+import type { Names } from '../../../content/words/names.ts';
+import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { kataOf } from '../story/kata.ts';
-import { moment } from '../story/moment.ts';
-import { type Names, namesOf } from '../story/names.ts';
+import { momentOf } from '../story/moment-of.ts';
+import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
-import type { Telling } from '../story/words.ts';
 import { causeNumber } from '../verdict/citations.ts';
 import type { Shown } from './execution.ts';
 
@@ -22,8 +22,7 @@ export interface Narration {
 }
 
 export function narrationOf({ trace, causes, violatedAt, rule }: Shown): Narration {
-  const kata = kataOf(trace);
-  const when = (event: number) => moment(trace.events[event]!.at, kata);
+  const when = (event: number) => momentOf(trace, event);
   return {
     trace,
     names: namesOf(trace),

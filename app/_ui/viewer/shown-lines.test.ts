@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { paidTwice, paidTwiceCited } from '../../../content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import type { TraceEvent } from '../../../contract/trace.ts';
 import type { Shown } from './execution.ts';
-import { paidTwice, paidTwiceCited } from '../story/testing/paid-twice.ts';
 import { allLines, shortLines, storyOf } from './shown-lines.ts';
 
 const message = { id: 0, from: 0, to: 1 };
@@ -14,10 +14,13 @@ const on = (node: number, more: Partial<TraceEvent> = {}): TraceEvent => ({
 });
 /** Node 2 has no part in what breaks at event 3. */
 const shown: Shown = {
-  trace: { nodes: 3, events: [on(0, { kind: 'send', message }), on(2), on(0), on(1, { kind: 'receive', message }), on(1)] },
+  trace: {
+    nodes: 3,
+    events: [on(0, { kind: 'send', message }), on(2), on(0), on(1, { kind: 'receive', message }), on(1)],
+  },
   violatedAt: 3,
   causes: [3],
-}; // prettier-ignore
+};
 const none = new Set<number>();
 const shortOf = (shown: Shown) => {
   const story = storyOf(shown);

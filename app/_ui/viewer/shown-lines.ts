@@ -1,7 +1,8 @@
 /** Which events have a line: the short story, or all of it. */
+import type { CallRow } from '../../../content/words/kata-words.ts';
+import { wordsOf } from '../../../content/words/lookup.ts';
 import { pastOf } from '../space-time/cone.ts';
 import { causality } from '../space-time/happened-before.ts';
-import { type CallRow, callRowsOf } from '../story/calls.ts';
 import { linesOf } from '../story/fold.ts';
 import type { Line } from '../story/lines.ts';
 import type { Shown } from './execution.ts';
@@ -22,7 +23,7 @@ export function storyOf(shown: Shown): Story {
   const { trace } = shown;
   const cited = citedBy(shown);
   const past = cited.length === 0 ? new Set<number>() : pastOf(causality(trace), cited);
-  return { shown, past: new Set([...past, ...cited]), calls: trace.lanes ? callRowsOf(trace) : null };
+  return { shown, past: new Set([...past, ...cited]), calls: wordsOf(trace).calls?.rows(trace) ?? null };
 }
 
 /** Every event that the sentence cites and the trace has. */

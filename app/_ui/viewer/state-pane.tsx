@@ -2,9 +2,9 @@
 /** What everybody holds after the current event: tables, messages under way, and what the submission printed. */
 import { Info } from 'lucide-react';
 import { memo, useMemo } from 'react';
+import type { Flight } from '../../../content/words/state-view.ts';
 import { smallIcon } from '../icon.ts';
 import { stateReaderOf } from '../story/state.ts';
-import type { Flight } from '../story/state-view.ts';
 import type { Shown } from './execution.ts';
 import { StateTable } from './state-table.tsx';
 import { tablesOf } from './state-tables.ts';

@@ -1,5 +1,5 @@
 /** Fields in rows, nodes in columns. What changed, contradicts or breaks the rule is marked by more than its colour. */
-import type { StateCell, StatePart } from '../story/state-view.ts';
+import type { StateCell, StatePart } from '../../../content/words/state-view.ts';
 
 /** `parts` have the same columns; one alone has its title in the head. */
 export function StateTable({ parts }: { parts: readonly StatePart[] }) {

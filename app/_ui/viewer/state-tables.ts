@@ -1,5 +1,5 @@
 /** Which parts of a state share a table, and which way round it stands. */
-import type { StatePart } from '../story/state-view.ts';
+import type { StatePart } from '../../../content/words/state-view.ts';
 
 /** More nodes than that have no room side by side: they go one below the other. */
 const besideMost = 3;

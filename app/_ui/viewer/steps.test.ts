@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { paidTwice } from '../../../content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
-import { paidTwice } from '../story/testing/paid-twice.ts';
 import { alongLane, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';
 
 const message = { id: 7, from: 0, to: 1 };
@@ -15,7 +15,7 @@ const on = (node: number, more: Partial<TraceEvent> = {}): TraceEvent => ({
 const trace: Trace = {
   nodes: 3,
   events: [on(0, { sent: [message] }), on(1), on(0), on(1, { kind: 'receive', message }), on(0), on(1)],
-}; // prettier-ignore
+};
 const event = (index: number): Line => ({ kind: 'event', index });
 /** Events 1 to 3 are folded; 5 is not shown. */
 const lines: Line[] = [event(0), { kind: 'fold', first: 1, last: 3, events: 3, what: '3 timers' }, event(4)];

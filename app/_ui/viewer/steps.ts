@@ -1,8 +1,8 @@
 /** Where a step leads. Pure: lines are those of the list, events are indices into the trace. */
+import { wordsOf } from '../../../content/words/lookup.ts';
+import { messagesSent } from '../../../content/words/messages.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { messagesSent } from '../space-time/happened-before.ts';
 import type { Line } from '../story/lines.ts';
-import { isAsked } from '../story/payments/calls.ts';
 
 /** The event at which one stands on a line: what folds has passed. */
 export const eventOf = (line: Line): number => (line.kind === 'event' ? line.index : line.last);
@@ -35,7 +35,7 @@ export function alongLane(
 ): number | null {
   const laneOf = (index: number) => {
     const { node, message } = trace.events[index] ?? {};
-    return byCaller && message && isAsked(trace, message) ? message.from : node;
+    return byCaller && message && wordsOf(trace).calls?.isCall(trace, message) ? message.from : node;
   };
   const lane = laneOf(from);
   const start = placeOf(lines, from) + (by === 1 || isShown(lines, from) ? by : 0);

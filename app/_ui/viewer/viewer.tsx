@@ -1,17 +1,19 @@
 'use client';
 /** One execution to step through: what it shows, the events in words, the picture, and what everybody holds at the moment. */
 import { memo, useMemo, useState } from 'react';
+import { ofKata } from '../../../content/words/lookup.ts';
 import { Picture } from '../space-time/picture.tsx';
-import { type Execution, shownOf, takenAlong, upToTheBreak } from './execution.ts';
+import { count } from '../verdict/words.ts';
 import { Announcer } from './announcer.tsx';
 import { CallTable } from './call-table.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
+import { type Execution, shownOf, takenAlong, upToTheBreak } from './execution.ts';
 import { narrationOf } from './narration.ts';
-import { Peek, type Front } from './peek.tsx';
+import { type Front, Peek } from './peek.tsx';
 import { storyOf } from './shown-lines.ts';
 import { StatePane } from './state-pane.tsx';
-import { Stepper } from './stepper.tsx';
 import { StepWords } from './step-words.tsx';
+import { Stepper } from './stepper.tsx';
 import { StoryHead } from './story-head.tsx';
 import { StoryList } from './story-list.tsx';
 import { useAddress } from './use-address.ts';
@@ -19,7 +21,6 @@ import { useCopyLink } from './use-copy-link.ts';
 import { useLook } from './use-look.ts';
 import { useStepping } from './use-stepping.ts';
 import { useViewerKeys } from './use-viewer-keys.ts';
-import { count } from '../verdict/words.ts';
 import { ViewMenu } from './view-menu.tsx';
 import { type Crumb, ViewerBar } from './viewer-bar.tsx';
 
@@ -36,7 +37,7 @@ export interface ViewerProps {
 }
 
 export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps) {
-  const shown = useMemo(() => shownOf(execution), [execution]);
+  const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
   const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(

@@ -10,10 +10,24 @@ export interface Told {
 type Role = 'Follower' | 'Candidate' | 'Leader';
 type Rest = Partial<TraceEvent>;
 
-const node = (at: number, of: number, kind: TraceEvent['kind'], role: Role, votedFor: number | null, rest: Rest = {}): TraceEvent => ({ at, node: of, kind, state: { currentTerm: at < 100 ? 0 : 1, votedFor, state: role }, ...rest }); // prettier-ignore
-const asks = (id: number, from: number, to: number, ...arrives: number[]): TraceMessage => ({ id, from, to, type: 'RequestVote', body: { term: 1, candidateId: from }, arrives }); // prettier-ignore
-const answers = (id: number, from: number, to: number, voteGranted: boolean, ...arrives: number[]): TraceMessage => ({ id, from, to, type: 'RequestVoteReply', body: { term: 1, voteGranted }, arrives }); // prettier-ignore
-const beats = (id: number, from: number, to: number, ...arrives: number[]): TraceMessage => ({ id, from, to, type: 'AppendEntries', body: { term: 1, leaderId: from, entries: [] }, arrives }); // prettier-ignore
+type Kind = TraceEvent['kind'];
+type State = TraceEvent['state'];
+
+function node(at: number, of: number, kind: Kind, role: Role, votedFor: number | null, rest: Rest = {}): TraceEvent {
+  return { at, node: of, kind, state: { currentTerm: at < 100 ? 0 : 1, votedFor, state: role }, ...rest };
+}
+
+function asks(id: number, from: number, to: number, ...arrives: number[]): TraceMessage {
+  return { id, from, to, type: 'RequestVote', body: { term: 1, candidateId: from }, arrives };
+}
+
+function answers(id: number, from: number, to: number, voteGranted: boolean, ...arrives: number[]): TraceMessage {
+  return { id, from, to, type: 'RequestVoteReply', body: { term: 1, voteGranted }, arrives };
+}
+
+function beats(id: number, from: number, to: number, ...arrives: number[]): TraceMessage {
+  return { id, from, to, type: 'AppendEntries', body: { term: 1, leaderId: from, entries: [] }, arrives };
+}
 
 const toOne = asks(1, 0, 1, 106, 140);
 const toTwo = asks(2, 0, 2, 109);
@@ -53,15 +67,18 @@ export const twoLeaders: Told = {
   causes: [5, 6, 8, 14, 15],
 };
 
-const call = (id: number, from: number, to: number, type: string, body?: TraceMessage['body']): TraceMessage => ({ id, from, to, type, body }); // prettier-ignore
 const [a, b, store, processor] = [0, 1, 2, 3];
-const claim = (id: number, from: number) => call(id, from, store, 'insert', { key: 'order-81', record: { status: 'in_progress', response: null } }); // prettier-ignore
-const charge = (id: number, from: number) => call(id, from, processor, 'create', { amount: 1999, currency: 'EUR' });
+const claim = (id: number, from: number) =>
+  messageWith(id, from, store, 'insert', { key: 'order-81', record: { status: 'in_progress', response: null } });
+const charge = (id: number, from: number) =>
+  messageWith(id, from, processor, 'create', { amount: 1999, currency: 'EUR' });
 const request = { key: 'order-81', amount: '1999 EUR' };
-const lane = (at: number, of: number, message: TraceMessage, state: TraceEvent['state'], ...sent: TraceMessage[]): TraceEvent => ({ at, node: of, kind: 'receive', message, state, sent }); // prettier-ignore
+function lane(at: number, of: number, message: TraceMessage, state: State, ...sent: TraceMessage[]): TraceEvent {
+  return { at, node: of, kind: 'receive', message, state, sent };
+}
 
 const claims = [claim(0, a), claim(1, b)] as const;
-const [taken, refused] = [call(2, store, a, 'insert → true'), call(3, store, b, 'insert → false')];
+const [taken, refused] = [messageWith(2, store, a, 'insert → true'), messageWith(3, store, b, 'insert → false')];
 const charges = [charge(4, a), charge(5, b)] as const;
 
 /** Request B is refused the claim and charges all the same. */
@@ -76,8 +93,8 @@ export const chargedTwice: Told = {
       lane(8, a, taken, request, charges[0]),
       lane(10, store, claims[1], { 'order-81': 'in_progress' }, refused),
       lane(10, b, refused, request, charges[1]),
-      lane(128, processor, charges[0], { 'money moved': 1 }, call(6, processor, a, 'create → ch_1')),
-      lane(130, processor, charges[1], { 'money moved': 2 }, call(7, processor, b, 'create → ch_2')),
+      lane(128, processor, charges[0], { 'money moved': 1 }, messageWith(6, processor, a, 'create → ch_1')),
+      lane(130, processor, charges[1], { 'money moved': 2 }, messageWith(7, processor, b, 'create → ch_2')),
     ],
   },
   violatedAt: 7,

@@ -1,8 +1,8 @@
 /** The way to an execution: from the workbench for those whose work it is, from the learner for those who teach them. */
 import { findKata } from '../../../../../../../content/catalogue.ts';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { WorkOwner } from '../../../../../../_server/cohort/sharing.ts';
 import type { SubmissionDetail } from '../../../../../../_server/submission/queries.ts';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 import type { Crumb } from '../../../../../../_ui/viewer/viewer-bar.tsx';
 import { learnerHref } from '../../../../../attempts/_history/page-frame.tsx';
 

@@ -2,8 +2,8 @@
 /** Opens the viewer at the moment that the address names, also where one comes back to it. */
 import { useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import { type Execution, shownOf } from '../../../../../../_ui/viewer/execution.ts';
 import { EmptyExecution } from '../../../../../../_ui/viewer/empty-execution.tsx';
+import { type Execution, shownOf } from '../../../../../../_ui/viewer/execution.ts';
 import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
 

@@ -56,7 +56,7 @@ export default async function RulePage({ params }: RulePageProps) {
               </div>
               <div className="rule-shortest">
                 {shortest ? (
-                  <Shortest violation={shortest} />
+                  <Shortest kata={kata.slug} violation={shortest} />
                 ) : (
                   <p className="text-ink-2">This rule checks the source code, so there’s no execution to show.</p>
                 )}

@@ -1,8 +1,8 @@
 /** Who breaks a rule still, those with the most tries first: each name leads to the learner. */
 import Link from 'next/link';
+import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import type { Breaker } from '../../../../../../../_server/cohort/rule.ts';
 import { Moment } from '../../../../../../../_ui/moment.tsx';
-import { visibleText } from '../../../../../../../_ui/verdict/visible-text.ts';
 
 export function Breakers({ breakers, cohort }: { breakers: readonly Breaker[]; cohort: string }) {
   const still = breakers.filter(({ mended }) => !mended).toSorted((one, other) => other.tries - one.tries);

@@ -9,14 +9,20 @@ const event = (kind: TraceEvent['kind'], sent?: TraceEvent['sent']): TraceEvent 
   state: {},
   sent,
 });
-const kindsOf = (...events: TraceEvent[]) => framesOf({ nodes: 2, events }).map((frame) => (frame.kind === 'event' ? frame.shown : frame.kind)); // prettier-ignore
+const kindsOf = (...events: TraceEvent[]) =>
+  framesOf({ nodes: 2, events }).map((frame) => (frame.kind === 'event' ? frame.shown : frame.kind));
 
 test('a class sees one event after the other, is asked, and only then sees what broke', () => {
   expect(kindsOf(event('send'), event('receive'))).toEqual([1, 2, 'question', 'answer']);
 });
 
 test('nodes that only start are there from the first picture on', () => {
-  expect(kindsOf(event('start'), event('start'), event('timer'), event('receive'))).toEqual([3, 4, 'question', 'answer']); // prettier-ignore
+  expect(kindsOf(event('start'), event('start'), event('timer'), event('receive'))).toEqual([
+    3,
+    4,
+    'question',
+    'answer',
+  ]);
 });
 
 test('a request that arrives and asks at once is a step of its own', () => {

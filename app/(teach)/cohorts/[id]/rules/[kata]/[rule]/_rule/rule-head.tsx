@@ -1,9 +1,9 @@
 /** What a rule says, why, and where it comes from; `children`: what can be done with it. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
 import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
-import { visibleText } from '../../../../../../../_ui/verdict/visible-text.ts';
 
 export function RuleHead({ cohort, kata, rule, children }: CohortRule & { children: ReactNode }) {
   return (

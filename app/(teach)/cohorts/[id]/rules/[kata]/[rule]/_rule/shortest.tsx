@@ -5,10 +5,10 @@ import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { CitedSentence } from '../../../../../../../_ui/verdict/cited-sentence.tsx';
 import { Execution, useTelling } from '../../../../../../../_ui/verdict/violation-view.tsx';
 
-export function Shortest({ violation }: { violation: Violation }) {
+export function Shortest({ kata, violation }: { kata: string; violation: Violation }) {
   const { invariant, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(counterexample);
+  const telling = useTelling(kata, counterexample);
   return (
     <>
       <p className="explain">

@@ -1,7 +1,8 @@
 /** What is said beside a picture: what has just happened, the question to the class, or what broke the rule. */
-import { describeEvent, momentOf, outcomeOf } from '../../../../../../../_ui/space-time/describe.ts';
+import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
+import { describeEvent, outcomeOf } from '../../../../../../../_ui/space-time/describe.ts';
+import { momentOf } from '../../../../../../../_ui/story/moment-of.ts';
 import type { Told } from '../../../../../../../_ui/verdict/up-to.ts';
-import { visibleText } from '../../../../../../../_ui/verdict/visible-text.ts';
 import type { Frame } from './frames.ts';
 import { ToldMessage } from './told-message.tsx';
 

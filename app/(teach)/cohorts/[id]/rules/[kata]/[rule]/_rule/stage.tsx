@@ -3,6 +3,7 @@
 import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-react';
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { RuleWords } from '../../../../../../../../content/kata-files/read-rules.ts';
+import { ofKata } from '../../../../../../../../content/words/lookup.ts';
 import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { Button } from '../../../../../../../_ui/button.tsx';
 import { icon } from '../../../../../../../_ui/icon.ts';
@@ -16,8 +17,7 @@ import { useFullScreen } from './use-full-screen.ts';
 
 interface StageProps {
   rule: RuleWords;
-  /** Its title. */
-  kata: string;
+  kata: { slug: string; title: string };
   /** Null where no execution broke the rule: then its words are all there is. */
   violation: Violation | null;
   /** Where leaving leads to. */
@@ -31,7 +31,10 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
   const [zoom, setZoom] = useState(zooms.indexOf(1));
   const [blank, setBlank] = useState(false);
   const { leave, enter } = useFullScreen(back);
-  const told = useMemo(() => violation && upToTheBreak(violation.counterexample), [violation]);
+  const told = useMemo(
+    () => violation && upToTheBreak(ofKata(kata.slug, violation.counterexample)),
+    [kata.slug, violation],
+  );
   const frames = useMemo(() => (told ? framesOf(told.trace) : []), [told]);
   const frame = frames[step];
 
@@ -40,10 +43,9 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
   const [next, previous, larger, smaller] = [go(step + 1), go(step - 1), size(zoom + 1), size(zoom - 1)];
   const darken = () => setBlank(!blank);
   // Presenters' remote controls send PageUp, PageDown and a full stop.
-  useKeys({
-    ArrowRight: next, PageDown: next, ArrowLeft: previous, PageUp: previous, Home: go(0), End: go(frames.length - 1),
-    b: darken, '.': darken, '+': larger, '=': larger, '-': smaller, f: enter, Escape: leave,
-  }); // prettier-ignore
+  const remote = { PageDown: next, PageUp: previous, '.': darken };
+  const steps = { ArrowRight: next, ArrowLeft: previous, Home: go(0), End: go(frames.length - 1) };
+  useKeys({ ...remote, ...steps, b: darken, '+': larger, '=': larger, '-': smaller, f: enter, Escape: leave });
 
   return (
     <main id="main" tabIndex={-1} className="stage outline-none" style={{ '--zoom': zooms[zoom] } as CSSProperties}>
@@ -51,7 +53,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
         <p className="invariant grow" translate="no">
           {rule.id}
         </p>
-        <p className="text-ink-3 max-wide:hidden">{kata}</p>
+        <p className="text-ink-3 max-wide:hidden">{kata.title}</p>
         <Button look="ghost" onClick={leave}>
           Exit <kbd translate="no">Esc</kbd>
         </Button>

@@ -1,8 +1,8 @@
 /** The sentence of a broken rule, with the numbers that its events have in the picture. */
+import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import { CauseNumber } from '../../../../../../../_ui/verdict/cause-number.tsx';
 import { citedParts } from '../../../../../../../_ui/verdict/citations.ts';
 import type { Told } from '../../../../../../../_ui/verdict/up-to.ts';
-import { visibleText } from '../../../../../../../_ui/verdict/visible-text.ts';
 
 export const ToldMessage = ({ message, told }: { message: string; told: Told }) =>
   citedParts(message, told).map((part, index) =>

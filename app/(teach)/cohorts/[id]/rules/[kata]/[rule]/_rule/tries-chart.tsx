@@ -1,5 +1,5 @@
 /** Tries until a rule was mended: a dot for each learner, and the median. The label says the same in words. */
-import { layoutTries, triesChart, triesInWords, type LearnerDot } from './tries-layout.ts';
+import { layoutTries, type LearnerDot, triesChart, triesInWords } from './tries-layout.ts';
 
 export function TriesChart({ learners, median }: { learners: readonly LearnerDot[]; median: number | null }) {
   const { dots, columns, radius, medianX } = layoutTries(learners, median);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layoutTries, triesChart, triesInWords, type LearnerDot } from './tries-layout.ts';
+import { layoutTries, type LearnerDot, triesChart, triesInWords } from './tries-layout.ts';
 
 const learners = (...tries: number[]): LearnerDot[] =>
   tries.map((each) => ({ tries: Math.abs(each), mended: each > 0 }));
@@ -25,7 +25,10 @@ test('learners who needed far more tries than others share the last column, whic
 });
 
 test('the dots of 600 learners neither touch nor leave the chart', () => {
-  const { dots, radius } = layoutTries(learners(...Array.from({ length: 600 }, (_, index) => 1 + (index % 7) * (index % 3))), 2); // prettier-ignore
+  const { dots, radius } = layoutTries(
+    learners(...Array.from({ length: 600 }, (_, index) => 1 + (index % 7) * (index % 3))),
+    2,
+  );
   expect(dots).toHaveLength(600);
   expect(new Set(dots.map(({ x, y }) => `${x} ${y}`)).size).toBe(600);
   for (const { x, y } of dots) {
@@ -36,5 +39,7 @@ test('the dots of 600 learners neither touch nor leave the chart', () => {
 });
 
 test('the chart says the same in words', () => {
-  expect(triesInWords(learners(1, 1, 4, -3))).toBe('Fixed after 1 try by 2 learners, after 4 tries by 1 learner. Not fixed after 3 tries by 1 learner.'); // prettier-ignore
+  expect(triesInWords(learners(1, 1, 4, -3))).toBe(
+    'Fixed after 1 try by 2 learners, after 4 tries by 1 learner. Not fixed after 3 tries by 1 learner.',
+  );
 });

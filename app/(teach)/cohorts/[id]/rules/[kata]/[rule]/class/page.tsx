@@ -23,5 +23,5 @@ export default async function ClassPage({ params }: ClassPageProps) {
   const { cohort, kata, rule } = asked;
   const violation = await selectOptionalShortest(asked, await listSharing(cohort));
   const back = `/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}`;
-  return <Stage rule={rule} kata={kata.title} violation={violation} back={back} />;
+  return <Stage rule={rule} kata={{ slug: kata.slug, title: kata.title }} violation={violation} back={back} />;
 }

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { twoLeaders } from '../../raft-election/words/testing/two-leaders.ts';
+import { callRowsOf } from './call-rows.ts';
+import { paidTwice } from './testing/paid-twice.ts';
+
+test('payments are a row per call, at the moment it takes effect', () => {
+  expect(callRowsOf(paidTwice).map(({ at, from, call, answer }) => `${at} ${from} ${call} | ${answer}`)).toEqual([
+    '3 A get | null',
+    '5 B get | null',
+    '9 A insert claim | true',
+    '11 B insert claim | false',
+    '17 B create 19.99 EUR | ch_1',
+    '23 B update: completed | true',
+    '26 A create 19.99 EUR | ch_2',
+  ]);
+});
+
+test('a call whose handler was killed is answered, but unheard', () => {
+  const events = paidTwice.events.map((event, index) => (index === 13 ? { ...event, sent: undefined } : event));
+  expect(callRowsOf({ ...paidTwice, events }).at(-1)?.answer).toBe('not received');
+});
+
+test('an election has no calls', () => expect(callRowsOf(twoLeaders)).toEqual([]));

@@ -1,0 +1,41 @@
+/** One event of kata 3 with what its words are made of. */
+import type { TraceEvent } from '../../../../contract/trace.ts';
+import { askInWords, type Call, callOf } from './calls.ts';
+import { type Money, moneyOf } from './money.ts';
+import type { PaymentsScene } from './scene.ts';
+
+export interface PaymentMoment {
+  scene: PaymentsScene;
+  index: number;
+  event: TraceEvent;
+  /** The other event that the sentence is about; null where there is none. */
+  other: { index: number; event: TraceEvent } | null;
+}
+
+export function momentAt(scene: PaymentsScene, index: number): PaymentMoment {
+  const { trace, causes } = scene;
+  const other = causes.find((cause) => cause !== index);
+  return {
+    scene,
+    index,
+    event: trace.events[index]!,
+    other: other === undefined ? null : { index: other, event: trace.events[other]! },
+  };
+}
+
+/** What the request was sent for; null for the store and the processor. */
+export const orderedBy = ({ state }: TraceEvent): Money | null => moneyOf(state.amount);
+
+/** The charge that the event asks for; null where it asks for none. */
+export function chargeAsked({ sent = [] }: TraceEvent): Call | null {
+  const create = sent.find(({ type }) => type === 'create');
+  return create ? callOf(create) : null;
+}
+
+/** "charges 19.99 EUR". */
+export function chargesInWords({ sent = [] }: TraceEvent): string {
+  const create = sent.find(({ type }) => type === 'create');
+  return create ? askInWords(create).replace('create', 'charges') : 'charges';
+}
+
+export const letterOf = ({ scene }: PaymentMoment, { node }: TraceEvent): string => scene.names.short(node);

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { inMoney, moneyFrom, moneyOf, sumInMoney } from './money.ts';
+
+test('amounts are written as people write them, by currency', () => {
+  expect(inMoney({ minor: 1999, currency: 'EUR' })).toBe('19.99 EUR');
+  expect(inMoney({ minor: 1999, currency: 'JPY' })).toBe('1999 JPY');
+  expect(inMoney({ minor: 1999, currency: 'KWD' })).toBe('1.999 KWD');
+});
+
+test('units taken for cents show as what they charge', () =>
+  expect(inMoney({ minor: 19.99, currency: 'EUR' })).toBe('0.1999 EUR'));
+
+test('what is written can be read again, and added up', () => {
+  expect(moneyFrom('19.99 EUR')).toEqual(moneyOf('1999 EUR'));
+  expect(sumInMoney([moneyFrom('19.99 EUR')!, moneyFrom('19.99 EUR')!, moneyOf('500 JPY')!])).toBe(
+    '39.98 EUR and 500 JPY',
+  );
+});

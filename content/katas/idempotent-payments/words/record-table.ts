@@ -1,0 +1,56 @@
+/** Kata 3: the store's records, each beside what it was before it was last written. */
+import { duration } from '../../../words/moment.ts';
+import type { StatePart, StateRow } from '../../../words/state-view.ts';
+import { keyInShort } from './orders.ts';
+import { living, type StoredRecord, type Write } from './records.ts';
+
+/** Tables for the keys written last; a submission may write thousands. */
+const mostKeys = 4;
+
+/** `writes` in the order of the events. */
+export function recordTables(writes: readonly Write[]): (index: number, at: number) => StatePart[] {
+  const latestUpTo = latestByKey(writes);
+  return (index, at) => latestUpTo(index).map((write) => recordTable(write, index, at));
+}
+
+function recordTable({ event, key, record, before, beforeAt }: Write, index: number, at: number): StatePart {
+  const now = living(record, at);
+  const row = (name: string, read: (record: StoredRecord, seenAt: number) => string): StateRow => {
+    const [then, text] = [before ? read(before, beforeAt ?? at) : 'none', now ? read(now, at) : 'none'];
+    // Compared at one moment: time that passes changes no expiry.
+    const cell = { text, changed: event === index && (before ? read(before, at) : 'none') !== text };
+    return {
+      name,
+      cells: [{ text: then }, name === 'written by' && before && now ? { ...cell, odd: then !== text } : cell],
+    };
+  };
+  return {
+    title: `Store, ${keyInShort(key, 28)}`,
+    columns: [beforeAt === null ? 'before' : `at ${duration(beforeAt)}`, 'now'],
+    rows: [
+      row('status', ({ status }) => status),
+      row('written by', ({ by }) => by),
+      row('answer', ({ response }) => response ?? 'null'),
+      row('expires', ({ expires }, seenAt) =>
+        expires === null ? '–' : `in ${duration(Math.max(0, expires - seenAt))}`,
+      ),
+    ],
+  };
+}
+
+/** The last write of each of the keys that were written last, as it was after an event. */
+function latestByKey(writes: readonly Write[]): (index: number) => Write[] {
+  const seen = new Set<string>();
+  const keysSoFar = writes.map(({ key }) => seen.add(key).size);
+  return (index) => {
+    const found = new Map<string, Write>();
+    let place = writes.length - 1;
+    while (place >= 0 && writes[place]!.event > index) place--;
+    const wanted = Math.min(mostKeys, place < 0 ? 0 : keysSoFar[place]!);
+    for (; place >= 0 && found.size < wanted; place--) {
+      const write = writes[place]!;
+      if (!found.has(write.key)) found.set(write.key, write);
+    }
+    return [...found.values()].reverse();
+  };
+}

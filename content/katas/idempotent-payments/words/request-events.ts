@@ -1,0 +1,82 @@
+/** Kata 3: what a request's handler hears, and what it does next. */
+import type { TraceEvent } from '../../../../contract/trace.ts';
+import { inLine, textIn } from '../../../words/reading.ts';
+import type { EventWords } from '../../../words/telling.ts';
+import { answerInWords, askInWords, failureOf, isError } from './calls.ts';
+import { orderInWords } from './orders.ts';
+import type { PaymentsScene } from './scene.ts';
+
+export function requestEvent(scene: PaymentsScene, index: number): EventWords {
+  const event = scene.trace.events[index]!;
+  const outcome = callsInWords(scene, event);
+  const words = charging(scene, index);
+  switch (event.kind) {
+    case 'start': {
+      const order = orderInWords(scene, index);
+      return { deed: `Arrives (${order.label.join(' ')})`, outcome, ...order };
+    }
+    case 'receive':
+      return { deed: `Receives ${heardInWords(event)}`, outcome, ...words };
+    case 'timer':
+      return { deed: 'Wakes up', outcome, ...words };
+    case 'crash': {
+      const call = inLine(event.state.waitingFor, 8);
+      return {
+        deed: 'Its server is killed',
+        outcome: `before ${call} returns`,
+        label: ['server killed', `before ${call} returns`],
+        brief: 'killed',
+      };
+    }
+    default:
+      return 'answer' in event.state ? ends(event) : { deed: 'Continues', outcome, ...words };
+  }
+}
+
+/** The line beside an event says what it asks for. Only a cited call, or a charge that is unsafe, has words of its own. */
+function charging(scene: PaymentsScene, index: number): Pick<EventWords, 'label' | 'brief'> {
+  const { trace, unclaimed, cited } = scene;
+  const { sent = [] } = trace.events[index]!;
+  if (sent.some(({ id }) => unclaimed.has(id))) return { label: ['charges without a claim'], brief: 'no claim' };
+  const key = sent.map(({ id }) => scene.unrecognised.get(id)).find(Boolean);
+  if (key) return { label: [`${key} downstream key`], brief: `${key} key` };
+  const [first] = sent;
+  if (!first || !cited.has(index)) return { label: [], brief: '' };
+  const call = askInWords(first).replace(/^create/, 'charges');
+  return { label: [call], brief: call.split(' ')[0]! };
+}
+
+function heardInWords({ message }: TraceEvent): string {
+  if (!message) return 'an answer';
+  return isError(message) ? failureOf(message).label : inLine(message.type, 24);
+}
+
+/** "calls create 19.99 EUR without a claim"; empty where it calls nothing. */
+function callsInWords({ unclaimed, unrecognised }: PaymentsScene, { sent = [] }: TraceEvent): string {
+  const calls = sent.map((one) => {
+    const [call, key] = [askInWords(one), unrecognised.get(one.id)];
+    if (unclaimed.has(one.id)) return `${call} without a claim`;
+    return key ? `${call} with ${key === 'new' ? 'a new' : 'no'} downstream key` : call;
+  });
+  return calls.length === 0 ? '' : `calls ${calls.join(' and ')}`;
+}
+
+function ends({ state }: TraceEvent): EventWords {
+  const { answer, body, lost } = state;
+  if (answer === 'rejected') {
+    const error = textIn(state, 'error') ?? 'an error';
+    return { deed: 'Rejects', outcome: inLine(error, 80), label: ['rejects:', inLine(error, 24)], brief: 'rejects' };
+  }
+  if (answer === 'none') return { deed: 'Times out', outcome: 'no answer', label: ['no answer'], brief: 'no answer' };
+  if (typeof answer === 'string')
+    return {
+      deed: 'Answers',
+      outcome: inLine(answer, 120),
+      label: ['sends an unreadable', 'response'],
+      brief: 'unreadable',
+    };
+  const words = answerInWords(answer, body);
+  const label = [`answers ${words}`, ...(lost === true ? ['but it is lost'] : [])];
+  const outcome = lost === true ? 'lost in transit' : body === undefined ? '' : inLine(body, 80);
+  return { deed: `Answers ${words}`, outcome, label, brief: words };
+}

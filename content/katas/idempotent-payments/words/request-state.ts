@@ -1,0 +1,73 @@
+/** What each of kata 3's requests is doing: waiting for which call, answered with what. */
+import type { TraceMessage } from '../../../../contract/trace.ts';
+import { duration } from '../../../words/moment.ts';
+import { eventsByLane, latestUpTo } from '../../../words/on-lane.ts';
+import { openSpans, type Span } from '../../../words/open-spans.ts';
+import { inLine } from '../../../words/reading.ts';
+import type { StatePart } from '../../../words/state-view.ts';
+import { answerInWords, askInWords, isRequest } from './calls.ts';
+import type { PaymentsScene } from './scene.ts';
+
+/** More calls at once than anybody reads. */
+const mostPending = 3;
+
+interface Asked extends Span {
+  message: TraceMessage;
+}
+
+export function requestsAfter(scene: PaymentsScene): (index: number) => StatePart {
+  const { trace, names } = scene;
+  const byLane = eventsByLane(trace);
+  const heard = answersHeard(scene);
+  const endOf = new Map<number, number>();
+  trace.events.forEach(({ node, kind, state }, index) => {
+    if (isRequest(trace.lanes?.[node]) && !endOf.has(node) && (kind === 'crash' || 'answer' in state))
+      endOf.set(node, index);
+  });
+  const lanes = byLane.flatMap((events, lane) => {
+    if (!isRequest(trace.lanes?.[lane])) return [];
+    const asked = events.flatMap((from) =>
+      (trace.events[from]!.sent ?? []).map((message): Asked => ({
+        message,
+        from,
+        until: (heard.get(message.id) ?? Infinity) - 1,
+      })),
+    );
+    return [{ lane, events, pendingAfter: openSpans(asked, mostPending) }];
+  });
+  return (index) => ({
+    title: 'Requests',
+    columns: ['now'],
+    rows: lanes.map(({ lane, events, pendingAfter }) => {
+      // What it answered stays, whatever wakes up or comes back later.
+      const latest = Math.min(latestUpTo(events, index), endOf.get(lane) ?? Infinity);
+      const text = latest < 0 ? 'not arrived yet' : doing(scene, latest, pendingAfter(index));
+      return { name: names.short(lane), cells: [{ text, changed: latest === index }] };
+    }),
+  });
+}
+
+function doing({ trace }: PaymentsScene, latest: number, waitsFor: readonly Asked[]): string {
+  const { kind, state } = trace.events[latest]!;
+  if (kind === 'crash') return 'killed';
+  if (state.answer === 'none') return 'never answered';
+  if (typeof state.answer === 'string') return inLine(state.answer, 60);
+  if ('answer' in state)
+    return `answered ${answerInWords(state.answer, state.body)}${state.lost === true ? ', lost' : ''}`;
+  if (waitsFor.length === 0) return 'running';
+  const since = duration(trace.events[waitsFor[0]!.from]!.at);
+  return `waiting for ${waitsFor.map(({ message }) => askInWords(message)).join(' and ')} since ${since}`;
+}
+
+/** By the asking message's id, the event in which its answer was heard. */
+function answersHeard({ trace }: PaymentsScene): ReadonlyMap<number, number> {
+  const askOf = new Map<number, number>();
+  const heard = new Map<number, number>();
+  trace.events.forEach(({ kind, message, sent = [], node }, index) => {
+    if (kind !== 'receive' || !message) return;
+    const ask = askOf.get(message.id);
+    if (ask !== undefined) heard.set(ask, index);
+    if (!isRequest(trace.lanes?.[node])) for (const answer of sent) askOf.set(answer.id, message.id);
+  });
+  return heard;
+}

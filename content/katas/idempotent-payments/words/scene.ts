@@ -1,0 +1,60 @@
+/** What kata 3's words need to know of the whole trace. */
+import type { Trace } from '../../../../contract/trace.ts';
+import { textIn } from '../../../words/reading.ts';
+import type { Scene } from '../../../words/scene.ts';
+import { isRequest, resultOf } from './calls.ts';
+import { type Move, movesOf } from './moves.ts';
+import { type Write, writesOf } from './records.ts';
+
+export interface PaymentsScene extends Scene {
+  /** The events in which requests arrive. */
+  starts: readonly number[];
+  /** The processor's lane. */
+  processor: number;
+  moves: readonly Move[];
+  moveAt: ReadonlyMap<number, Move>;
+  writeAt: ReadonlyMap<number, Write>;
+  /** Calls made by a request that held no claim at the time, by the message's id. */
+  unclaimed: ReadonlySet<number>;
+  /** Why the processor took a repeated charge for another one: it had no downstream key, or a new one. By the message's id. */
+  unrecognised: ReadonlyMap<number, 'no' | 'new'>;
+}
+
+export function paymentsSceneOf(scene: Scene): PaymentsScene {
+  const moves = movesOf(scene.trace);
+  return {
+    ...scene,
+    starts: scene.trace.events.flatMap(({ kind }, index) => (kind === 'start' ? [index] : [])),
+    processor: scene.trace.lanes?.indexOf('Processor') ?? -1,
+    moves,
+    moveAt: new Map(moves.map((move) => [move.event, move])),
+    writeAt: new Map(writesOf(scene.trace).map((write) => [write.event, write])),
+    unclaimed: unclaimedCharges(scene.trace),
+    unrecognised: unrecognisedCharges(scene.trace, moves),
+  };
+}
+
+/** A claim is a request's own insert or update that was answered true. */
+function unclaimedCharges({ events, lanes = [] }: Trace): ReadonlySet<number> {
+  const holders = new Set<number>();
+  const found = new Set<number>();
+  for (const { node, kind, message, sent = [] } of events) {
+    if (!isRequest(lanes[node])) continue;
+    if (kind === 'receive' && message && resultOf(message) === 'true') holders.add(node);
+    for (const { id, type } of sent) if (type === 'create' && !holders.has(node)) found.add(id);
+  }
+  return found;
+}
+
+function unrecognisedCharges({ events }: Trace, moves: readonly Move[]): ReadonlyMap<number, 'no' | 'new'> {
+  const firstKeys = new Map<string, string | null>();
+  const found = new Map<number, 'no' | 'new'>();
+  for (const { event, key } of moves) {
+    const { id, body } = events[event]!.message!;
+    const downstream = textIn(body, 'idempotencyKey');
+    if (!firstKeys.has(key)) firstKeys.set(key, downstream);
+    else if (downstream === null) found.set(id, 'no');
+    else if (downstream !== firstKeys.get(key)) found.set(id, 'new');
+  }
+  return found;
+}

@@ -1,0 +1,50 @@
+/** Rules about what is handed in, and not about what it does: nothing happens, and one event stands for the source. */
+import type { Trace } from '../../../../contract/trace.ts';
+import { breach } from '../../../words/breach.ts';
+import { fieldTable } from '../../../words/field-table.ts';
+import type { KataWords } from '../../../words/kata-words.ts';
+import { inLine } from '../../../words/reading.ts';
+import type { Scene } from '../../../words/scene.ts';
+import type { PartsReader } from '../../../words/state-view.ts';
+import type { KataTelling } from '../../../words/telling.ts';
+
+/** Whether the trace is the single event that a static check reports. */
+export function isOfSource({ lanes, events }: Trace): boolean {
+  const [event] = events;
+  if (lanes || events.length !== 1 || event?.kind !== 'local') return false;
+  return 'lines' in event.state || 'schema' in event.state;
+}
+
+const sourceTelling = ({ trace }: Scene): KataTelling => ({
+  event: () => ({ deed: 'The source is checked', outcome: '', label: [], brief: '' }),
+  message: () => null,
+  breach(_, index) {
+    const { lines } = trace.events[index]!.state;
+    if (lines === undefined) return breach('no valid table', 'no valid table');
+    return breach(`${inLine(lines, 6)} lines`, `${inLine(lines, 6)} lines of code,`, 'must be under 30');
+  },
+});
+
+const sourceState =
+  ({ trace }: Scene): PartsReader =>
+  (index) => ({
+    parts: [
+      {
+        title: 'Submitted',
+        columns: [''],
+        rows: Object.entries(trace.events[index]!.state).map(([name, value]) => ({
+          name,
+          cells: [{ text: inLine(value, 400), broken: true }],
+        })),
+      },
+    ],
+    notes: [],
+  });
+
+export const sourceWords: KataWords = {
+  laneNoun: 'Source',
+  time: 'milliseconds',
+  tell: sourceTelling,
+  state: sourceState,
+  table: (scene, relates) => fieldTable(scene, relates, 'Lane'),
+};

@@ -1,0 +1,46 @@
+/** Kata 3's tables: the money that moved, the store's records, what each request is waiting for. */
+import { duration } from '../../../words/moment.ts';
+import type { Scene } from '../../../words/scene.ts';
+import type { PartsReader } from '../../../words/state-view.ts';
+import { keyLivesMs, moneyTable } from './money-table.ts';
+import { keyInShort } from './orders.ts';
+import { recordTables } from './record-table.ts';
+import { living, type Write } from './records.ts';
+import { requestsAfter } from './request-state.ts';
+import { type PaymentsScene, paymentsSceneOf } from './scene.ts';
+
+export function paymentsState(base: Scene): PartsReader {
+  const scene = paymentsSceneOf(base);
+  const recordsAfter = recordTables([...scene.writeAt.values()]);
+  const requests = requestsAfter(scene);
+  return (index) => ({
+    parts: [
+      moneyTable(scene.moves, index),
+      ...recordsAfter(index, scene.trace.events[index]?.at ?? 0),
+      requests(index),
+    ],
+    notes: notesAfter(scene, index),
+  });
+}
+
+function notesAfter({ trace, moves, moveAt, writeAt }: PaymentsScene, index: number): string[] {
+  const notes: string[] = [];
+  const { record, before } = writeAt.get(index) ?? {};
+  if (record && before && before.by !== record.by)
+    notes.push(`Request ${record.by} overwrote request ${before.by}’s record.`);
+  notes.push(...expiryNotes(writeAt.values(), index, trace.events[index]?.at ?? 0));
+  const move = moveAt.get(index);
+  if (!move) return notes;
+  const earlier = moves.find(({ event, key }) => event < index && key === move.key);
+  if (earlier && move.at - earlier.at < keyLivesMs)
+    notes.push(`Money had already moved for this key at ${duration(earlier.at)}.`);
+  if (!trace.events[index]!.sent?.length) notes.push('The money has moved, but the handler never finds out.');
+  return notes;
+}
+
+/** Says why the record that was written last is gone, if nobody deleted it. */
+function expiryNotes(writes: Iterable<Write>, index: number, at: number): string[] {
+  const last = [...writes].findLast(({ event }) => event <= index);
+  if (!last?.record || living(last.record, at)) return [];
+  return [`The record for ${keyInShort(last.key, 28)} expired at ${duration(last.record.expires!)}.`];
+}

@@ -1,0 +1,38 @@
+/** A payment's table of events: when each call took effect, who made it and what the answer was. */
+import type { CallRow } from '../../../words/kata-words.ts';
+import type { Scene } from '../../../words/scene.ts';
+import type { TraceTable } from '../../../words/trace-table.ts';
+import { callHeads, callRowsOf } from './call-rows.ts';
+import { paymentsTelling } from './telling.ts';
+
+export function callTable(scene: Scene): TraceTable {
+  const [when, caller, what, result] = callHeads;
+  return {
+    layout: 'wrapping',
+    columns: [
+      { head: when, kind: 'number' },
+      { head: caller },
+      { head: what, cites: true },
+      { head: result, kind: 'code' },
+    ],
+    rows: rowsOf(scene).map(({ event, at, from, call, answer }) => ({
+      event,
+      cells: [String(Math.round(at * 10) / 10), from, call, answer].map((text) => ({ text })),
+    })),
+  };
+}
+
+/** Every call, plus any other event that the sentence cites, so that each of its numbers has a row. */
+function rowsOf(scene: Scene): CallRow[] {
+  const { trace, causes, names } = scene;
+  const calls = callRowsOf(trace);
+  const listed = new Set(calls.map(({ event }) => event));
+  const telling = paymentsTelling(scene);
+  const others = [...new Set(causes)].flatMap((event) => {
+    const cited = trace.events[event];
+    if (!cited || listed.has(event)) return [];
+    const { deed, outcome } = telling.event(event);
+    return [{ event, at: cited.at, from: names.short(cited.node), call: deed, answer: outcome }];
+  });
+  return [...calls, ...others].sort((a, b) => a.event - b.event);
+}

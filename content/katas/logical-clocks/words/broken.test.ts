@@ -1,0 +1,36 @@
+import { describe, expect, test } from 'vitest';
+import type { TraceEvent } from '../../../../contract/trace.ts';
+import { brokenClocks } from './broken.ts';
+
+const received = (
+  own: TraceEvent['state'],
+  carried: TraceEvent['state'],
+  ledger?: TraceEvent['ledger'],
+): TraceEvent => ({
+  at: 4,
+  node: 0,
+  kind: 'receive',
+  message: { id: 0, from: 1, to: 0, body: carried },
+  state: { ...own },
+  ledger,
+});
+const after = (state: TraceEvent['state']): TraceEvent => ({ at: 3, node: 0, kind: 'local', state: { ...state } });
+const label = (rule: string, event: TraceEvent, earlier: TraceEvent) =>
+  brokenClocks[rule]!({ event, earlier, other: null })?.label.join(' ');
+
+describe('a wrong clock', () => {
+  test('is told beside the right one', () => {
+    const event = received({ lamport: 1 }, { lamport: 1 }, { lamport: 2 });
+    expect(label('lamport-exceeds-both', event, after({ lamport: 0 }))).toBe('Lamport 1, should be 2');
+  });
+
+  test('is told by what it followed where the judge, who counts from the start, has another one', () => {
+    const event = received({ lamport: 4 }, { lamport: 0 }, { lamport: 5 });
+    expect(label('lamport-exceeds-both', event, after({ lamport: 2 }))).toBe('Lamport 4, after 2 and a message with 0');
+  });
+
+  test('is not told from a right one that only followed a wrong one', () => {
+    const event = received({ vector: [4, 1] }, { vector: [0, 1] });
+    expect(label('merge-takes-maximum', event, after({ vector: [6, 3] }))).toBe('[4,1], after it had [6,3]');
+  });
+});

@@ -1,0 +1,105 @@
+/**
+ * Kata 1's rules. What is wrong is often not in the trace, but in what `verify()` or `concurrentPairs()` answered, or in many runs taken
+ * together: then the words here are all that the picture has.
+ */
+import type { TraceEvent } from '../../../../contract/trace.ts';
+import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
+import { numberIn, numbersIn } from '../../../words/reading.ts';
+import { stampInShort, vectorIn } from './stamps.ts';
+
+export interface Tick {
+  event: TraceEvent;
+  /** The tick of the other event that the sentence is about; null where it is about this one alone. */
+  other: number | null;
+  /** The process's event before. */
+  earlier: TraceEvent | undefined;
+}
+
+/** The event's clock, and what is wrong with it. */
+const clockAnd = ({ event }: Tick, brief: string, what: string): Breach =>
+  breach(brief, ...[stampInShort(event.state), what].filter((line) => line !== ''));
+
+/** Rules that only many runs together can break: one of them is shown, and nothing is wrong with it alone. */
+const ofManyRuns =
+  (brief: string, what: string) =>
+  (tick: Tick): Breach =>
+    clockAnd(tick, brief, what);
+
+export const brokenClocks: Breaches<Tick> = {
+  'every-kind-occurs': ofManyRuns('kind missing', 'an event kind is missing'),
+  'any-process-may-come-next': ofManyRuns('not random', 'turns are not random'),
+  'every-pair-exchanges-messages': ofManyRuns('silent pair', 'one pair never talks'),
+  'queued-messages-arrive': ofManyRuns('queue lost', 'queued messages vanish'),
+  'randomness-decides': ofManyRuns('not random', 'not decided by random()'),
+  'lamport-advances-by-one': (tick) => lamport(tick, (lamportOf(tick.earlier?.state) ?? 0) + 1),
+  'lamport-exceeds-both': (tick) =>
+    lamport(tick, Math.max(lamportOf(tick.earlier?.state) ?? 0, lamportOf(tick.event.message?.body) ?? 0) + 1),
+  'merge-takes-maximum': (tick) => vector(tick, merged(tick)),
+  'vector-order-is-causality': (tick) =>
+    tick.event.ledger ? null : clockAnd(tick, 'wrong order', `should exceed tick ${tick.other ?? '–'}`),
+  'concurrent-pairs-are-concurrent': (tick) =>
+    clockAnd(tick, 'concurrent?', tick.other === null ? 'paired with itself' : `“concurrent” with tick ${tick.other}`),
+  'concurrent-pairs-complete': (tick) => clockAnd(tick, 'pair missed', 'concurrent pair missed'),
+  'pairs-in-order-once': (tick) => clockAnd(tick, 'bad listing', `wrongly listed with ${tick.other ?? '–'}`),
+  'answers-well-formed': (tick) => clockAnd(tick, 'unreadable', 'its pairs are unreadable'),
+  'verify-reports-every-fault': (tick) => clockAnd(tick, 'not reported', 'verify() finds no fault'),
+  'verify-reports-only-faults': (tick) => clockAnd(tick, 'reported', 'wrongly reported'),
+  'trace-left-as-given': (tick) => clockAnd(tick, 'changed', 'input trace modified'),
+  'stamps-never-change': (tick) => clockAnd(tick, 'stamp changed', `changes tick ${tick.other ?? '–'}’s stamp`),
+  'message-left-as-received': (tick) => clockAnd(tick, 'modified', 'changes the message'),
+  'stamp-is-clock-after-event': ({ event }) =>
+    breach('wrong stamp', `stamped ${stampInShort(event.state.stamp)},`, `but clock ${stampInShort(event.state)}`),
+  'clocks-start-at-zero': ({ event }) =>
+    breach('not at zero', `starts at ${stampInShort(event.state)},`, 'not at zero'),
+  'delivered-once': ({ other }) => breach('duplicate', 'receives it again,', `first at tick ${other ?? '–'}`),
+  'never-to-its-sender': ({ event }) =>
+    breach('to itself', event.kind === 'receive' ? 'gets its own message' : 'sends to itself'),
+  'message-names-both-ends': () => breach('wrong from/to', 'message has the wrong', 'sender or receiver'),
+  'message-numbers-are-unique': ({ event }) =>
+    breach(
+      'same number',
+      `message ${numberIn(event.state, 'message') ?? event.message?.id ?? '–'}: number`,
+      'already in use',
+    ),
+  'receive-follows-send': () => breach('never sent', 'receives a message', 'that was never sent'),
+  'one-event-per-tick': ({ event }) =>
+    event.kind === 'start'
+      ? breach('no event', 'no event in this tick')
+      : breach('two in a tick', 'more than one event', 'in this tick'),
+  'same-sequence-same-trace': () => breach('not repeatable', 'same random numbers,', 'different event'),
+  'stamps-well-formed': () => breach('invalid clock', 'has an invalid clock'),
+  'trace-well-formed': () => breach('unreadable', 'unreadable in the trace'),
+};
+
+const lamportOf = (stamp: unknown): number | null => numberIn(stamp, 'lamport');
+
+/** `expected` follows from what the process had; where the judge counts otherwise, that was wrong already. */
+function lamport({ event, earlier }: Tick, expected: number): Breach {
+  const own = `Lamport ${lamportOf(event.state)}`;
+  if (lamportOf(event.ledger ?? event.state) === expected) return breach(own, `${own},`, `should be ${expected}`);
+  const carried = lamportOf(event.message?.body);
+  return breach(
+    own,
+    `${own}, after ${lamportOf(earlier?.state) ?? 0}`,
+    ...(carried === null ? [] : [`and a message with ${carried}`]),
+  );
+}
+
+function vector({ event, earlier }: Tick, expected: readonly number[] | null): Breach | null {
+  if (!expected) return null;
+  const [own, right] = [stampInShort(event.state), stampInShort({ vector: expected })];
+  if (vectorIn(event.ledger ?? event.state) === right) return breach(own, `${own},`, `should be ${right}`);
+  return breach(own, `${own}, after`, `it had ${stampInShort(earlier?.state)}`);
+}
+
+/** What a receive has to leave: the larger of each entry, and one more event of its own. */
+function merged({ event, earlier }: Tick): readonly number[] | null {
+  const carried = numbersIn(event.message?.body, 'vector');
+  const own = numbersIn(earlier?.state, 'vector');
+  return (
+    carried &&
+    carried.map((entry, process) =>
+      process === event.node ? (own?.[process] ?? 0) + 1 : Math.max(entry, own?.[process] ?? 0),
+    )
+  );
+}

@@ -1,0 +1,34 @@
+/** Kata 1's stamps: a vector where there is one, Lamport's time where there is none. */
+import { clip, inLine, member, numberIn } from '../../../words/reading.ts';
+
+/** "[2,0]"; null where there is no vector. What stands in it instead of a number is shown as it is. */
+export function vectorIn(stamp: unknown): string | null {
+  const vector = member(stamp, 'vector');
+  if (!Array.isArray(vector)) return null;
+  return `[${vector
+    .slice(0, 12)
+    .map((entry) => inLine(entry, 8))
+    .join(',')}${vector.length > 12 ? ',…' : ''}]`;
+}
+
+export const lamportIn = (stamp: unknown): string | null => {
+  const time = numberIn(stamp, 'lamport');
+  return time === null ? null : String(time);
+};
+
+/** "Lamport 4"; empty where there is none. */
+export function lamportInShort(stamp: unknown): string {
+  const lamport = lamportIn(stamp);
+  return lamport === null ? '' : `Lamport ${lamport}`;
+}
+
+/** Either, in at most 24 characters: "[1,0]", "Lamport 4"; empty where there is neither. */
+export function stampInShort(stamp: unknown): string {
+  return clip(vectorIn(stamp) ?? lamportInShort(stamp), 24);
+}
+
+/** Both: "Lamport 4, vector [1,3,0]". */
+export function stampInFull(stamp: unknown): string {
+  const [lamport, vector] = [lamportIn(stamp), vectorIn(stamp)];
+  return [lamport && `Lamport ${lamport}`, vector && `vector ${vector}`].filter(Boolean).join(', ');
+}

@@ -1,0 +1,45 @@
+/** Kata 1's tables: each process's clocks, and what the judge counts where that differs. */
+import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
+import type { Scene } from '../../../words/scene.ts';
+import type { PartsReader, StateCell, StatePart } from '../../../words/state-view.ts';
+import { lamportIn, vectorIn } from './stamps.ts';
+
+const clocks = { Lamport: lamportIn, vector: vectorIn };
+
+export function clocksState(scene: Scene): PartsReader {
+  const statesAfter = laneStatesOf(scene);
+  const columns = lanesOf(scene.trace).map(scene.names.head);
+  return (index) => {
+    const states = statesAfter(index);
+    const wrong = states.some((state) => 'event' in state && state.event.ledger !== undefined);
+    const own = part('Clocks', columns, states, (state, read) => ownCell(state, read));
+    const counted = part('Expected by the judge', columns, states, (state, read) => countedCell(state, read));
+    return { parts: wrong ? [own, counted] : [own], notes: [] };
+  };
+}
+
+type Read = (stamp: unknown) => string | null;
+
+const part = (
+  title: string,
+  columns: string[],
+  states: readonly LaneState[],
+  cell: (state: LaneState, read: Read) => StateCell,
+): StatePart => ({
+  title,
+  columns,
+  rows: Object.entries(clocks).map(([name, read]) => ({ name, cells: states.map((state) => cell(state, read)) })),
+});
+
+function ownCell(state: LaneState, read: Read): StateCell {
+  if (!('event' in state)) return { text: absence[state.kind] };
+  const text = read(state.event.state) ?? '–';
+  const counted = state.event.ledger && read(state.event.ledger);
+  const changed = state.acted && text !== ((state.earlier && read(state.earlier.state)) ?? '–');
+  return { text, changed, broken: Boolean(counted) && counted !== text };
+}
+
+function countedCell(state: LaneState, read: Read): StateCell {
+  if (!('event' in state)) return { text: absence[state.kind] };
+  return { text: (state.event.ledger && read(state.event.ledger)) ?? read(state.event.state) ?? '–' };
+}

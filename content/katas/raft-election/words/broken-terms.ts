@@ -1,0 +1,81 @@
+/** Kata 2's rules of terms, of what is on disk, and of what messages say. */
+import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
+import { inLine, member } from '../../../words/reading.ts';
+import { logEndInWords } from './logs.ts';
+import { purposeOf, termOf } from './messages.ts';
+import { leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
+import { diskOf, unsaved } from './standing.ts';
+
+const roles: ReadonlySet<unknown> = new Set(['Follower', 'Candidate', 'Leader']);
+
+export const brokenTerms: Breaches<Moment> = {
+  'term-never-falls': ({ was, is, event }) => {
+    const from = was?.term ?? diskOf(event)?.term ?? '–';
+    return breach(`back to ${is.term}`, 'its term drops', `from ${from} to ${is.term ?? '–'}`);
+  },
+  'higher-term-adopted': ({ is, event }) => {
+    const term = event.message && termOf(event.message);
+    if (typeof term === 'number' && term > (is.term ?? 0))
+      return breach(`stays in ${is.term}`, `stays in term ${is.term}`, `despite term ${term}`);
+    if (is.role !== 'follower') return breach('not follower', `stays ${is.role}`, `despite term ${is.term}`);
+    return breach('old vote kept', 'keeps its old vote', `in the new term ${is.term}`);
+  },
+  'older-term-refused': (moment) => {
+    const term = (moment.event.message && termOf(moment.event.message)) ?? '–';
+    const to = sentTo(moment, 'grants')[0];
+    if (to !== undefined) return breach('older term', `votes in older term ${term}`, `for node ${to}`);
+    if (sentTo(moment, 'accepts').length > 0)
+      return breach('older term', 'accepts a heartbeat', `from old term ${term}`);
+    const changed = moment.was?.role === moment.is.role ? 'changes its vote' : `becomes ${moment.is.role}`;
+    return breach('older term', changed, `on a term ${term} message`);
+  },
+  'reply-carries-current-term': ({ event, is }) => {
+    const reply = event.sent?.find(({ type }) => type?.endsWith('Reply'));
+    const term = reply && termOf(reply);
+    if (term === is.term) return breach('rejects leader', 'rejects the heartbeat', 'for its own term');
+    return breach('wrong term', `answers with term ${term ?? '–'}`, `while in term ${is.term ?? '–'}`);
+  },
+  'durable-before-send': (moment) => {
+    const to = sentTo(moment, 'grants')[0];
+    if (to !== undefined) return breach('not saved', 'vote not yet on disk:', `votes for node ${to}`);
+    const lost = unsaved(moment.event);
+    // Where both are on disk after the event, neither was when it sent this.
+    const what = lost.vote && !lost.term ? 'own vote' : 'term, vote';
+    if (sentTo(moment, 'asks').length > 0) return breach('not saved', `${what} not on disk:`, 'asks for votes');
+    return breach('not saved', 'term not yet on disk:', `answers in term ${moment.is.term ?? '–'}`);
+  },
+  'saved-vote-is-of-saved-term': (moment) => {
+    const disk = diskOf(moment.event);
+    const whom = disk?.vote === selfOf(moment) ? 'itself' : `node ${inLine(disk?.vote, 5)}`;
+    return breach('wrong on disk', 'wrong vote on disk:', `for ${whom}, term ${disk?.term ?? '–'}`);
+  },
+  'state-well-formed': ({ event: { state } }) =>
+    roles.has(state.state)
+      ? breach('log changed', 'its log has changed')
+      : breach('invalid state', `state is ${inLine(JSON.stringify(state.state), 15)}`),
+  'messages-well-formed': malformed,
+  'candidacy-starts-new-term': falseStart,
+};
+
+/** A message in another's name; what else may be wrong with one is not in the trace. */
+function malformed(moment: Moment): Breach {
+  for (const { body } of moment.event.sent ?? []) {
+    const sender = member(body, 'leaderId') ?? member(body, 'candidateId');
+    if (sender !== undefined && sender !== selfOf(moment))
+      return breach('wrong sender', 'claims to be', `node ${inLine(sender, 8)}`);
+  }
+  return breach('malformed', 'sends a message that', 'breaks the contract');
+}
+
+function falseStart(moment: Moment): Breach {
+  const { is, was, event } = moment;
+  const before = `was in term ${was?.term ?? '–'}`;
+  if (event.kind === 'start' || event.kind === 'restart')
+    return breach(`now in term ${is.term}`, `comes up in term ${is.term},`, before);
+  const [unasked] = leftOut(moment, 'asks');
+  if (unasked !== undefined) return breach(`not asked: ${unasked}`, `does not ask node ${unasked}:`, standsAs(is));
+  if (is.term !== (was?.term ?? 0) + 1) return breach('wrong term', `${before}, now`, standsAs(is));
+  if (is.vote !== selfOf(moment)) return breach('no self-vote', 'no vote for itself, yet', standsAs(is));
+  const { body } = event.sent?.find((one) => purposeOf(one) === 'asks') ?? {};
+  return breach('wrong log', 'wrong log in request:', logEndInWords(body) ?? 'no entry');
+}

@@ -1,0 +1,82 @@
+/** Kata 2's rules of time: elections and heartbeats that come too early, too late or never. */
+import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
+import { inMilliseconds } from '../../../words/moment.ts';
+import { purposeOf } from './messages.ts';
+import { earlierWhere, leftOut, type Moment, momentAt, sentTo, standsAs } from './moment.ts';
+
+/** The contract allows one further heartbeat per peer in this many milliseconds. */
+const leastBetweenHeartbeats = 20;
+/** And an election at the latest so long after its timer was reset. */
+const mostWithoutElection = 320;
+/** Elections in a row that the judge compares. */
+const compared = 9;
+
+/** The trace ends with the last event that happened; the six seconds after it are empty. */
+export const neverALeader = (): Breach => breach('no leader', 'no leader after this');
+
+export const brokenTiming: Breaches<Moment> = {
+  'election-not-early': (moment) => {
+    const reset = resetOf(moment);
+    if (!reset) return breach('too early', 'election on startup:', standsAs(moment.is));
+    return breach('too early', 'candidate too early:', sinceReset(moment, reset));
+  },
+  'election-not-late': (moment) => {
+    const reset = resetOf(moment);
+    if (!reset) return breach('no election', 'no election after this');
+    const stands = moment.is.term !== moment.was?.term && moment.is.role !== 'follower';
+    if (stands) return breach('too late', 'candidate too late:', sinceReset(moment, reset));
+    return breach('no election', 'no election in the', `${mostWithoutElection} ms after ${resetInWords(reset)}`);
+  },
+  'election-timeout-drawn-anew': (moment) => {
+    const gaps = gapsBetweenElections(moment);
+    if (gaps.length === 0) return null;
+    const [least, most] = [Math.min(...gaps), Math.max(...gaps)];
+    const apart = most - least < 1 ? inMilliseconds(most) : `${Math.round(least)}–${Math.round(most)} ms`;
+    return breach('same timeout', `always ${apart} apart:`, standsAs(moment.is));
+  },
+  'heartbeat-interval': (moment) => {
+    const last = earlierWhere(moment, beats);
+    if (!beats(moment)) return last && breach('no heartbeat', 'no heartbeat', `for ${gap(last, moment)}`);
+    if (last && moment.event.at - last.event.at < leastBetweenHeartbeats)
+      return breach('too soon', 'next heartbeat', `after only ${gap(last, moment)}`);
+    return breach('no heartbeat', 'then no more heartbeats');
+  },
+  'heartbeat-on-winning': (moment) =>
+    breach(
+      'no heartbeat',
+      `no heartbeat to node ${leftOut(moment, 'beats')[0] ?? '–'}`,
+      `on winning term ${moment.is.term ?? '–'}`,
+    ),
+  'leader-elected': neverALeader,
+};
+
+const beats = (moment: Moment): boolean => sentTo(moment, 'beats').length > 0;
+
+const gap = (from: Moment, to: Moment): string => inMilliseconds(to.event.at - from.event.at);
+
+/** What the sentence cites first: the event that reset the election timer. */
+function resetOf({ scene, index }: Moment): Moment | null {
+  const [first] = scene.causes;
+  return first === undefined || first === index ? null : momentAt(scene, first);
+}
+
+const sinceReset = (moment: Moment, reset: Moment): string => `${gap(reset, moment)} after ${resetInWords(reset)}`;
+
+function resetInWords({ event, was, is }: Moment): string {
+  if (event.kind === 'start' || event.kind === 'restart') return 'starting';
+  if (was?.role === 'leader' && is.role !== 'leader') return 'leading';
+  if (event.message && purposeOf(event.message) === 'beats') return 'heartbeat';
+  if (event.message && purposeOf(event.message) === 'asks') return 'its vote';
+  return 'last one';
+}
+
+function gapsBetweenElections(moment: Moment): number[] {
+  const stands = ({ was, is }: Moment): boolean => is.role === 'candidate' && is.term !== was?.term;
+  const gaps: number[] = [];
+  for (let one: Moment | null = moment; one && gaps.length < compared;) {
+    const earlier: Moment | null = earlierWhere(one, stands);
+    if (earlier) gaps.push(one.event.at - earlier.event.at);
+    one = earlier;
+  }
+  return gaps;
+}

@@ -1,0 +1,141 @@
+/** Kata 2: what happened to a node, and what it made of it, told from its state before and after and from what it sent. */
+import { faults } from '../../../../contract/faults.ts';
+import { capitalised, enumerated } from '../../../words/reading.ts';
+import { before } from '../../../words/scene.ts';
+import type { EventWords } from '../../../words/telling.ts';
+import { purposeOf, termOf } from './messages.ts';
+import { type Moment, selfOf, sentTo, standsAs, standsInShort, won } from './moment.ts';
+import { changeInShort, changes, leads, receives } from './receives.ts';
+import { said } from './said.ts';
+import { diskOf, unsaved } from './standing.ts';
+
+export function electionEvent(moment: Moment): EventWords {
+  const words = wordsFor(moment);
+  const due = postponedUntil(moment);
+  if (due !== null) {
+    const reset = `resets timer to ${Math.round(due)} ms`;
+    const outcome = words.label.length > 0 ? `${words.outcome}; ${reset}` : reset;
+    return said(words.deed, outcome, [reset, ...words.label.slice(0, 1)], 'resets timer');
+  }
+  // What the verdict cites is never without words, even where nothing came of it.
+  if (words.label.length > 0 || !moment.scene.cited.has(moment.index)) return words;
+  return { ...words, ...unchanged(moment) };
+}
+
+/**
+ * If an election came too late: the time to which a cited message moved the node's only timer. The sentence cites the last rightful reset
+ * first and the missed deadline last, so only events between them count.
+ */
+function postponedUntil({ scene, index, event }: Moment): number | null {
+  if (scene.rule !== 'election-not-late' || event.kind !== 'receive') return null;
+  if (!scene.causes.slice(1, -1).includes(index)) return null;
+  const [earlier, now] = [before(scene, index)?.timers, event.timers];
+  return earlier?.length === 1 && now?.length === 1 && now[0]! > earlier[0]! ? now[0]! : null;
+}
+
+/** A heartbeat that changes nothing else still restarts a timer. */
+function unchanged({ scene, event, was, is }: Moment): Pick<EventWords, 'label' | 'brief'> {
+  const { message } = event;
+  const isHeard = message && purposeOf(message) === 'beats' && termOf(message) === is.term && is.role === 'follower';
+  if (event.kind === 'receive' && isHeard) {
+    const hears = `hears leader ${scene.names.id(message.from)}`;
+    return { label: [hears, `in term ${is.term}`], brief: hears };
+  }
+  const brief = standsInShort(is);
+  return { label: [was ? `still ${brief}` : standsAs(is)], brief };
+}
+
+function wordsFor(moment: Moment): EventWords {
+  const { event } = moment;
+  switch (event.kind) {
+    case 'start':
+      return starts(moment);
+    case 'timer':
+      return timerFires(moment);
+    case 'receive':
+      return event.message ? receives(moment, event.message) : said('Receives a message');
+    case 'crash':
+      return crashes(moment);
+    case 'restart':
+      return restarts(moment);
+    case 'pause':
+      return said(capitalised(faults.pause.verb), '', ['paused'], 'paused');
+    case 'resume':
+      return said(capitalised(faults.resume.verb), '', ['resumes'], 'resumes');
+    case 'partition':
+      return said('Is cut off', '', ['cut off'], 'cut off');
+    case 'heal':
+      return said('Is reachable again', '', ['reachable again'], 'reachable');
+    case 'drop':
+      return said('A message to it is lost');
+    case 'duplicate':
+      return said('A message to it is duplicated');
+    case 'local':
+    case 'send':
+      return said('Acts', changes(moment).join(', '));
+    default:
+      return event.kind satisfies never;
+  }
+}
+
+function voteOf(moment: Moment): string {
+  const { vote } = moment.is;
+  if (typeof vote !== 'number') return 'no vote';
+  return vote === selfOf(moment) ? 'a vote for itself' : `a vote for node ${vote}`;
+}
+
+function starts(moment: Moment): EventWords {
+  const { is } = moment;
+  const fresh = is.role === 'follower' && is.term === 0 && typeof is.vote !== 'number';
+  const outcome = `${standsAs(is)}, ${voteOf(moment)}`;
+  return fresh ? said('Starts', outcome) : said('Starts', outcome, ['starts', standsAs(is)], standsInShort(is));
+}
+
+function timerFires(moment: Moment): EventWords {
+  const { was, is, scene } = moment;
+  if (won(moment)) return leads(moment, 'Election timer fires');
+  const changed = changes(moment);
+  if (is.role === 'candidate' && is.term !== was?.term) {
+    const own = is.vote === selfOf(moment) ? 'votes for itself' : voteOf(moment);
+    const label = scene.cited.has(moment.index) ? [standsAs(is), own] : ['timer fires', standsAs(is)];
+    return said('Election timer fires', `${standsAs(is)}, ${own}`, label, standsInShort(is));
+  }
+  if (sentTo(moment, 'asks').length > 0)
+    return said('A timer fires', `asks ${enumerated(sentTo(moment, 'asks'))} again`, ['asks again'], 'asks again');
+  const to = sentTo(moment, 'beats');
+  if (to.length > 0)
+    return said(
+      'Heartbeat timer fires',
+      [`sends heartbeats to ${enumerated(to)}`, ...changed].join(', '),
+      changed,
+      changeInShort(moment),
+    );
+  const label = changed.length > 0 ? ['timer fires', changed.join(', ')] : [];
+  return said('A timer fires', changed.join(', ') || 'no change', label, changeInShort(moment));
+}
+
+function crashes({ event }: Moment): EventWords {
+  const [deed, lost] = [capitalised(faults.crash.verb), unsaved(event)];
+  if (lost.term) return said(deed, 'memory lost; its term was not on disk', ['crashes, term unsaved'], 'term unsaved');
+  if (lost.vote) return said(deed, 'memory lost; its vote was not on disk', ['crashes, vote unsaved'], 'vote unsaved');
+  return said(deed, 'memory lost', ['crashes'], 'crashes');
+}
+
+function restarts({ was, is, event }: Moment): EventWords {
+  const holds = `term ${is.term ?? '–'}, ${typeof is.vote === 'number' ? `vote for ${is.vote}` : 'no vote'}`;
+  const disk = diskOf(event);
+  if (disk?.term != null && is.term !== null && is.term < disk.term) {
+    const label = [`restarts in term ${is.term},`, `its disk has term ${disk.term}`];
+    return said('Restarts', `${holds}, though its disk has term ${disk.term}`, label, 'term not loaded');
+  }
+  const ignored = disk !== null && typeof disk.vote === 'number' && disk.vote !== is.vote;
+  if (ignored)
+    return said(
+      'Restarts',
+      `${holds}, though its disk has a vote`,
+      ['restarts, ignoring the', `vote on disk: ${disk.vote as number}`],
+      'vote forgotten',
+    );
+  const forgets = typeof was?.vote === 'number' && typeof is.vote !== 'number';
+  return said('Restarts from disk', holds, ['restarts from disk:', holds], forgets ? 'vote forgotten' : 'restarts');
+}

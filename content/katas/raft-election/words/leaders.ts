@@ -1,0 +1,20 @@
+/** What an execution of kata 2 came to, in one sentence. */
+import { capitalised } from '../../../words/reading.ts';
+import type { Scene } from '../../../words/scene.ts';
+import { purposeOf } from './messages.ts';
+
+/** A longer list says less than its length. */
+const namedMax = 3;
+
+export function leadersInWords({ trace: { events }, names }: Scene): string {
+  const leaders = events.flatMap(({ node, state }) =>
+    state.state === 'Leader' && typeof state.currentTerm === 'number'
+      ? [`${names.head(node).toLowerCase()} led term ${state.currentTerm}`]
+      : [],
+  );
+  const distinct = [...new Set(leaders)];
+  if (distinct.length > namedMax) return `A node became leader ${distinct.length} times.`;
+  if (distinct.length > 0) return `${capitalised(distinct.join(', then '))}.`;
+  const asked = events.some(({ sent = [] }) => sent.some((message) => purposeOf(message) === 'asks'));
+  return asked ? 'Nodes asked for votes, but none became leader.' : 'No node asked for votes, so none became leader.';
+}

@@ -1,0 +1,27 @@
+/** Where nodes' logs end: a vote goes only to a candidate whose log is at least as up to date as the voter's own. */
+import type { TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
+import { numberIn } from '../../../words/reading.ts';
+
+interface LogEnd {
+  index: number;
+  term: number;
+}
+
+/** Of a node's disk, or of what a RequestVote claims. Null where nothing is said of a log, as on a disk whose log is empty. */
+export function logEndIn(fields: unknown): LogEnd | null {
+  const [index, term] = [numberIn(fields, 'lastLogIndex'), numberIn(fields, 'lastLogTerm')];
+  return index === null || term === null ? null : { index, term };
+}
+
+/** "entry 3 of term 4". */
+export function logEndInWords(fields: unknown): string | null {
+  const end = logEndIn(fields);
+  return end && (end.index === 0 ? 'no entry' : `entry ${end.index} of term ${end.term}`);
+}
+
+/** Whether the candidate's log ends before the voter's: the last term decides, and between equal ones the last index. */
+export function isBehind({ body }: TraceMessage, { ledger }: TraceEvent): boolean {
+  const [asks, votes] = [logEndIn(body), logEndIn(ledger?.disk)];
+  if (!asks || !votes) return false;
+  return asks.term < votes.term || (asks.term === votes.term && asks.index < votes.index);
+}

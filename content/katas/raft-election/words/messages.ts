@@ -1,0 +1,46 @@
+/** What Raft's four messages say, on a line of the picture and in a sentence. AppendEntries is a heartbeat here: in this kata it carries nothing. */
+import type { TraceMessage } from '../../../../contract/trace.ts';
+import { inLine, member, numberIn } from '../../../words/reading.ts';
+import type { MessageWords } from '../../../words/telling.ts';
+
+export type Purpose = 'asks' | 'grants' | 'refuses' | 'beats' | 'accepts' | 'rejects' | 'other';
+
+export function purposeOf({ type, body }: TraceMessage): Purpose {
+  switch (type) {
+    case 'RequestVote':
+      return 'asks';
+    case 'RequestVoteReply':
+      return member(body, 'voteGranted') === true ? 'grants' : 'refuses';
+    case 'AppendEntries':
+      return 'beats';
+    case 'AppendEntriesReply':
+      return member(body, 'success') === true ? 'accepts' : 'rejects';
+    default:
+      return 'other';
+  }
+}
+
+export const termOf = (message: TraceMessage): number | null => numberIn(message.body, 'term');
+
+/** `foreign`: the receiver is in another term, so that the message's own has to be said. */
+export function electionMessage(message: TraceMessage, foreign: boolean): MessageWords {
+  const term = termOf(message);
+  const ofTerm = (words: string): string => (term === null ? words : `${words}, term ${term}`);
+  const inTerm = (words: string): string => (foreign ? ofTerm(words) : words);
+  switch (purposeOf(message)) {
+    case 'asks':
+      return { label: ofTerm('RequestVote'), brief: 'asks' };
+    case 'grants':
+      return { label: inTerm('granted'), brief: 'granted' };
+    case 'refuses':
+      return { label: inTerm('refused'), brief: 'refused' };
+    case 'beats':
+      return { label: ofTerm('heartbeat'), brief: 'heartbeat' };
+    case 'accepts':
+      return { label: inTerm('ack'), brief: 'ack' };
+    case 'rejects':
+      return { label: inTerm('rejected'), brief: 'rejected' };
+    case 'other':
+      return { label: inLine(message.type ?? 'message', 24), brief: inLine(message.type ?? 'message', 14) };
+  }
+}

@@ -1,0 +1,62 @@
+/** One event of an election with all that its words are made of. */
+import type { TraceEvent } from '../../../../contract/trace.ts';
+import { before, type Scene } from '../../../words/scene.ts';
+import { type Purpose, purposeOf } from './messages.ts';
+import { type Standing, standingOf } from './standing.ts';
+import type { Votes } from './votes.ts';
+
+export interface ElectionScene extends Scene {
+  votes: readonly Votes[];
+  /** The event in which each term was won first. */
+  firstLeader: ReadonlyMap<number, number>;
+}
+
+export interface Moment {
+  scene: ElectionScene;
+  index: number;
+  event: TraceEvent;
+  /** Null for a lane's first event. */
+  was: Standing | null;
+  is: Standing;
+}
+
+export function momentAt(scene: ElectionScene, index: number): Moment {
+  const event = scene.trace.events[index]!;
+  const earlier = before(scene, index);
+  return { scene, index, event, was: earlier ? standingOf(earlier) : null, is: standingOf(event) };
+}
+
+export const selfOf = ({ scene, event }: Moment): number => scene.names.id(event.node);
+
+/** "leader of term 1". */
+export const standsAs = ({ role, term }: Standing): string => `${role || 'no state'} of term ${term ?? '–'}`;
+
+/** "leader, term 1": where there is little room. */
+export const standsInShort = ({ role, term }: Standing): string => `${role || 'no state'}, term ${term ?? '–'}`;
+
+export const won = ({ was, is }: Moment): boolean => is.role === 'leader' && was?.role !== 'leader';
+
+/** "2 of 3 votes". */
+export const tallyOf = ({ scene, index }: Moment): string =>
+  `${scene.votes[index]!.held.length} of ${scene.trace.nodes} votes`;
+
+/** Whom the event sent such a message, by id. */
+export const sentTo = ({ scene, event }: Moment, purpose: Purpose): number[] =>
+  (event.sent ?? []).filter((one) => purposeOf(one) === purpose).map(({ to }) => scene.names.id(to));
+
+/** The other nodes that the event sent no such message, by id. */
+export function leftOut(moment: Moment, purpose: Purpose): number[] {
+  const asked = new Set(sentTo(moment, purpose));
+  const { scene } = moment;
+  const all = Array.from({ length: scene.trace.nodes }, (_, lane) => scene.names.id(lane));
+  return all.filter((id) => id !== selfOf(moment) && !asked.has(id));
+}
+
+/** The node's event before this one, as far back as `found` wants; null where there is none. */
+export function earlierWhere({ scene, index }: Moment, found: (moment: Moment) => boolean): Moment | null {
+  for (let one = scene.previous[index]!; one >= 0; one = scene.previous[one]!) {
+    const moment = momentAt(scene, one);
+    if (found(moment)) return moment;
+  }
+  return null;
+}

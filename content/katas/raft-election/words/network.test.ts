@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { linesOf } from '../../../../app/_ui/story/fold.ts';
+import { tellingOf } from '../../../../app/_ui/story/telling.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
+
+const state = { currentTerm: 1, votedFor: 0, state: 'Follower' };
+const beat = (id: number, to: number, arrives: number[]) => ({ id, from: 0, to, type: 'AppendEntries', arrives });
+const timer = (at: number, ...sent: TraceMessage[]): TraceEvent => ({ at, node: 0, kind: 'timer', state, sent });
+const receive = (at: number, message: TraceMessage): TraceEvent => ({ at, node: 1, kind: 'receive', state, message });
+const outcomes = (trace: Trace) => trace.events.map((_, index) => tellingOf(trace).event(index).outcome);
+
+test('the story says which messages were lost, late and duplicated', () => {
+  const twice = beat(0, 1, [90, 95]);
+  expect(
+    outcomes({ nodes: 3, events: [timer(10, twice, beat(1, 2, [])), receive(90, twice), receive(95, twice)] }),
+  ).toEqual([
+    'sends heartbeats to 1 and 2; its message to node 2 is lost',
+    'no change; the message is late: it took 80 ms',
+    'no change; the message is a duplicate',
+  ]);
+});
+
+test('the story says when a partition begins and ends, and no fold hides that', () => {
+  const cuts = [0, 1].map((from) => ({ from, to: 1 - from, since: 55, until: 120 }));
+  const trace = { nodes: 2, cuts, events: Array.from({ length: 20 }, (_, index) => timer(index * 10)) };
+  const told = linesOf(trace, new Set()).flatMap((line) => (line.kind === 'event' ? outcomes(trace)[line.index] : []));
+  expect(told).toEqual([
+    'no change',
+    'no change; by now the network is partitioned: 0 | 1',
+    'no change; by now the network has healed',
+  ]);
+});
+
+test('the story calls no message lost if the trace does not say so', () => {
+  const events = [timer(10, { ...beat(0, 1, []), arrives: undefined }), { ...timer(500), node: 1 }];
+  expect(outcomes({ nodes: 2, events })[0]).toBe('sends heartbeats to 1');
+});

@@ -1,0 +1,45 @@
+/** What the network did, in words. It has no events of its own, so each fact is told with the nearest event of a node. */
+import type { Trace } from '../../../../contract/trace.ts';
+import type { Names } from '../../../words/names.ts';
+import { eventsAfterCutChanges } from '../../../words/partitions.ts';
+import { isLate, type Passage, passagesOf } from '../../../words/passages.ts';
+import { enumerated } from '../../../words/reading.ts';
+import { cutInWords } from './cuts.ts';
+
+/** The longest that the network takes to deliver a message, unless a schedule delays it. */
+export const usualDelayMs = 20;
+
+/** Clauses by event: partitions that began or ended before it, a duplicate or late message that it received, and what it sent in vain. */
+export function networkRemarks(trace: Trace, names: Names): ReadonlyMap<number, readonly string[]> {
+  const remarks = new Map<number, string[]>();
+  const remark = (index: number, words: string) => remarks.set(index, [...(remarks.get(index) ?? []), words]);
+  for (const index of eventsAfterCutChanges(trace)) {
+    const cut = cutInWords(trace, names, trace.events[index]!.at) ?? 'The network has healed.';
+    remark(index, `by now ${cut.charAt(0).toLowerCase()}${cut.slice(1, -1)}`);
+  }
+  const passages = passagesOf(trace, new Set());
+  for (const passage of passages) {
+    const { send, receive, arrives, duplicate } = passage;
+    if (receive === undefined) continue;
+    if (duplicate) remark(receive, 'the message is a duplicate');
+    else if (isLate(trace, passage, usualDelayMs))
+      remark(receive, `the message is late: it took ${Math.round(arrives! - trace.events[send!]!.at)} ms`);
+  }
+  for (const [send, lanes] of unreached(passages)) {
+    const to = enumerated([...lanes].map(names.id));
+    remark(send, lanes.size === 1 ? `its message to node ${to} is lost` : `its messages to nodes ${to} are lost`);
+  }
+  return remarks;
+}
+
+/** By sending event, the lanes that no copy of a message reached. Older traces note no arrivals, so a loss would be a guess. */
+function unreached(passages: readonly Passage[]): ReadonlyMap<number, ReadonlySet<number>> {
+  const surviving = new Set(
+    passages.filter(({ fate }) => fate !== 'lost' && fate !== 'down').map(({ message }) => message.id),
+  );
+  const found = new Map<number, Set<number>>();
+  for (const { send, message } of passages)
+    if (send !== undefined && message.arrives && !surviving.has(message.id))
+      found.set(send, (found.get(send) ?? new Set<number>()).add(message.to));
+  return found;
+}

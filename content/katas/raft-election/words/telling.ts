@@ -1,0 +1,65 @@
+/** Kata 2 in words. */
+import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
+import { before, type Scene } from '../../../words/scene.ts';
+import type { KataTelling } from '../../../words/telling.ts';
+import { brokenRoles } from './broken-roles.ts';
+import { brokenTerms } from './broken-terms.ts';
+import { brokenTiming } from './broken-timing.ts';
+import { electionEvent } from './events.ts';
+import { electionMessage, purposeOf, termOf } from './messages.ts';
+import { momentAt } from './moment.ts';
+import { networkRemarks } from './network.ts';
+import { standingOf } from './standing.ts';
+import { votesOf } from './votes.ts';
+
+const breaches = { ...brokenRoles, ...brokenTerms, ...brokenTiming };
+const grantedAgain = { label: 'granted again', brief: 'same vote' };
+
+export function electionTelling(base: Scene): KataTelling {
+  const { trace, names } = base;
+  const scene = { ...base, votes: votesOf(trace, names), firstLeader: firstLeaders(trace) };
+  const foreign = foreignMessages(base);
+  const repeated = repeatedGrants(trace);
+  return {
+    event: (index) => electionEvent(momentAt(scene, index)),
+    message: (message: TraceMessage) =>
+      repeated.has(message.id) && !foreign.has(message.id)
+        ? grantedAgain
+        : electionMessage(message, foreign.has(message.id)),
+    remarks: networkRemarks(trace, names),
+    breach: (rule, index) => (Object.hasOwn(breaches, rule) ? breaches[rule]!(momentAt(scene, index)) : null),
+  };
+}
+
+function firstLeaders({ events }: Trace): ReadonlyMap<number, number> {
+  const found = new Map<number, number>();
+  events.forEach((event, index) => {
+    const { role, term } = standingOf(event);
+    if (role === 'leader' && term !== null && !found.has(term)) found.set(term, index);
+  });
+  return found;
+}
+
+/** Messages that reached a node in another term than their own. */
+function foreignMessages(scene: Scene): ReadonlySet<number> {
+  const found = new Set<number>();
+  scene.trace.events.forEach(({ kind, message }, index) => {
+    const earlier = before(scene, index);
+    if (kind !== 'receive' || !message || !earlier) return;
+    if (termOf(message) !== standingOf(earlier).term) found.add(message.id);
+  });
+  return found;
+}
+
+/** Messages that repeat a vote which their receiver already got in another message. */
+function repeatedGrants({ events }: Trace): ReadonlySet<number> {
+  const firstIds = new Map<string, number>();
+  const found = new Set<number>();
+  for (const { kind, message } of events) {
+    if (kind !== 'receive' || !message || purposeOf(message) !== 'grants') continue;
+    const vote = `${message.from} ${message.to} ${termOf(message)}`;
+    if (!firstIds.has(vote)) firstIds.set(vote, message.id);
+    else if (firstIds.get(vote) !== message.id) found.add(message.id);
+  }
+  return found;
+}

@@ -1,0 +1,34 @@
+/** The words of the Raft election kata. */
+import type { TraceEvent } from '../../../../contract/trace.ts';
+import type { KataWords } from '../../../words/kata-words.ts';
+import { electionDiagram } from './diagram.ts';
+import { heartbeatFolding } from './folding.ts';
+import { leadersInWords } from './leaders.ts';
+import { purposeOf } from './messages.ts';
+import { outlineOf } from './outline.ts';
+import { electionState } from './state.ts';
+import { electionTable, electionTableNote } from './table.ts';
+import { electionTelling } from './telling.ts';
+
+export const words: KataWords = {
+  laneNoun: 'Node',
+  time: 'milliseconds',
+  recognises: ({ ids, events }) => ids !== undefined || events.some(isOfElection),
+  tell: electionTelling,
+  state: electionState,
+  table: electionTable,
+  tableNote: electionTableNote,
+  summary: leadersInWords,
+  folding: heartbeatFolding,
+  // Schedules carry on after a violation, and a node may poll its clock every few milliseconds.
+  endsAtViolation: true,
+  hidesIdleTimers: true,
+  outline: outlineOf,
+  diagram: electionDiagram,
+};
+
+/** A node whose state is unreadable still has a disk, or sends Raft's messages. */
+function isOfElection({ state, ledger = {}, message, sent = [] }: TraceEvent): boolean {
+  if ('currentTerm' in state || 'disk' in ledger) return true;
+  return [message, ...sent].some((one) => one && purposeOf(one) !== 'other');
+}

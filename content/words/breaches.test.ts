@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { readRules } from '../kata-files/read-rules.ts';
+import { brokenAnswers } from '../katas/idempotent-payments/words/broken-answers.ts';
+import { brokenCalls } from '../katas/idempotent-payments/words/broken-calls.ts';
+import { brokenClocks } from '../katas/logical-clocks/words/broken.ts';
+import { brokenRoles } from '../katas/raft-election/words/broken-roles.ts';
+import { brokenTerms } from '../katas/raft-election/words/broken-terms.ts';
+import { brokenTiming } from '../katas/raft-election/words/broken-timing.ts';
+
+const worded = {
+  'logical-clocks': [brokenClocks],
+  'raft-election': [brokenRoles, brokenTerms, brokenTiming],
+  'idempotent-payments': [brokenAnswers, brokenCalls],
+};
+
+/** The vector that the event has, beside the one that it should have, says it all; or nothing happens at all. */
+const needNone = [
+  'only-own-entry-moves',
+  'own-entry-counts-events',
+  'schema-is-a-valid-table',
+  'handler-under-30-lines',
+];
+
+test('every rule of the judge has its own words for the event that breaks it, and no word is left of a rule that is gone', async () => {
+  const rules = await readRules();
+  for (const [kata, words] of Object.entries(worded)) {
+    const ids = rules[kata]!.map(({ id }) => id).filter((id) => !needNone.includes(id));
+    expect(words.flatMap((one) => Object.keys(one)).toSorted(), kata).toEqual(ids.toSorted());
+  }
+});

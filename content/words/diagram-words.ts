@@ -1,0 +1,80 @@
+/** What a kata's states and messages mean to the space-time diagram. generic.ts has the default for every member. */
+import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
+
+export type LaneLook = 'plain' | 'dashed' | 'thick';
+/** The diagram draws a `grant` heavier, and a `refuse` with a hollow head. */
+export type MessageTone = 'plain' | 'grant' | 'refuse';
+
+export interface DiagramWords {
+  /** How to draw an event's lane from this event on. */
+  laneLook: (event: TraceEvent) => LaneLook;
+  /** The lanes from left to right. Null keeps their order, except that the sides of a partition stay together. */
+  laneOrder: (trace: Trace) => readonly number[] | null;
+  /** A lane whose labels need extra room on a phone if it is the last one; −1 for none. */
+  wordyLane: (trace: Trace) => number;
+  tone: (trace: Trace, message: TraceMessage) => MessageTone;
+  /** A message that takes longer than this, in the trace's unit, is drawn as late. */
+  lateAfter: number;
+  /**
+   * For a reply from a node that the judge plays: the index of the request that it answers, or −1. `sent` lists the
+   * earlier messages in the opposite direction. The diagram starts the reply after its request arrives.
+   */
+  requestAmong: (reply: TraceMessage, sent: readonly TraceMessage[]) => number;
+
+  /** Other lanes that share in the violation at event `broken`. The diagram rings them on the rule's line. */
+  rivals: (trace: Trace, broken: number) => Rivals;
+  /** Events to draw as squares, because they have an effect outside the system. */
+  squares: (trace: Trace, broken: number | undefined) => Squares;
+  /** Records that one lane holds over time, drawn as strokes on that lane. */
+  records: (trace: Trace) => Records | null;
+
+  /** Whether to label every message, rather than only those that led to the violation. */
+  labelsEveryMessage: boolean;
+  /**
+   * Whether an event that did not lead to the violation gets a faint label. `isMeanwhile` says whether a message that
+   * did lead to it had left the event's lane, and was still in flight.
+   */
+  explains: (event: TraceEvent, isMeanwhile: () => boolean) => boolean;
+  /** Nouns that stay on one line with the number after them: "node 1". */
+  numberedNouns: readonly string[];
+  /** Whether an event's outcome needs a line of its own below the diagram. */
+  hasLongOutcomes: boolean;
+  /** Whether pointing at an event in the viewer marks its past, its future and the concurrent events. */
+  showsCausality: boolean;
+  legend: LegendWords;
+}
+
+export interface Rivals {
+  lanes: readonly number[];
+  /** The label beside each ring, longest variant first. */
+  labels: readonly string[];
+}
+
+/** Both sets hold event indices. */
+export interface Squares {
+  all: ReadonlySet<number>;
+  /** The squares that conflict with the violation. */
+  ringed: ReadonlySet<number>;
+}
+
+export interface Records {
+  lane: number;
+  /** In event order. */
+  writes: readonly {
+    event: number;
+    key: string;
+    /** Null if the write deleted the key. `expires` is in the trace's unit; null means never. */
+    record: { look: Exclude<LaneLook, 'plain'>; expires: number | null } | null;
+  }[];
+}
+
+/** What the kata's own signs mean. The legend omits a sign that has no entry. */
+export interface LegendWords {
+  dashed?: string;
+  thick?: string;
+  square?: string;
+  ringedSquare?: string;
+  rival?: string;
+  /** Replaces "refused" in a diagram that shows records. */
+  refusedWithRecords?: string;
+}

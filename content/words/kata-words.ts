@@ -1,0 +1,92 @@
+/**
+ * What a kata tells the diagram, the verdict and the viewer about its traces. A kata exports `words: KataWords` from
+ * `words/words.ts` in its folder. Only `laneNoun` is required; generic.ts has the default for every other member.
+ *
+ * Words run in the browser, on traces that a learner's code produced. They must not throw on any state or message, and
+ * must pass a submission's text through `inLine` or `visibleText`.
+ */
+import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
+import type { DiagramWords } from './diagram-words.ts';
+import type { TimeUnit } from './moment.ts';
+import type { Scene } from './scene.ts';
+import type { PartsReader } from './state-view.ts';
+import type { KataTelling } from './telling.ts';
+import type { TraceTable } from './trace-table.ts';
+
+export interface KataWords {
+  /** What one lane is, capitalised: "Node", "Process". */
+  laneNoun: string;
+  /** A lane's own name: "Store". Without one, a lane is its noun and its id. Default: the trace's `lanes`. */
+  laneName?: (trace: Trace, lane: number) => string | undefined;
+  /** A lane's own name inside a sentence. Default: "the store". */
+  laneInText?: (name: string) => string;
+  /** The unit of an event's `at`. Default: ticks. */
+  time?: TimeUnit;
+
+  /** Whether a trace looks like this kata's. The site asks only if it has no slug for the trace. Default: never. */
+  recognises?: (trace: Trace) => boolean;
+  /** Other words for a special kind of trace, such as the single event that stands for a static check. */
+  variantFor?: (trace: Trace) => KataWords | undefined;
+
+  /** Words for events, messages and broken rules. Default: each event shows the fields of its state. */
+  tell?: (scene: Scene) => Partial<KataTelling>;
+  /** The viewer's state tables. Default: one row per state field and one column per lane. */
+  state?: (scene: Scene) => PartsReader;
+  /**
+   * The table of events below a diagram. `relates` is true if the reader can point at an event to see how the others
+   * relate to it. Default: one row per event and one column per state field.
+   */
+  table?: (scene: Scene, relates: boolean) => TraceTable;
+  /** A sentence that explains this counterexample's diagram and table, or an empty string. */
+  tableNote?: (scene: Scene) => string;
+  /** One sentence on what a run achieved, or an empty string. */
+  summary?: (scene: Scene) => string;
+  /** Labels for keys of a verdict's `coverage`. Stored verdicts fix the keys, so a label is how to reword one. */
+  coverage?: Readonly<Record<string, string>>;
+
+  /** Which repetitive events the story folds into one line. Default: none. */
+  folding?: Folding;
+  /** For a kata of calls and answers: the viewer's short story lists the calls. Default: it lists the causes. */
+  calls?: Calls | null;
+  /** Whether to hide the events after a violation. Leave it off if a rule can be about a whole trace. */
+  endsAtViolation?: boolean;
+  /** Whether to hide timers that sent nothing and changed nothing. */
+  hidesIdleTimers?: boolean;
+  /** Shortens a pass's sample for the verdict pane. The viewer still shows every event. */
+  outline?: (trace: Trace) => Trace;
+
+  diagram?: Partial<DiagramWords>;
+}
+
+/** A kata's words with every default filled in. */
+export type Words = Required<Omit<KataWords, 'diagram'>> & { diagram: DiagramWords };
+
+export interface Folding {
+  /** Whether an event changes nothing, compared with the previous one on its lane. */
+  isIdle: (event: TraceEvent, earlier: TraceEvent) => boolean;
+  /** The shortest run to fold. A shorter one is quicker to read than to open. */
+  leastFolded: number;
+  /** Names a folded run: "24 heartbeats". */
+  inWords: (run: readonly TraceEvent[], scene: Scene) => string;
+}
+
+export interface Calls {
+  /** Column heads for a row's `at`, `from`, `call` and `answer`. */
+  heads: readonly [string, string, string, string];
+  rows: (trace: Trace) => CallRow[];
+  /** Whether a message is a call, rather than an answer. */
+  isCall: (trace: Trace, message: TraceMessage) => boolean;
+}
+
+export interface CallRow {
+  /** Index of the event in which the call takes effect. */
+  event: number;
+  /** Milliseconds of the trace. */
+  at: number;
+  /** The caller: "A". */
+  from: string;
+  /** "insert claim", "create 19.99 EUR". */
+  call: string;
+  /** "true", "ch_1", "STORE_UNAVAILABLE"; "not received" if the caller died first. */
+  answer: string;
+}

@@ -1,0 +1,38 @@
+/** The events of each lane, so that what came before one is found without a search through all of them. */
+import type { Trace } from '../../contract/trace.ts';
+
+/** For each event the one before it on the same lane, by index; −1 for a lane's first. */
+export function previousOnLane({ events }: Trace): Int32Array {
+  const last = new Map<number, number>();
+  const previous = new Int32Array(events.length);
+  events.forEach(({ node }, index) => {
+    previous[index] = last.get(node) ?? -1;
+    last.set(node, index);
+  });
+  return previous;
+}
+
+/** The indices of each lane's events, in order. */
+export function eventsByLane({ nodes, events }: Trace): readonly (readonly number[])[] {
+  const lanes: number[][] = Array.from({ length: nodes }, () => []);
+  events.forEach(({ node }, index) => lanes[node]?.push(index));
+  return lanes;
+}
+
+/** The last of the ascending `indices` that is at most `index`; −1 where there is none. */
+export function latestUpTo(indices: readonly number[], index: number): number {
+  let [low, high] = [0, indices.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (indices[middle]! <= index) low = middle + 1;
+    else high = middle;
+  }
+  return low === 0 ? -1 : indices[low - 1]!;
+}
+
+/** Nodes that the judge plays: every other one has started. All that is known of them is what they send. */
+export function playedByJudge({ nodes, lanes, events }: Trace): ReadonlySet<number> {
+  if (lanes) return new Set();
+  const started = new Set(events.filter(({ kind }) => kind === 'start').map(({ node }) => node));
+  return new Set(started.size === 0 ? [] : [...Array(nodes).keys()].filter((node) => !started.has(node)));
+}
