@@ -1,7 +1,10 @@
-/** The faults that the simulated world inflicts, one record each. The world, the shrinkers, the books, the diagram and the words ask this table. */
+/**
+ * The faults that the simulated world inflicts, one record each. The world, the shrinkers, the books, the diagram and
+ * the words ask this table.
+ */
 
 export interface FaultRecord {
-  /** What it strikes: one node, or one direction of a link. */
+  /** Its target: one node, or one direction of a link. */
   on: 'node' | 'link';
   /** The kind that undoes it. Absent on a kind that is itself a repair. */
   endsWith?: string;
@@ -25,7 +28,7 @@ type KindOn<Target> = { [Kind in FaultKind]: (typeof faults)[Kind]['on'] extends
 export type NodeFaultKind = KindOn<'node'>;
 export type LinkFaultKind = KindOn<'link'>;
 
-/** Undefined for a kind of event that is no fault. */
+/** Undefined if the event kind is not a fault. */
 export const findFault = (kind: string): FaultRecord | undefined =>
   Object.hasOwn(faults, kind) ? faults[kind as FaultKind] : undefined;
 

@@ -1,4 +1,7 @@
-/** Whether a counterexample can be read as a picture: on a phone, beside its verdict and in the viewer, on a screen, and turned. */
+/**
+ * Checks that a counterexample's diagram is legible: on a phone beside its verdict and in the viewer, and on a wide
+ * screen in both directions.
+ */
 import { layoutSpaceTime } from '../../app/_ui/space-time/layout.ts';
 import { silentCauses, troubleReading } from '../../app/_ui/space-time/legibility.ts';
 import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
@@ -13,7 +16,7 @@ const places = [
   { size: 'full', width: 640, direction: 'right' },
 ] as const;
 
-/** What stands in the way, as sentences. */
+/** Lists the problems, one sentence each. */
 export function troubleSeeing({ invariant, counterexample }: Violation): string[] {
   const { trace, ...told } = upToTheBreak(counterexample);
   return places.flatMap((place) => {

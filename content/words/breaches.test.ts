@@ -13,7 +13,7 @@ const worded = {
   'idempotent-payments': [brokenAnswers, brokenCalls],
 };
 
-/** The vector that the event has, beside the one that it should have, says it all; or nothing happens at all. */
+/** These rules need no label: the actual and expected vectors say it all, or nothing runs. */
 const needNone = [
   'only-own-entry-moves',
   'own-entry-counts-events',

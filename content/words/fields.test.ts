@@ -16,7 +16,7 @@ it('makes a column of every field that is reported or kept, once, plain values f
   expect(headOf('votedFor')).toBe('Voted for');
 });
 
-it('sets what was reported beside what the judge knows, only where they differ', () => {
+it('shows the judge’s value beside the reported one only if they differ', () => {
   const wrong = event({ lamport: 3, vector: [1, 1] }, { lamport: 4, vector: [1, 1] });
   expect(cellOf(wrong, 'lamport')).toEqual({ text: '3', judge: '4' });
   expect(cellOf(wrong, 'vector')).toEqual({ text: '[1,1]' });

@@ -1,8 +1,11 @@
-/** A trace as a table: which columns its states make, and what stands in a cell. States are as the submission reported them: any JSON. */
+/**
+ * Reads a trace's state fields for a table: its columns and their cells. States are as the submission reported them, so
+ * any JSON.
+ */
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 import { visibleText } from './visible-text.ts';
 
-/** One observable field. `judge`: what the judge's own books say, where that differs. */
+/** One observable field. `judge` is the judge's own value, if it differs. */
 export interface Cell {
   text: string;
   judge?: string;
@@ -10,16 +13,16 @@ export interface Cell {
 
 const cellLengthMax = 80;
 
-/** The number of a message that never arrived stands in the state of its send, as nobody can say where it was going. */
+/** A send that never arrived has no known receiver, so its message number is in this field of its state. */
 const messageField = 'message';
 
-/** The number of the message that an event sends or receives; empty where it has none. */
+/** The number of the message that an event sends or receives; empty if it has none. */
 export const messageOf = ({ message, state }: TraceEvent): string =>
   message ? String(message.id) : messageField in state ? plain(state[messageField]) : '';
 
 /**
- * Names of all fields: plain values before lists and records, and what is in the states before what only the judge's ledger has. Their
- * own order says nothing: a database that keeps JSON in binary sorts them.
+ * The names of all fields: plain values, then lists and records, then fields that only the judge's ledger has. The
+ * stored order means nothing, because a database that keeps JSON in binary sorts the keys.
  */
 export function fieldsOf({ events }: Trace): string[] {
   const inStates = events.flatMap(({ state }) => Object.entries(state));
@@ -35,7 +38,7 @@ export function headOf(field: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** What stands under `field` in the row of `event`. */
+/** The cell for `field` in the row of `event`. */
 export function cellOf({ state, ledger }: TraceEvent, field: string): Cell {
   const text = field in state ? plain(state[field]) : '–';
   const judge = ledger && field in ledger ? plain(ledger[field]) : undefined;

@@ -1,4 +1,4 @@
-/** The latest event of every lane at a moment, and the one before it: what a table with a column per node is made of. */
+/** Each lane's latest event at a moment, and the one before it: the input for a table with a column per node. */
 import { findFault } from '../../contract/faults.ts';
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 import { eventsByLane, latestUpTo, playedByJudge } from './on-lane.ts';
@@ -9,7 +9,7 @@ export type LaneState =
   /** Its memory is gone; its disk is not. */
   | { kind: 'down'; lane: number; event: TraceEvent; earlier: TraceEvent | undefined; acted: boolean }
   | { kind: 'waiting'; lane: number }
-  /** Played by the judge: nobody but itself knows what it holds. */
+  /** The judge plays this node, so its state is unknown. */
   | { kind: 'hidden'; lane: number };
 
 export function laneStatesOf({ trace, previous }: Scene): (index: number) => readonly LaneState[] {
@@ -25,7 +25,7 @@ export function laneStatesOf({ trace, previous }: Scene): (index: number) => rea
     });
 }
 
-/** What a cell says of a lane that has nothing to show. */
+/** The cell text for a lane that has no state to show. */
 export const absence = { down: 'down', waiting: 'not started', hidden: 'not shown' } as const;
 
 export const lanesOf = ({ nodes }: Trace): number[] => Array.from({ length: nodes }, (_, lane) => lane);

@@ -1,9 +1,12 @@
 /** The messages that an event sends. */
 import type { TraceEvent, TraceMessage } from '../../contract/trace.ts';
 
-/** Whether nobody receives a send of `simulate()`. Its trace names a receiver only by the receive, so such a send has no message to draw. */
+/**
+ * Whether a send is never received. If a trace names a receiver only in the receive event, such a send has no message
+ * to draw.
+ */
 export const isUnreceived = ({ kind, message }: TraceEvent): boolean => kind === 'send' && message === undefined;
 
-/** What an event sent: its own message where sending is an event, what its handler sent where it is not. */
+/** The messages that an event sent: its own if it is a send, otherwise those that its handler sent. */
 export const messagesSent = ({ kind, message, sent }: TraceEvent): readonly TraceMessage[] =>
   kind === 'send' && message ? [message] : (sent ?? []);

@@ -7,10 +7,10 @@ export interface Names {
   head(lane: number): string;
   /** Within a sentence: "node 26", "request A", "the store". */
   inText(lane: number): string;
-  /** Where the noun is clear: "26", "A", "Store". */
+  /** Without the noun: "26", "A", "Store". */
   short(lane: number): string;
   /** For a narrow column head: "N26", "A", "Store". */
   abbreviated(lane: number): string;
-  /** What the nodes call the one at this index; the index itself where they have no other name. */
+  /** The node's id, or the lane's index if the trace has no ids. */
   id(lane: number): number;
 }

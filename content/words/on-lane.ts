@@ -1,7 +1,7 @@
-/** The events of each lane, so that what came before one is found without a search through all of them. */
+/** Indexes a trace's events by lane, so that finding an earlier one needs no full search. */
 import type { Trace } from '../../contract/trace.ts';
 
-/** For each event the one before it on the same lane, by index; −1 for a lane's first. */
+/** For each event, the index of the previous one on its lane; −1 for a lane's first. */
 export function previousOnLane({ events }: Trace): Int32Array {
   const last = new Map<number, number>();
   const previous = new Int32Array(events.length);
@@ -19,7 +19,7 @@ export function eventsByLane({ nodes, events }: Trace): readonly (readonly numbe
   return lanes;
 }
 
-/** The last of the ascending `indices` that is at most `index`; −1 where there is none. */
+/** The last of the ascending `indices` that is at most `index`; −1 if there is none. */
 export function latestUpTo(indices: readonly number[], index: number): number {
   let [low, high] = [0, indices.length];
   while (low < high) {
@@ -30,7 +30,7 @@ export function latestUpTo(indices: readonly number[], index: number): number {
   return low === 0 ? -1 : indices[low - 1]!;
 }
 
-/** Nodes that the judge plays: every other one has started. All that is known of them is what they send. */
+/** The nodes that the judge plays: those that never start, although others do. Only their messages are known. */
 export function playedByJudge({ nodes, lanes, events }: Trace): ReadonlySet<number> {
   if (lanes) return new Set();
   const started = new Set(events.filter(({ kind }) => kind === 'start').map(({ node }) => node));

@@ -1,6 +1,6 @@
-/** What is under way at a moment, out of many thousands of spans of which few are long. */
+/** Finds the spans that are open at a moment, among many thousands of which few are long. */
 export interface Span {
-  /** The first event, by index, after which it is under way, and the last. */
+  /** The indices of the first and last events after which it is open. */
   from: number;
   until: number;
 }
@@ -8,8 +8,8 @@ export interface Span {
 const blockLength = 256;
 
 /**
- * `spans` in the order of their beginning. Answers with those that are open after the event at `index`, the earliest first; of more than
- * `most`, the latest. Blocks in which everything has ended by then are passed over as one.
+ * `spans` must be sorted by start. The result lists the spans that are open after the event at `index`, earliest first,
+ * and keeps the latest `most`. It skips whole blocks whose spans have all ended.
  */
 export function openSpans<S extends Span>(spans: readonly S[], most: number): (index: number) => S[] {
   const lastEnds = new Float64Array(Math.ceil(spans.length / blockLength)).fill(-1);
@@ -28,7 +28,7 @@ export function openSpans<S extends Span>(spans: readonly S[], most: number): (i
   };
 }
 
-/** The place of the last span that has begun; −1 where none has. */
+/** The index of the last span that has begun; −1 if none has. */
 function begunBy(spans: readonly Span[], index: number): number {
   let [low, high] = [0, spans.length];
   while (low < high) {

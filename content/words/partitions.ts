@@ -1,11 +1,11 @@
-/** Which nodes could not reach one another, and when: the cuts of single links, put together again. */
+/** Combines the cuts of single links into partitions: which nodes could not reach one another, and when. */
 import type { Cut, Trace } from '../../contract/trace.ts';
 import type { Names } from './names.ts';
 
 /** A stretch of time in which the same links are cut. */
 export interface Partition {
   since: number;
-  /** Absent: to the end of the trace. */
+  /** Absent if it lasts to the end of the trace. */
   until?: number;
   /** Groups of nodes that still reach one another, in at least one direction. */
   sides: readonly (readonly number[])[];
@@ -25,7 +25,7 @@ export function partitionsOf({ nodes, cuts = [] }: Trace): Partition[] {
   });
 }
 
-/** Nodes that reach one another, over others too, stand on one side. */
+/** Groups the nodes that reach one another, directly or through others. */
 export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
   const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
   const isOpen = (a: number, b: number) => !cut.has(`${a} ${b}`) || !cut.has(`${b} ${a}`);
@@ -37,7 +37,7 @@ export function sidesOf(cuts: readonly Cut[], nodes: number): number[][] {
   return sides.map((side) => side.toSorted((a, b) => a - b)).toSorted((a, b) => a[0]! - b[0]!);
 }
 
-/** "0 | 1 2"; where some direction is left: "2 can’t send", "2 can’t receive", "0 → 2 cut". */
+/** "0 | 1 2". If the nodes are still connected: "2 can’t send", "2 can’t receive", "0 → 2 cut". */
 export function partitionInWords({ id: name }: Names, { sides, cuts }: Partition): string {
   if (sides.length > 1) return sides.map((side) => side.map(name).join(' ')).join(' | ');
   const count = (end: 'from' | 'to', node: number) => cuts.filter((cut) => cut[end] === node).length;
@@ -49,7 +49,7 @@ export function partitionInWords({ id: name }: Names, { sides, cuts }: Partition
   return cuts.length === 1 ? `${name(from)} → ${name(to)} cut` : 'links cut';
 }
 
-/** The first event after each moment at which a link was cut or mended. */
+/** The first event after each moment at which a link was cut or healed. */
 export function eventsAfterCutChanges({ events, cuts = [] }: Trace): ReadonlySet<number> {
   const moments = new Set(cuts.flatMap(({ since, until = since }) => [since, until]));
   return new Set(

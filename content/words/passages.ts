@@ -1,6 +1,7 @@
 /**
- * The ways of messages through a trace: who sent each, who received it, and what became of the others. Nobody is told of a loss: where
- * the judge kept no note of arrivals, a message that is out for longer than any other was, and than is usual, is taken for lost.
+ * Follows each message through a trace: who sent it, and who received it or what else became of it. No event reports a
+ * loss. If the judge noted no arrivals, a message counts as lost once it has been out for longer than any other, and
+ * longer than `leastWait`.
  */
 import { conditionEndedBy, faults, isNodeFault } from '../../contract/faults.ts';
 import type { Trace, TraceMessage } from '../../contract/trace.ts';
@@ -8,14 +9,14 @@ import { messagesSent } from './messages.ts';
 import { playedByJudge } from './on-lane.ts';
 
 /**
- * `taken`: it arrived, and no event of the trace shows it, as with the judge's own nodes. `down`: it reached a node that was down.
- * `flying`: it is under way when the trace ends.
+ * `taken`: it arrived without an event, as at the judge's own nodes. `down`: it reached a node that was down. `flying`:
+ * it is in flight when the trace ends.
  */
 export type Fate = 'received' | 'taken' | 'down' | 'lost' | 'flying';
 
 export interface Passage {
   message: TraceMessage;
-  /** Indices of its events; one of the two is known. */
+  /** Event indices. At least one of the two is known. */
   send?: number;
   receive?: number;
   /** When it arrives, or would have; in the trace's unit. */
@@ -46,7 +47,7 @@ export function passagesOf(trace: Trace, arrivesLater: ReadonlySet<number>): Pas
     const waits = nodes.paused.has(message.to);
     for (const arrives of unmet(message.arrives ?? [], receipts)) {
       const down = !toJudge && nodes.isDown(message.to, arrives);
-      // What arrives with the last event has no event of its own any more.
+      // A message that arrives with the last event, or after it, has no event of its own.
       const fate = arrives >= over || (waits && !down) ? 'flying' : down ? 'down' : 'taken';
       passages.push({ ...open, arrives, fate });
     }
@@ -92,7 +93,10 @@ function read({ events }: Trace) {
   return { sends, receipts, dropped, passages, longest };
 }
 
-/** Arrivals that no event shows. Those at a paused node come later than announced: each receipt meets the nearest before it. */
+/**
+ * The arrivals that no event shows. A paused node receives later than announced, so each receipt matches the nearest
+ * earlier arrival.
+ */
 function unmet(arrivals: readonly number[], receipts: readonly number[]): number[] {
   const open = arrivals.toSorted((a, b) => a - b);
   for (const receipt of receipts)
@@ -106,7 +110,7 @@ function unmet(arrivals: readonly number[], receipts: readonly number[]): number
   return open;
 }
 
-/** When nodes were down, and which are paused when the trace ends: what reaches those waits. */
+/** When nodes were down, and which are paused at the end of the trace. Messages to a paused node wait. */
 function nodesOf({ events }: Trace) {
   const turns = new Map<number, { at: number; down: boolean }[]>();
   const paused = new Set<number>();

@@ -1,8 +1,8 @@
-/** Reads what a submission wrote: any JSON at all may stand in a state or a message, and any text in it. */
+/** Reads what a submission wrote. A state or message may hold any JSON, with any text in it. */
 import type { TraceEvent } from '../../contract/trace.ts';
 import { visibleText } from './visible-text.ts';
 
-/** The member of that name; undefined where the value is no object, or has none of its own. */
+/** An own member by name; undefined if the value is not an object or lacks it. */
 export const member = (value: unknown, name: string): unknown =>
   isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
 
@@ -24,7 +24,7 @@ export const numbersIn = (value: unknown, name: string): readonly number[] | nul
   return Array.isArray(found) && found.every((one) => typeof one === 'number') ? found : null;
 };
 
-/** Nearly all text is of this kind, and there is a lot of it. */
+/** A fast path: nearly all text matches this, and there is a lot of it. */
 const harmless = /^(?:[!-~](?:[ -~→]*[!-~])?)?$/;
 
 /** A value in one line of at most `most` characters: text as it is, all else as JSON. */
@@ -32,12 +32,12 @@ export function inLine(value: unknown, most: number): string {
   if (value === undefined) return '–';
   if (typeof value === 'number') return clip(String(value), most);
   if (typeof value === 'string' && value.length <= most && harmless.test(value)) return value;
-  // Cut first: nobody need make a megabyte visible to show 40 characters of it.
+  // Cuts first, to avoid sanitising a megabyte for 40 characters.
   const text = (typeof value === 'string' ? value : (JSON.stringify(value) ?? '–')).slice(0, most * 4);
   return clip(visibleText(text).replace(/\s+/g, ' ').trim(), most);
 }
 
-/** At most `most` characters, the last one an ellipsis where there were more. */
+/** Clips to at most `most` characters, ending in an ellipsis if the text was longer. */
 export const clip = (text: string, most: number): string =>
   text.length <= most ? text : `${text.slice(0, most - 1).trimEnd()}…`.toWellFormed();
 

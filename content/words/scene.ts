@@ -1,16 +1,16 @@
-/** What the words of one event may need to know of the rest of the trace. Made once per trace. */
+/** What an event's words may need to know about the rest of the trace. Built once per trace. */
 import type { Trace, TraceEvent } from '../../contract/trace.ts';
 import type { Names } from './names.ts';
 
 export interface Scene {
   trace: Trace;
   names: Names;
-  /** For each event the one before it on the same lane; −1 for the first. */
+  /** For each event, the index of the previous one on its lane; −1 for a lane's first. */
   previous: Int32Array;
-  /** Events that the verdict's sentence is about, in its order. */
+  /** The events that the verdict's sentence cites, in its order. */
   causes: readonly number[];
   cited: ReadonlySet<number>;
-  /** The broken rule's id, where one is. */
+  /** The broken rule's id, if there is one. */
   rule?: string;
 }
 

@@ -1,17 +1,17 @@
-/** Everything that stands after one event, ready to be shown as tables. */
+/** The state after one event, ready to show as tables. */
 export interface StateView {
   parts: readonly StatePart[];
-  /** What the figures mean, where a reader might miss it: "Node 1 says that it voted for 2; its disk has no vote." */
+  /** Points that a reader might miss: "Node 1 says that it voted for 2; its disk has no vote." */
   notes: readonly string[];
   flights: readonly Flight[];
-  /** What the submission printed in this event; empty where it printed nothing. */
+  /** What the submission printed in this event; empty if it printed nothing. */
   console: string;
 }
 
 /** A small table: memory, disk, the judge's ledger, timers, money moved. */
 export interface StatePart {
   title: string;
-  /** Heads of the cells, such as "Node 0". Parts whose columns are equal share one head. */
+  /** Column heads, such as "Node 0". Parts with equal columns share one head. */
   columns: readonly string[];
   rows: readonly StateRow[];
 }
@@ -25,13 +25,13 @@ export interface StateCell {
   text: string;
   /** This event changed it. */
   changed?: boolean;
-  /** It contradicts another cell, as memory does that differs from the disk. */
+  /** It contradicts another cell, as when memory differs from the disk. */
   odd?: boolean;
-  /** It is what breaks the rule. */
+  /** It breaks the rule. */
   broken?: boolean;
 }
 
-/** A message on its way after the event. */
+/** A message in flight after the event. */
 export interface Flight {
   what: string;
   from: string;

@@ -1,36 +1,40 @@
-/** What is said of an execution, at the lengths that the list, the picture and a screen reader need. Each kata has words of its own. */
+/**
+ * The words for an execution's events and messages, at the lengths that the list, the diagram and a screen reader need.
+ */
 import type { TraceMessage } from '../../contract/trace.ts';
 import type { Breach } from './breach.ts';
 
 export interface EventWords {
   /** What happened, as the list says it: "Receives RequestVote from node 0". */
   deed: string;
-  /** What came of it: "adopts term 1, votes for node 0". Empty where nothing did. */
+  /** The result: "adopts term 1, votes for node 0". Empty if there was none. */
   outcome: string;
-  /** Beside the event in the picture, the strongest line first: "2 of 3 votes", "leader of term 1". Empty for what needs no words. */
+  /**
+   * The diagram's label, most important line first: "2 of 3 votes", "leader of term 1". Empty if the event needs none.
+   */
   label: readonly string[];
   /** The same on a phone, in one line: "leader". */
   brief: string;
 }
 
-/** On a message's line in the picture: "RequestVote, term 1", and on a phone "asks". */
+/** A message's label in the diagram: "RequestVote, term 1", or "asks" on a phone. */
 export interface MessageWords {
   label: string;
   brief: string;
 }
 
-/** The words for one trace. Made once, asked for any of its events in any order. */
+/** The words for one trace. Built once, then asked about its events in any order. */
 export interface Telling {
   /** By index into the trace's events. */
   event(index: number): EventWords;
-  /** Null where the line needs no words. */
+  /** Null if the message needs no label. */
   message(message: TraceMessage): MessageWords | null;
 }
 
-/** What each kata writes for itself. */
+/** What a kata's `tell` supplies. */
 export interface KataTelling extends Telling {
-  /** For the event that breaks the rule; null where its usual words say it. */
+  /** The label for the event that breaks the rule; null if its usual words are enough. */
   breach(rule: string, index: number): Breach | null;
-  /** Clauses that follow an event's outcome, by its index: what the picture draws and no event says. */
+  /** Clauses to append to an event's outcome, by its index: facts that the diagram draws but no event reports. */
   remarks?: ReadonlyMap<number, readonly string[]>;
 }

@@ -43,7 +43,8 @@ const trace: Trace = {
 const counterexample = { seed: 1, schedule: [], violatedAt: 1, causes: [0, 1], shrunkFrom: 2, trace };
 const violation = { invariant: 'one-baton', bonus: false, message: 'The anchor has two batons.', counterexample };
 
-// The list is what `npm run generate` would write. The site's modules are the real ones, loaded anew so that they see it.
+// The list is what `npm run generate` would write. The site's modules are the real ones, loaded anew so that they see
+// it.
 vi.resetModules();
 vi.doMock('../generated/words.ts', () => ({
   words: [

@@ -1,6 +1,7 @@
 /**
- * Text that a submission printed or threw, made safe to look at: no terminal colours, no invisible characters that turn or hide what is read.
- * React escapes markup; this takes care of what remains dangerous to a reader, not to the page ("Trojan Source", CVE-2021-42574).
+ * Makes text that a submission printed or threw safe to read: no terminal colours, and no invisible characters that
+ * reorder or hide text. React escapes markup to protect the page; this protects the reader ("Trojan Source",
+ * CVE-2021-42574).
  */
 import { joinerInUse } from '../prose/invisible-marks.ts';
 
@@ -14,7 +15,10 @@ const invisibles = new RegExp(`(?!${joinerInUse.source})${invisible.source}`, 'g
 /** A letter may carry accents, but not a tower of them that paints over the lines around. */
 const towers = /(\p{M}{4})\p{M}+/gu;
 
-/** Strips terminal escapes, shows control characters as their pictures (␀) and invisible ones by their code point (⟨U+202E⟩). Keeps \n and \t. */
+/**
+ * Strips terminal escapes, shows control characters as their pictures (␀) and invisible ones by their code point
+ * (⟨U+202E⟩). Keeps \n and \t.
+ */
 export function visibleText(text: string): string {
   return text
     .replace(escapeSequences, '')

@@ -25,18 +25,18 @@ describe('the order of lanes', () => {
     expect(Math.abs(places[0]! - places[2]!)).toBe(1);
   });
 
-  test('is that of the nodes where nothing speaks against it', () => {
+  test('is the order of the nodes by default', () => {
     expect(placesOf({ nodes: 4, events: [], cuts: cutBetween(0, 1, 5) })).toEqual([0, 1, 2, 3]);
   });
 });
 
-test('partitions are told by their sides, or by who is not heard', () => {
+test('a partition is labelled with its sides, or with the node that cannot send', () => {
   expect(words({ nodes: 3, events: [], cuts: [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5)] })).toEqual(['0 | 1 2']);
   const cuts = [0, 1].map((to) => ({ from: 2, to, since: 1, until: 4 }));
   expect(words({ nodes: 3, ids: [7, 8, 9], events: [], cuts })).toEqual(['9 can’t send']);
 });
 
-test('a partition that widens is told anew from then on', () => {
+test('a partition that widens gets a new label', () => {
   const cuts = [...cutBetween(0, 1, 5), ...cutBetween(0, 2, 5), ...cutBetween(1, 2, 9, 12)];
   expect(words({ nodes: 3, events: [], cuts })).toEqual(['0 | 1 2', '0 | 1 | 2', '0 | 1 2']);
 });
@@ -53,7 +53,7 @@ describe('the time axis', () => {
     expect(ticks(of([161, 163, 166, 168, 171, 174]))).toEqual(['165', '170']);
   });
 
-  test('tells a late request by its beginning, and counts on from there', () => {
+  test('shows a late request’s start in full, and counts on from there', () => {
     expect(ticks(requests)).toEqual(expect.arrayContaining(['0', '2 min 30 s', '+20']));
   });
 
@@ -74,7 +74,7 @@ describe('the time axis', () => {
   });
 });
 
-test('names of lanes never touch: where whole ones would, they are short', () => {
+test('lane names are abbreviated if full ones would touch', () => {
   const lanes = ['Request A', 'Request B', 'Store', 'Processor'];
   const trace = { nodes: 4, lanes, events: [] };
   expect(headsOf(trace, [50, 150, 250, 350], 400, 'down').map(({ text }) => text)).toEqual(lanes);

@@ -1,10 +1,10 @@
-/** What of an execution a broken rule rests on: the past of its break and of all that its sentence cites, and who else led meanwhile. */
+/** The causal cone of a violation: the past of the violating event and of every event that its sentence cites. */
 import type { Trace } from '../../../contract/trace.ts';
 import type { Segment } from './geometry.ts';
 import { type Causality, causalPast } from './happened-before.ts';
 import type { MessageLine } from './messages.ts';
 
-/** Whatever happened before the break or before anything that its sentence cites: of two leaders, both ways to the lead. */
+/** The cited events and all that happened before any of them. For two leaders, that covers both paths to leadership. */
 export function pastOf(direct: Causality, cited: readonly number[]): Set<number> {
   const past = new Set<number>();
   for (const index of cited) {
@@ -13,7 +13,7 @@ export function pastOf(direct: Causality, cited: readonly number[]): Set<number>
   return past;
 }
 
-/** The highlighter's strokes: along each lane as far as it matters, and along each message that matters. */
+/** The highlighter's strokes, along the lanes and messages inside the cone. */
 export function coneStrokes(
   trace: Trace,
   cone: ReadonlySet<number>,

@@ -22,13 +22,13 @@ describe('stepping through a picture', () => {
   test('shows the messages that are under way, from their sending until they arrive', () => {
     const underWay = (index: number) => flightsAt(layout.messages, stopAt(layout, index)!, index).length;
     expect(underWay(2)).toBe(0);
-    // Node 0 asks both others; one of the two is doubled by the network.
+    // Node 0 asks both others, and the network duplicates one request.
     expect(underWay(3)).toBe(3);
     expect(stopAt(layout, trace.events.length)).toBeNull();
   });
 });
 
-test('of a long picture only what is near is drawn, whole where it reaches in from outside', () => {
+test('a long diagram draws only nearby marks, and keeps lines that reach in from outside', () => {
   const far = { ...layout, height: 100_000 };
   const part = within(far, { from: layout.ys[5]! - 1, to: layout.ys[8]! + 1 });
   expect(part.events.map(({ index }) => index)).toEqual([5, 6, 7, 8]);

@@ -1,13 +1,13 @@
-/** Where a picture stands after one event: how far it is uncovered, and which messages are under way there. */
+/** The diagram's state after one event: how much is uncovered, and which messages are in flight. */
 import type { Point } from './geometry.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import type { MessageLine } from './messages.ts';
 
 export interface Stop {
-  /** Pixels along the time: of the event, and of the edge of what is still to come. */
+  /** Pixels along the time axis: `y` for the event, `edge` for the start of the veil. */
   y: number;
   edge: number;
-  /** The event's mark; absent where it is folded away. */
+  /** The event's mark; absent if it is folded away. */
   at?: Point;
   broken: boolean;
 }
@@ -20,12 +20,12 @@ export function stopAt(layout: SpaceTimeLayout, index: number, violatedAt?: numb
   const y = ys[index];
   if (y === undefined) return null;
   const next = ys[index + 1];
-  // Events of the same height have happened together as far as one can see.
+  // Events at the same height look simultaneous.
   const edge = next === undefined ? height : next > y ? Math.min(y + ahead, (y + next) / 2) : y + ahead / 2;
   return { y, edge, at: markOf(events, index), broken: index === violatedAt };
 }
 
-/** Where messages cross the edge of what is still to come; `messages`: those in sight. */
+/** The points at which the visible `messages` cross the edge of the veil. */
 export function flightsAt(messages: readonly MessageLine[], { edge }: Stop, index: number): Point[] {
   return messages.flatMap(({ from, to, send, receive }): Point[] => {
     if ((send ?? receive ?? 0) > index || (receive !== undefined && receive <= index) || to.y <= edge) return [];
@@ -34,7 +34,7 @@ export function flightsAt(messages: readonly MessageLine[], { edge }: Stop, inde
   });
 }
 
-/** Marks stand in the order of the trace. */
+/** Marks are in trace order. */
 function markOf(events: SpaceTimeLayout['events'], index: number): Point | undefined {
   let [low, high] = [0, events.length];
   while (low < high) {

@@ -1,4 +1,4 @@
-/** Partitions as bands between exactly the lanes that they divide, for exactly their time, with the sides by name. */
+/** Lays out each partition as a band between the lanes that it divides, for its duration, labelled with its sides. */
 import { type Partition, partitionInWords, partitionsOf } from '../../../content/words/partitions.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { namesOf } from '../story/names.ts';
@@ -14,7 +14,7 @@ export interface CutBand extends Box {
   since: number;
 }
 
-/** Pixels: the least that a band is high, and how far it stays off its lanes. */
+/** A band's minimum height and its distance from its lanes, in pixels. */
 const leastHeight = 10;
 const off = 7;
 
@@ -31,7 +31,7 @@ export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale
       const there = bands.get(gap) ?? [];
       bands.set(gap, there);
       const last = there.at(-1);
-      // The same sides, though another link was cut or mended: one band.
+      // If another link changed but the sides stayed the same, the band continues.
       if (last?.text === text && last.y2 >= y1 - 1) last.y2 = Math.max(last.y2, y2);
       else
         there.push({
@@ -48,7 +48,10 @@ export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale
   return [...bands.values()].flat();
 }
 
-/** Places whose lane is divided from the next; where no neighbours are, the gap beside the sender, towards the receiver. */
+/**
+ * The gaps between neighbouring lanes that a cut divides. If no cut is between neighbours, the gap beside each sender,
+ * towards its receiver.
+ */
 function gapsOf({ cuts }: Partition, order: readonly number[]): readonly number[] {
   const gaps = new Set<number>();
   const beside = new Set<number>();

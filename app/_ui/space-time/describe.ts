@@ -1,4 +1,4 @@
-/** The diagram in words, for those who do not see it: a sentence for the whole, and one per event. */
+/** Describes the diagram for screen readers: one sentence for the whole, and one per event. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Names } from '../../../content/words/names.ts';
 import { capitalised } from '../../../content/words/reading.ts';
@@ -14,7 +14,7 @@ interface Narrator {
   telling: Telling;
 }
 
-/** Made once per trace: whoever reads asks for one event at a time. */
+/** Cached per trace, because callers ask for one event at a time. */
 const narrators = new WeakMap<Trace, Narrator>();
 
 function narratorOf(trace: Trace): Narrator {
@@ -25,7 +25,7 @@ function narratorOf(trace: Trace): Narrator {
   return narrator;
 }
 
-/** "Receives", "Is paused": what can follow a name without a colon. */
+/** Matches a deed that can follow a name without a colon: "Receives", "Is paused". */
 const verb = /^(?!Its )[A-Z][a-z]*s\b/;
 
 /** "Process 1 receives a message from process 0", "Node 0: election timer fires". */
@@ -36,7 +36,7 @@ export function describeEvent(trace: Trace, index: number): string {
   return `${names.head(trace.events[index]!.node)}${link}${deed.charAt(0).toLowerCase()}${deed.slice(1)}`;
 }
 
-/** What came of the event; empty where nothing did. */
+/** The event's outcome; empty if it had none. */
 export const outcomeOf = (trace: Trace, index: number): string =>
   capitalised(narratorOf(trace).telling.event(index).outcome);
 

@@ -1,4 +1,4 @@
-/** The marks of a layout, from the back to the front. Pure: what is pointed at comes in as relations. */
+/** Draws a layout's marks from back to front. It has no state: `relations` says what the reader points at. */
 import { CutMark } from './cut-mark.tsx';
 import { EventMark } from './event-mark.tsx';
 import { round } from './geometry.ts';
@@ -17,9 +17,9 @@ export interface DrawingProps {
   /** Unique within the page: patterns are referred to by id. */
   id: string;
   relations?: readonly (Relation | null)[];
-  /** `false` where the page keeps the lanes' names in view by itself. */
+  /** `false` if the page pins the lane names itself. */
   heads?: boolean;
-  /** `false` where the page lays the words over something else. */
+  /** `false` if the page draws the labels in a layer of their own. */
   words?: boolean;
 }
 
@@ -68,7 +68,7 @@ export function Drawing({ layout, id, relations, heads = true, words = true }: D
   );
 }
 
-/** The same message may arrive twice, and at nobody's event. */
+/** A message may arrive twice, or without a receive event. */
 const keyOf = ({ id, receive, to }: MessageLine): string => `${id} ${receive ?? to.y}`;
 
 interface Part {
@@ -121,7 +121,7 @@ function Rule({ layout: { rule, measures }, pen }: Part) {
   );
 }
 
-/** The lanes' names, above them or, where time runs to the right, before them. */
+/** The lane names: above the lanes, or to their left if time runs to the right. */
 export function Heads({ layout, pen }: Part) {
   const turned = pen.direction === 'right';
   return layout.heads.map(({ node, x, text }) => (

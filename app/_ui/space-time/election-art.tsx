@@ -1,4 +1,4 @@
-/** The election of election.ts, drawn to fill whatever room there is. Decoration: screen readers pass it by. */
+/** Draws the election in election.ts to fill the available space. It is decoration, so screen readers skip it. */
 import { Drawing } from './drawing.tsx';
 import { election } from './election.ts';
 import { layoutSpaceTime } from './layout.ts';

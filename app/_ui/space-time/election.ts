@@ -1,6 +1,6 @@
 /**
- * Two elections in a cluster of five, as a trace: node 1 is elected, leads, crashes; node 3 succeeds it. Not found by the judge but
- * composed, for the pages where one enters: each line below is one broadcast and what came of it.
+ * A hand-written trace for the sign-in pages, of two elections among five nodes: node 1 wins, leads and crashes, and
+ * node 3 succeeds it. Each line below is one broadcast and its answers.
  */
 import type { KataTrace } from '../../../content/words/lookup.ts';
 import type { TraceEvent } from '../../../contract/trace.ts';
@@ -12,7 +12,7 @@ interface Broadcast {
   reaches: Record<number, number>;
   /** When each answer is back, in virtual ms after `at`; empty for a heartbeat. */
   answers?: Record<number, number>;
-  /** The sender is a candidate from `at` on, a leader from the answer that makes three of five. */
+  /** The sender becomes a candidate at `at`, and leader on the answer that gives it three votes of five. */
   elects?: boolean;
 }
 

@@ -1,29 +1,31 @@
-/** What is written beside an event, from the longest to the shortest: whole where lanes are far apart, else broken into lines or brief. */
+/** The variants of an event's label, longest first: whole if lanes are far apart, otherwise wrapped or brief. */
 import type { EventWords } from '../../../content/words/telling.ts';
 import { clipped, wrapped } from './text-width.ts';
 
-/** Lanes as far apart as this have room for whole labels. */
+/** Lanes this many pixels apart have room for whole labels. */
 export const roomy = 140;
 
-/** Pixels: less of a text says nothing. */
+/** A text clipped to fewer pixels says nothing. */
 const leastClipped = 56;
-/** Pixels: the longest of the usual words, "candidate,". */
+/** The width in pixels of the longest common word, "candidate,". */
 const narrow = 68;
 
 interface Room {
   /** Pixels between two lanes. */
   gap: number;
-  /** Pixels that a line of text may have, the widest first: the outer lanes have less room beside them. */
+  /** The widths in pixels that a line of text may have, widest first. The outer lanes have less room beside them. */
   widths: readonly number[];
-  /** Of the font. */
+  /** The font size. */
   size: number;
-  /** Whether the verdict's sentence is about it: then anything is better than nothing. */
+  /** Whether the verdict's sentence cites the event. If so, any label is better than none. */
   cited: boolean;
   /** Matches the spaces at which a line may break. */
   spaces: RegExp;
 }
 
-/** What breaks the rule is said whole or in brief, as half of it may say the opposite: "claim left behind" of "…, yet answers 409". */
+/**
+ * A violation's label is whole or brief, because half of it may mislead: "claim left behind" without "yet answers 409".
+ */
 export function brokenVariantsOf(
   { label, brief }: EventWords,
   room: Room,
@@ -31,7 +33,10 @@ export function brokenVariantsOf(
   return { variants: [[...label], ...folded(label, 2, room)], brief: [[brief], ...inTwo(brief, room)] };
 }
 
-/** For thousands of events at once: the short form, in one line or broken at its comma. Measuring every way to wrap them takes too long. */
+/**
+ * For traces of thousands of events: the brief form, on one line or broken at its comma. Measuring every way to wrap it
+ * takes too long.
+ */
 export function briefVariantsOf({ label: [first], brief }: EventWords): string[][] {
   if (!first) return [];
   const short = brief === '' || brief.endsWith('…') ? first : brief;
@@ -40,17 +45,18 @@ export function briefVariantsOf({ label: [first], brief }: EventWords): string[]
 
 export function variantsOf({ deed, label, brief }: EventWords, room: Room): string[][] {
   const { gap, widths, size, cited } = room;
-  // What it announces may be left out, and the word that announces it with it.
+  // The second line may be dropped, so drop the word that introduces it.
   const first = label[0]?.replace(/(?:,? yet|[,:])$/, '') ?? '';
   const variants: string[][] = [];
   if (first && (gap >= roomy || cited))
     variants.push([...label], ...folded(label, 2, room), [first], ...folded([first], 3, room));
-  // What changed nothing has no label, and its short form says only how the node stands; cited, even that is worth saying.
+  // An event that changed nothing has no label, and its brief form only gives the node's state. That is still worth
+  // showing if it is cited.
   const short = brief.endsWith('…') ? first : brief;
   if (first || cited)
     variants.push([short], ...folded([short], 2, room), ...inTwo(short, room), [short.split(', ')[0]!]);
   if (cited && !first && !brief) variants.push([deed.toLowerCase()], ...folded([deed.toLowerCase()], 3, room));
-  // Beside its number on a phone, an amount fits only above its currency.
+  // On a phone, a figure fits beside the event's number only if its unit goes on a second line.
   if (cited && /^[\d.,]+ [A-Z]{3}$/.test(brief)) variants.push(brief.split(' '));
   const widest = widths[0] ?? 0;
   if (cited && widest > leastClipped) variants.push([clipped(first || brief, size, widest)]);
@@ -59,14 +65,14 @@ export function variantsOf({ deed, label, brief }: EventWords, room: Room): stri
   return [...distinct.values()].filter(([line = '']) => line !== '');
 }
 
-/** Each line broken into at most so many, for each of the widths at which that can be done. */
+/** Wraps each line into at most `most` lines, once for each width at which that works. */
 const folded = (lines: readonly string[], most: number, { widths, size, spaces }: Room): string[][] =>
   widths.flatMap((width) => {
     const all = lines.map((line) => wrapped(line, size, width, most, spaces));
     return all.every((one) => one !== null) && all.length > 0 ? [all.flat()] : [];
   });
 
-/** Broken between its words, however little room the lanes leave: another place may have more. */
+/** Breaks a text in two even if the lanes leave too little room, because another position may have more. */
 function inTwo(text: string, { size, spaces }: Room): string[][] {
   const lines = wrapped(text, size, narrow, 2, spaces);
   return lines ? [lines] : [];

@@ -1,4 +1,4 @@
-/** The same story as text: what the screen reader hears, and what anybody can copy. */
+/** The diagram as a list, for screen readers and for copying. */
 import type { Trace } from '../../../contract/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';

@@ -1,4 +1,6 @@
-/** One event: a dot on its lane, a square where money moved, a diamond where the rule breaks, and its number in the sentence. */
+/**
+ * One event: a dot on its lane, a square if its kata asks for one, or a diamond with its number if it breaks the rule.
+ */
 import { round } from './geometry.ts';
 import type { Relation } from './happened-before.ts';
 import { diamondOf, type EventMark as Mark } from './marks.ts';
@@ -8,7 +10,7 @@ import type { Measures } from './sizes.ts';
 interface EventMarkProps {
   mark: Mark;
   measures: Measures;
-  /** To the event pointed at; `null`: none is, or it is the network's. */
+  /** The relation to the event under the pointer. Null if there is none, or if this is a network event. */
   relation: Relation | null;
   pen: Pen;
 }

@@ -1,4 +1,4 @@
-/** Three processes and four messages: what kata 1 is about, composed for the page that begins it. */
+/** A hand-written trace of three processes and four messages, which illustrates the first kata on the home page. */
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 
 const send = (at: number, node: number, to: number, id: number): TraceEvent => ({

@@ -1,4 +1,4 @@
-/** Points, boxes and lines in pixels, and what they have in common. */
+/** Points, boxes and lines in pixels, and how they intersect. */
 export interface Point {
   x: number;
   y: number;
@@ -27,7 +27,10 @@ export const grown = ({ x1, y1, x2, y2 }: Box, by: number): Box => ({
 
 export const around = ({ x, y }: Point, by: number): Box => ({ x1: x - by, y1: y - by, x2: x + by, y2: y + by });
 
-/** Whether a line runs through a box (Liang and Barsky's clipping). Called for every label and every line near it: it allocates nothing. */
+/**
+ * Whether a line runs through a box (Liang and Barsky's clipping). It allocates nothing, because it runs for every
+ * label and nearby line.
+ */
 export function crosses({ from, to }: Segment, { x1, y1, x2, y2 }: Box): boolean {
   if (Math.max(from.x, to.x) <= x1 || Math.min(from.x, to.x) >= x2) return false;
   if (Math.max(from.y, to.y) <= y1 || Math.min(from.y, to.y) >= y2) return false;
@@ -40,7 +43,7 @@ export function crosses({ from, to }: Segment, { x1, y1, x2, y2 }: Box): boolean
   return enters < Math.min((right - from.x) / dx, (low - from.y) / dy, 1);
 }
 
-/** Pixels between a box and a line, near enough; 0 where they meet. */
+/** The approximate distance between a box and a line in pixels; 0 if they meet. */
 export function apart(box: Box, line: Segment): number {
   if (crosses(line, box)) return 0;
   const { x1, y1, x2, y2 } = box;
@@ -57,11 +60,11 @@ function toLine({ x, y }: Point, { from, to }: Segment): number {
   return Math.hypot(from.x + dx * part - x, from.y + dy * part - y);
 }
 
-/** From `start` towards `goal`, by so many pixels. */
+/** The point `by` pixels from `start` towards `goal`. */
 export function towards(start: Point, goal: Point, by: number): Point {
   const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
   return { x: start.x + ((goal.x - start.x) * by) / length, y: start.y + ((goal.y - start.y) * by) / length };
 }
 
-/** A hundredth of a pixel is more than anybody sees, and half the markup. */
+/** Rounds to a tenth of a pixel. Nobody sees more, and more digits would double the markup. */
 export const round = (value: number): number => Math.round(value * 10) / 10;

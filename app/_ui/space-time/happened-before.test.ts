@@ -31,7 +31,7 @@ test('a message delivered twice carries its cause both times', () => {
   expect(causes).toEqual([[], [0], [1, 0]]);
 });
 
-test('what happens to the network is nobody’s past or future', () => {
+test('a network event is in no event’s past or future', () => {
   const lost: TraceEvent = { at: 1, node: 1, kind: 'drop', message: { id: 1, from: 0, to: 1 }, state: {} };
   const causes = causality(trace(send(0, 1, 1), lost, local(1)));
   expect(causes[1]).toBeNull();

@@ -1,15 +1,16 @@
 /**
- * Lamport's relation over a trace: an event happened before another if it came earlier on the same node, or was the sending of what
- * the other received, and so on transitively. Total: a trace may be a learner's own, with receives that nothing sent.
+ * Lamport's happened-before relation over a trace: an event precedes later events on its node, a send precedes its
+ * receive, and the relation is transitive. It accepts any trace, because a learner's may contain receives that nothing
+ * sent.
  */
 import { messagesSent } from '../../../content/words/messages.ts';
 import { isLinkFault } from '../../../contract/faults.ts';
 import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 
-/** For each event its direct causes, as indices; `null` for what happens to the network and to no node. */
+/** Each event's direct causes, as indices; `null` for a network event. */
 export type Causality = readonly (readonly number[] | null)[];
 
-/** How an event stands to another one. */
+/** How an event relates to another. */
 export type Relation = 'self' | 'past' | 'future' | 'concurrent';
 
 const networkKinds: ReadonlySet<TraceEvent['kind']> = new Set(['drop', 'duplicate', 'partition']);
@@ -47,7 +48,10 @@ export function causalPast(causes: Causality, index: number): Set<number> {
   return cone;
 }
 
-/** Each event's relation to `index`; `null` where one of the two is the network's. Causes come earlier in a trace, so one pass forward is enough. */
+/**
+ * Each event's relation to `index`; `null` if either is a network event. Causes come earlier in a trace, so one forward
+ * pass is enough.
+ */
 export function relationsTo(causes: Causality, index: number): (Relation | null)[] {
   if (!causes[index]) return causes.map(() => null);
   const past = causalPast(causes, index);

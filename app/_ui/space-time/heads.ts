@@ -1,4 +1,4 @@
-/** The lanes' names, in full where they fit beside one another, and none beyond the edge. */
+/** Places the lane names inside the diagram's edges, and abbreviates them if they do not fit side by side. */
 import type { Trace } from '../../../contract/trace.ts';
 import { namesOf } from '../story/names.ts';
 import type { Direction } from './sizes.ts';
@@ -6,7 +6,7 @@ import { textWidth } from './text-width.ts';
 
 export interface Head {
   node: number;
-  /** Of its lane, or as near as its text allows. */
+  /** The lane's position, or as near to it as the text allows. */
   x: number;
   text: string;
 }

@@ -1,9 +1,9 @@
-/** A text in its place: what happened in the strong colour, what it came to below it. */
+/** Draws a placed label: its first line in the strong colour, and the rest below it. */
 import { round } from './geometry.ts';
 import type { Label } from './labels.ts';
 import type { Pen } from './pen.ts';
 
-/** Pixels: the style sheet's size of a text. */
+/** The style sheet's font size, in pixels. */
 const usual = 12;
 
 interface LabelMarkProps {

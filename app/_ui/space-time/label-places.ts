@@ -1,8 +1,8 @@
-/** Where a text may stand beside its event, along its line or within its band: the places to try, the best first. */
+/** The candidate positions for a label, best first: beside its event, along its line or inside its band. */
 import type { Box, Point, Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';
 
-/** Pixels: of a number's disc. */
+/** The radius of a number's disc, in pixels. */
 export const badgeRadius = 8.5;
 
 export type Anchor =
@@ -17,7 +17,10 @@ interface Asked {
   badge: boolean;
 }
 
-/** Middles of the places to try, the best first. `isNumber`: it may stand above or below two lines of text, which have their place. */
+/**
+ * Yields the centres to try, best first. `isNumber` means a number that may go above or below two lines of already
+ * placed text.
+ */
 export function* candidates(
   { anchor, badge }: Asked,
   extent: Point,
@@ -30,7 +33,7 @@ export function* candidates(
       const beyond = extent.y / 2 + 5;
       const past = isNumber ? [extent.y / 2 + 17] : [];
       const rises = [0, 0.25, 0.5].map((part) => part * extent.y).concat(beyond, extent.y / 2 + 11, past);
-      // Turned, a number stands above its event, and its text goes on from there.
+      // In a horizontal diagram, the number goes above its event and the text continues from there.
       if (direction === 'right' && badge)
         for (const side of first === 'left' ? [-1, 1] : [1, -1])
           yield { x: at.x + side * (off + extent.x / 2), y: at.y + extent.y / 2 - badgeRadius, side };

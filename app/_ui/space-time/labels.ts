@@ -1,6 +1,7 @@
 /**
- * Where words stand. Every text has several places beside its event or its line, and several lengths; the first that covers nothing is
- * taken, and what matters most chooses first. A text that finds none is not written: whoever lays out gives it more room and asks again.
+ * Places labels. Each has several positions beside its event or line, and several lengths; it takes the first that
+ * covers nothing, and the most important labels choose first. A label that finds no position is dropped, and the caller
+ * may make more room and try again.
  */
 import { type Box, overlap, type Point } from './geometry.ts';
 import { type Anchor, badgeRadius, candidates } from './label-places.ts';
@@ -11,7 +12,7 @@ import { textWidth } from './text-width.ts';
 /** What a text is about. */
 export type About =
   | { kind: 'event'; index: number }
-  /** By place among the layout's messages. */
+  /** An index into the layout's messages. */
   | { kind: 'line'; index: number }
   | { kind: 'rival'; index: number }
   | { kind: 'cut'; index: number }
@@ -23,30 +24,30 @@ export interface Label extends Box {
   /** Pixels. */
   size: number;
   align: 'start' | 'middle' | 'end';
-  /** It says what breaks the rule. */
+  /** Whether it describes the violation. */
   broken: boolean;
-  /** The event from which on it is true. */
+  /** The first event at which it is true. */
   since: number;
-  /** It explains, and is no cause. */
+  /** Whether it explains an event that is not a cause. */
   faint?: boolean;
-  /** It hides the lanes beneath it. */
+  /** Whether it hides the lanes beneath it. */
   ground?: boolean;
 }
 
 export interface Wanted {
   about: About;
   since: number;
-  /** The message, by its place, that says the same: these words are for where it found no place. */
+  /** The index of a message that says the same. This label appears only if that message's label found no room. */
   unless?: number;
   broken?: boolean;
-  /** Of an event that is no cause: written where there is room, and never given any. */
+  /** For an event that is not a cause: the label appears if there is room, but never gets extra. */
   faint?: boolean;
-  /** The same from the longest to the shortest; each a list of lines. */
+  /** The variants, longest first. Each is a list of lines. */
   variants: readonly (readonly string[])[];
-  /** Where none of them finds room, wherever: rather a few words that say it all than the first half of a sentence. */
+  /** Fallbacks if no variant fits anywhere: a few complete words are better than half a sentence. */
   brief?: readonly (readonly string[])[];
   size: number;
-  /** A number that stands between its event and its text. */
+  /** Whether a number goes between the event and its text. */
   badge: boolean;
   anchor: Anchor;
   /** A second place for the same texts. */
@@ -58,14 +59,17 @@ export interface Placed {
   /** The middle of the number's disc. */
   badge: Point | null;
   found: boolean;
-  /** Whether it is the longest of its texts; where there are brief ones, whether it is none of these. */
+  /** Whether the longest variant was placed. If there are `brief` fallbacks, whether none of them was needed. */
   whole: boolean;
 }
 
 const badgeRoom = 2 * badgeRadius + 5;
 const lineHeight = 1.25;
 
-/** Finds the text's place and keeps it free from then on. A number that finds no room beside its text stands on the other side. */
+/**
+ * Finds a position for the label and reserves it. If the number does not fit beside its text, it goes on the other
+ * side.
+ */
 export function place(wanted: Wanted, obstacles: Obstacles, direction: Direction): Placed {
   const { variants, badge } = wanted;
   for (const one of triesOf(wanted)) {
@@ -106,7 +110,7 @@ function kept(obstacles: Obstacles, rank: number, ...parts: readonly Found[]): P
   return { label: first!.label, badge: second?.badge ?? first!.badge, found: true, whole: rank === 0 };
 }
 
-/** `taken`: room that is promised, but not kept yet; `isOver`: it may lie on lines. */
+/** `taken` is room that is promised but not yet reserved. `isOver` lets the label cover lines. */
 function find(
   wanted: Wanted,
   text: readonly string[],

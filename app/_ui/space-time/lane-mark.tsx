@@ -1,4 +1,7 @@
-/** A node's line: look by weight and dash, crash by a cap, restart by cap and ring, pause by hatching, cut time by a double stroke. */
+/**
+ * Draws a lane: its look as weight and dash, a crash as a cap, a restart as a cap and ring, a pause as hatching, and
+ * skipped time as a double stroke.
+ */
 import type { Lane } from './lanes.ts';
 import { across, type Pen } from './pen.ts';
 import type { Break } from './time-scale.ts';

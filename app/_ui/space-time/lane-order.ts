@@ -1,6 +1,6 @@
 /**
- * The place of each lane from left to right. Requests stand beside what they share (A, store, B, processor), and the sides of a partition
- * are neighbours, as far as one order allows it for the whole trace.
+ * Orders the lanes from left to right. Unless the kata has its own order, each side of a partition stays together, as
+ * far as one order for the whole trace allows.
  */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { type Partition, partitionsOf } from '../../../content/words/partitions.ts';
@@ -9,7 +9,7 @@ import type { Trace } from '../../../contract/trace.ts';
 /** More lanes than this have too many orders to try. */
 const mostTried = 6;
 
-/** For each lane its place. */
+/** Each lane's position, from 0. */
 export function placesOf(trace: Trace): number[] {
   const order = wordsOf(trace).diagram.laneOrder(trace) ?? sidesTogether(trace);
   const places = Array.from({ length: trace.nodes }, (_, lane) => lane);
@@ -32,7 +32,7 @@ function sidesTogether(trace: Trace): number[] {
   return best;
 }
 
-/** How often a side is interrupted by a node of another one. */
+/** How often a node of another side interrupts a side. */
 function tornIn(order: readonly number[], partitions: readonly Partition['sides'][]): number {
   let torn = 0;
   for (const sides of partitions) {
@@ -42,7 +42,7 @@ function tornIn(order: readonly number[], partitions: readonly Partition['sides'
   return torn;
 }
 
-/** Every order, beginning with those that move the last lanes only. */
+/** Every permutation, starting with those that move only the last lanes. */
 function* ordersOf(rest: readonly number[], head: readonly number[] = []): Generator<number[]> {
   if (rest.length === 0) yield [...head];
   for (const next of rest)

@@ -1,4 +1,4 @@
-/** One node's line down the page: its look by stretch, where it was down, paused, or came back; on a store's, what it holds. */
+/** Lays out each lane: its look over time, its crashes, restarts and pauses, and any records that it holds. */
 import type { LaneLook } from '../../../content/words/diagram-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { playedByJudge } from '../../../content/words/on-lane.ts';
@@ -12,7 +12,7 @@ export interface Stretch {
 }
 
 export interface LaneStroke extends Stretch {
-  /** `judge`: nothing is known of this node but its messages. */
+  /** `judge` means that the judge plays this node, so only its messages are known. */
   look: LaneLook | 'down' | 'judge';
 }
 
@@ -23,7 +23,7 @@ export interface Lane {
   crashes: number[];
   restarts: number[];
   pauses: Stretch[];
-  /** Claims and completed records, beside one another where there are several keys. */
+  /** The records that the lane holds, side by side if there are several keys. */
   records: RecordStroke[];
 }
 

@@ -1,7 +1,7 @@
 /**
- * A trace laid out as a space-time diagram: pure geometry in pixels, for any size of drawing. Time runs down, one lane per node; a turned
- * picture exchanges the axes when it is drawn. The causal cone of a violation is the happened-before relation over process order and
- * messages, computed here and not taken from the trace.
+ * Lays out a trace as a space-time diagram: pure geometry in pixels, for any size of drawing. Time runs down, with one
+ * lane per node; a horizontal diagram swaps the axes when it is drawn. The layout computes a violation's causal cone
+ * itself, from process order and messages.
  */
 import type { LegendWords } from '../../../content/words/diagram-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
@@ -31,7 +31,7 @@ export interface SpaceTimeLayout extends Marks {
   ticks: Tick[];
   labels: Label[];
   legendWords: LegendWords;
-  /** Pixels along the time, of every event of the trace, drawn or folded. */
+  /** Each event's position along the time axis in pixels, including folded events. */
   ys: readonly number[];
 }
 
@@ -69,7 +69,7 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
 const isClearOf = (rule: Tick, { y, text }: Tick, direction: Direction): boolean =>
   Math.abs(y - rule.y) > (direction === 'down' ? 14 : textWidth(text + rule.text, 11) / 2 + 12);
 
-/** Later moments have longer names. */
+/** Widens the axis for later moments, which have longer labels. */
 function withAxisFor(trace: Trace, measures: Measures, direction: Direction): Measures {
   if (direction === 'right' || measures.axis === 0) return measures;
   const { events } = trace;
@@ -78,7 +78,7 @@ function withAxisFor(trace: Trace, measures: Measures, direction: Direction): Me
   return { ...measures, axis: Math.max(measures.axis, Math.min(74, longest + 12)) };
 }
 
-/** Laid out as usual, and once more with wider rows where much of the room would stay empty. */
+/** Lays out the diagram, then again with taller rows if much of the room would stay empty. */
 function filled(plan: Plan, telling: Telling | null) {
   const usual = placeWords(plan, telling);
   const { fill = 0 } = plan.options;
@@ -92,8 +92,8 @@ function filled(plan: Plan, telling: Telling | null) {
 const wordyRoom = 74;
 
 /**
- * Lanes at equal distances. Where the judge plays all but one of three or more, that one gets the room beside it for its words; so does the
- * processor, where it is the last lane.
+ * Spaces the lanes evenly. If the judge plays all but one of three or more nodes, that one gets extra room for its
+ * labels. So does the kata's wordy lane, if it comes last.
  */
 function lanesAcross(trace: Trace, width: number, { axis, side }: Measures): { xs: number[]; gap: number } {
   const { nodes } = trace;
@@ -109,7 +109,7 @@ function lanesAcross(trace: Trace, width: number, { axis, side }: Measures): { x
   return { xs: places.map((place) => axis + gap * (left + place)), gap };
 }
 
-/** Events that no line of the list shows, with the words of the line that stands for them. */
+/** Maps each folded event to the text of its fold. */
 function foldedBy(lines: readonly Line[]): ReadonlyMap<number, string> {
   const folded = new Map<number, string>();
   for (const line of lines) {

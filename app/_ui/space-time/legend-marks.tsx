@@ -1,9 +1,9 @@
-/** The legend's signs, drawn as the picture draws them, each with its meaning beside it. */
+/** Draws the legend: each sign as the diagram draws it, with its meaning beside it. */
 import { type Legend, type Sign, signWidth } from './legend.ts';
 
 interface LegendMarksProps {
   legend: Legend;
-  /** Of the drawing: its hatching is used here, too. */
+  /** The drawing's id, because the legend reuses its hatching. */
   id: string;
 }
 
@@ -18,7 +18,7 @@ export function LegendMarks({ legend, id }: LegendMarksProps) {
   ));
 }
 
-/** Within a box of 22 by 14 pixels, its left side's middle at 0. */
+/** Fits a box of 22 by 14 pixels, whose origin is the middle of its left side. */
 function SignMark({ sign, id }: { sign: Sign; id: string }) {
   switch (sign) {
     case 'dashed':

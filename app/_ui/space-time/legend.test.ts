@@ -17,14 +17,14 @@ test('the legend explains the signs that occur, and no others', () => {
   expect(payments).not.toContain('candidate');
 });
 
-test('what led to it has no sign where nothing did', () => {
+test('the legend omits the cone if nothing led to the violation', () => {
   const trace = { nodes: 2, events: [{ at: 0, node: 0, kind: 'local', state: {} }] } as const;
   expect(
     told(layoutSpaceTime({ ...trace, events: [...trace.events] }, { ...wide, violatedAt: 0, causes: [0] })),
   ).toEqual([]);
 });
 
-test('it gives nothing away while an execution is told step by step', () => {
+test('the legend gives nothing away while a class steps through an execution', () => {
   const layout = layoutSpaceTime(twoLeaders.trace, { ...wide, ...twoLeaders });
   expect(told(soFar(layout, 3))).toEqual([]);
   expect(told(soFar(layout, twoLeaders.trace.events.length))).not.toContain('what led to it');

@@ -1,4 +1,4 @@
-/** What a picture's signs mean: only of those that occur in it, and in as few lines as there is room for. */
+/** Lays out a legend of the signs that occur in a diagram, in as few lines as fit. */
 import type { SpaceTimeLayout } from './layout.ts';
 import { textWidth } from './text-width.ts';
 
@@ -48,7 +48,7 @@ export function legendOf(layout: SpaceTimeLayout, width: number): Legend {
   return { entries, height: entries.length === 0 ? 0 : y + line / 2 + 6 };
 }
 
-/** In the order in which one meets them: lanes, what lies under them, events, messages. */
+/** In reading order: lanes, their backgrounds, events, messages. */
 function signsIn({ lanes, cone, events, rivals, messages, cuts, legendWords: own }: SpaceTimeLayout): [Sign, string][] {
   const records = lanes.flatMap((lane) => lane.records);
   const looks = new Set([...lanes.flatMap(({ strokes }) => strokes), ...records].map(({ look }) => look));

@@ -26,7 +26,7 @@ describe('two leaders of one term', () => {
   const said = layout.labels.map(({ text }) => text.join(' '));
   const line = (id: number) => layout.messages.filter((one) => one.id === id);
 
-  test('are told in words: who voted twice, and who led already', () => {
+  test('have labels that say who voted twice, and who already led', () => {
     for (const words of ['votes for node 0', 'votes for node 2', 'still leader of term 1'])
       expect(said.some((text) => text.includes(words))).toBe(true);
   });
@@ -40,7 +40,7 @@ describe('two leaders of one term', () => {
     expect(line(10)).toMatchObject([{ fate: 'flying' }]);
   });
 
-  test('stand beside one another where a partition divides them, and the band lies between them alone', () => {
+  test('are neighbours if a partition divides them, and the band lies only between them', () => {
     const xs = [0, 2].map((node) => layout.lanes[node]!.x).toSorted((one, other) => one - other);
     for (const { x1, x2 } of layout.cuts) expect(x1 > xs[0]! && x2 < xs[1]!).toBe(true);
     expect(layout.cuts.length).toBeGreaterThan(0);
@@ -56,7 +56,7 @@ test('a second charge is a pair of squares, the first ringed, beside the claim t
   expect(order).toEqual([0, 2, 1, 3]);
 });
 
-test('trouble is told in sentences', () => {
+test('legibility problems are reported as sentences', () => {
   const layout = layoutSpaceTime(exchange, { size: 'full', width: 806, violatedAt: 8, causes: [3, 8] });
   const { x, y } = layout.events[0]!;
   const about = { kind: 'event', index: 0 } as const;

@@ -1,6 +1,6 @@
 /**
- * What stands in the way of reading a picture, each as a sentence: texts on texts, on events or on numbers, lines through texts, and texts
- * beyond the edge. Made to be simple, not fast: it checks what the placing of words promises.
+ * Lists what makes a diagram hard to read, one sentence each: labels that cover labels, events or numbers, lines
+ * through labels, and labels beyond the edge. It checks the label placement, so it is simple rather than fast.
  */
 import { apart, around, type Box, crosses, grown, overlap, type Segment } from './geometry.ts';
 import { badgeRadius } from './label-places.ts';
@@ -37,7 +37,7 @@ function momentsCovered({ ticks, rule, direction }: SpaceTimeLayout): string[] {
   });
 }
 
-/** Words of a message that stand nearer to another one, or beside its end. */
+/** Message labels that are nearer to another message, or beside its end. */
 function namesMistaken({ labels, messages }: SpaceTimeLayout): string[] {
   return labels.flatMap((label) => {
     const own = label.about.kind === 'line' ? messages[label.about.index] : undefined;

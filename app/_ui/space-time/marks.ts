@@ -8,24 +8,24 @@ import type { Causality } from './happened-before.ts';
 import type { Measures } from './sizes.ts';
 
 export interface EventMark extends Point {
-  /** Into trace.events. */
+  /** An index into `trace.events`. */
   index: number;
   lit: boolean;
-  /** The number it has in the sentence, from 1. */
+  /** Its number in the sentence, from 1. */
   badge?: number;
-  /** Where the number stands: beside the event, but for the one that breaks the rule, which carries it. */
+  /** The number's position beside the event. Absent for the violation, whose mark carries its number. */
   badgeAt?: Point;
   broken: boolean;
   /** The other half of the pair that breaks the rule. */
   paired: boolean;
-  /** `own`: its lane draws it, as it does a crash; `charge`: money moved. */
+  /** `own` means that the lane draws it, as with a crash. The kata's words choose the squares. */
   sign: 'dot' | 'own' | 'square';
 }
 
 interface Cited {
   broken?: number;
   causes: readonly number[];
-  /** Null where no rule is broken. */
+  /** Null if no rule is broken. */
   cone: ReadonlySet<number> | null;
   /** Whether other marks show the other half already. */
   hasRivals: boolean;
@@ -56,7 +56,7 @@ export function layoutEvents(
   });
 }
 
-/** Pixels from an event's middle to where it ends. */
+/** The mark's radius, in pixels. */
 export const reachOf = ({ broken, paired, sign }: EventMark, { event, cap }: Measures): number =>
   broken ? diamondOf(event) : paired ? event + 7 : sign === 'own' ? cap + 1 : event + 2;
 
@@ -66,5 +66,5 @@ export function edgeOf(diamond: number, { x, y }: Point, goal: Point): number {
   return (diamond * Math.hypot(dx, dy)) / (dx + dy || 1);
 }
 
-/** Half the width of the mark of a broken rule; it has room for a figure where events are that large. */
+/** Half the width of the violation's diamond. Unless events are tiny, it has room for a number. */
 export const diamondOf = (event: number): number => (event < 4 ? event * 1.9 : 10.5);

@@ -1,11 +1,11 @@
-/** A message's line, its head, and its cross where it was lost. */
+/** Draws a message: its line, its arrowhead, and a cross if it was lost. */
 import { type Point, towards } from './geometry.ts';
 import { diamondOf, edgeOf } from './marks.ts';
 import type { MessageLine } from './messages.ts';
 import type { Pen } from './pen.ts';
 import type { Measures } from './sizes.ts';
 
-/** How pointing at an event changes a line: part of what it knew, of what it led to, or of neither. */
+/** How a line relates to the event under the pointer: in its past, in its future, or neither. */
 export type Emphasis = 'past' | 'future' | 'faded' | null;
 
 interface MessageMarkProps {
@@ -41,7 +41,7 @@ export function MessageMark({ line, measures, emphasis, pen, atDiamond }: Messag
   );
 }
 
-/** Filled where a node of the judge's sent it, open where it is still on its way. */
+/** Filled at the start of a message from the judge, and hollow at the end of one that is still in flight. */
 const Dot = ({ at, look }: { at: Point; look: 'sent' | 'flying' }) => (
   <circle className={look} cx={at.x} cy={at.y} r="2.5" />
 );

@@ -1,4 +1,4 @@
-/** Each message as a line from its sending to where it ended: received, lost, or still under way when the trace ends. */
+/** Lays out each message as a line from its send to its end: received, lost, or still in flight when the trace ends. */
 import type { MessageTone } from '../../../content/words/diagram-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { playedByJudge } from '../../../content/words/on-lane.ts';
@@ -14,12 +14,12 @@ export interface MessageLine extends Segment {
   message: TraceMessage;
   fate: 'received' | 'lost' | 'flying';
   tone: MessageTone;
-  /** Indices of its events: `send` only where one is known to have sent it, `receive` only where one received it. */
+  /** Event indices. `send` is absent if no known event sent it, and `receive` if none received it. */
   send?: number;
   receive?: number;
-  /** Part of the cause: drawn strong. */
+  /** Whether it is part of the cause, and so drawn strongly. */
   lit: boolean;
-  /** Out for longer than the network usually takes: others have overtaken it. */
+  /** Whether it took longer than the network usually does, so that others overtook it. */
   late: boolean;
   duplicate?: boolean;
 }
@@ -30,20 +30,20 @@ interface Place {
   cuts: readonly CutBand[];
   /** Where the lanes end. */
   bottom: number;
-  /** Pixels that a message usually falls. */
+  /** The usual vertical drop of a message, in pixels. */
   fall: number;
-  /** Pixels that an event got for its words: its message comes from as much further up. */
+  /** The extra pixels that an event got for its label. Its message starts that much higher. */
   room: ReadonlyMap<number, number>;
   /** Events that are not drawn. */
   folded: ReadonlyMap<number, string>;
   isLit: (receive: number) => boolean;
-  /** Whether a line that nobody is seen to receive is strong; to a node of the judge's where `toJudge`. */
+  /** Whether to draw a message without a receive event strongly. `toJudge` means that the judge plays its receiver. */
   isSentLit: (send: number, toJudge: boolean) => boolean;
   /** Messages that arrive after the end of a trace that was cut. */
   arrivesLater: ReadonlySet<number>;
 }
 
-/** More of them than this hide what the picture is about. */
+/** More stray messages than this hide the point of the diagram. */
 const mostStrays = 3;
 
 export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
@@ -68,7 +68,7 @@ export function layoutMessages(trace: Trace, place: Place): MessageLine[] {
   return strays.length > mostStrays ? told.filter((line) => !isStray(line)) : told;
 }
 
-/** Still under way at the end, and no part of the story. */
+/** Still in flight at the end, and not part of the story. */
 const isStray = ({ fate, lit }: MessageLine): boolean => fate === 'flying' && !lit;
 
 function endsOf({ send, receive, arrives, fate }: Passage, start: number, goal: number, place: Place) {

@@ -1,11 +1,16 @@
-/** What no label may cover, found by height: long traces have thousands of lines, and a label is near a few of them. */
+/**
+ * What labels must not cover, indexed by height: a long trace has thousands of lines, but a label is near only a few.
+ */
 import { apart, type Box, crosses, grown, overlap, type Segment } from './geometry.ts';
 
-/** Pixels of one shelf. */
+/** The height of one index bucket, in pixels. */
 const shelf = 64;
-/** How far a text stays off lines and off other texts, in pixels. */
+/** A label's clearance from lines and other labels, in pixels. */
 const clear = 2.5;
-/** How much further than its own message another one stays off a message's words, and how far its end does. */
+/**
+ * Other messages must be `further` pixels further from a label than its own message is, and their ends `offEnds` pixels
+ * away.
+ */
 const further = 3;
 const offEnds = 13;
 
@@ -13,7 +18,7 @@ export class Obstacles {
   private readonly boxes = new Map<number, Box[]>();
   private readonly lines = new Map<number, Segment[]>();
   private readonly messages = new Map<number, Segment[]>();
-  /** What words of their own ground may hide. */
+  /** Labels with their own background may hide these. */
   private readonly lanes = new Map<number, Box[]>();
 
   private readonly bounds: Box;
@@ -32,7 +37,7 @@ export class Obstacles {
 
   addMessage(line: Segment): void {
     this.addLine(line);
-    // Its neighbours' words look for it, too.
+    // The labels of nearby messages must find it too.
     put(this.messages, line, Math.min(line.from.y, line.to.y) - offEnds, Math.max(line.from.y, line.to.y) + offEnds);
   }
 
@@ -40,7 +45,7 @@ export class Obstacles {
     put(this.lanes, box, box.y1, box.y2);
   }
 
-  /** Whether one would take words there for those of another message: it is as near, or ends beside them. */
+  /** Whether a label here would seem to belong to another message, because that is as near or ends beside it. */
   isAnothers(box: Box, own: Segment): boolean {
     const distance = apart(box, own) + further;
     for (let at = Math.floor(box.y1 / shelf); at <= Math.floor(box.y2 / shelf); at++)
@@ -50,7 +55,7 @@ export class Obstacles {
     return false;
   }
 
-  /** Whether something there would cover or touch anything else, or leave the drawing. */
+  /** Whether the box would cover or touch anything, or leave the drawing. */
   isTaken(box: Box, overLanes = false): boolean {
     const wide = grown(box, clear);
     if (this.isCovered(box, overLanes)) return true;
@@ -59,7 +64,7 @@ export class Obstacles {
     return false;
   }
 
-  /** The same, but for lines: a number's disc may lie on one where there is no other place. */
+  /** Like `isTaken`, but ignores lines: a number's disc may cover one as a last resort. */
   isCovered(box: Box, overLanes = false): boolean {
     const { bounds } = this;
     if (box.x1 < bounds.x1 || box.x2 > bounds.x2 || box.y1 < bounds.y1 || box.y2 > bounds.y2) return true;

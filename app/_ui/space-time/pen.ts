@@ -1,4 +1,4 @@
-/** From the layout's frame, in which time runs down, to the screen's, where it may run to the right. */
+/** Converts layout coordinates, in which time runs down, to screen coordinates, in which it may run to the right. */
 import { type Point, round, type Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';
 
@@ -31,7 +31,7 @@ const pens: Record<Direction, Pen> = {
   right: penWith('right', ({ x, y }) => ({ x: round(y), y: round(x) })),
 };
 
-/** A line across the lanes, centred on a point: a crash's cap, a stroke through the time. */
+/** A short line across a lane, centred on a point, such as a crash's cap. */
 export const across = ({ x, y }: Point, half: number): Segment => ({
   from: { x: x - half, y },
   to: { x: x + half, y },

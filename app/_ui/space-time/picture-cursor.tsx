@@ -1,5 +1,8 @@
 'use client';
-/** The present moment of the large picture: a veil over what comes later, its time on the axis, a ring, and what is under way. */
+/**
+ * Marks the current event in the large diagram: a veil over later events, its time on the axis, a ring, and the
+ * messages in flight.
+ */
 import { useLayoutEffect, useRef } from 'react';
 import type { Trace } from '../../../contract/trace.ts';
 import { flightsAt, type Stop } from './cursor.ts';
@@ -7,7 +10,7 @@ import type { SpaceTimeLayout } from './layout.ts';
 import { penOf } from './pen.ts';
 import { eventOnTheAxis } from './ticks.ts';
 
-/** As long as a step is eased in: --step in tokens.css. */
+/** The duration of a step's easing: --step in tokens.css. */
 const easeMs = 160;
 
 interface CursorProps {
@@ -15,7 +18,7 @@ interface CursorProps {
   layout: SpaceTimeLayout;
   stop: Stop;
   cursor: number;
-  /** What of the layout is drawn. */
+  /** The part of the layout that is drawn. */
   part: SpaceTimeLayout;
 }
 
@@ -23,7 +26,7 @@ export function PictureCursor({ trace, layout, stop, cursor, part }: CursorProps
   const layer = useRef<HTMLDivElement>(null);
   const steppedAt = useRef(-Infinity);
   useLayoutEffect(() => {
-    // While a key is held, the next step comes before this one has been eased in: easing would draw every frame twice and lag behind.
+    // While a key is held, steps come faster than the easing, which would then draw every frame twice and lag behind.
     const now = performance.now();
     layer.current?.parentElement?.classList.toggle('picture-hurried', now - steppedAt.current < easeMs);
     steppedAt.current = now;
@@ -63,8 +66,8 @@ export function PictureCursor({ trace, layout, stop, cursor, part }: CursorProps
 }
 
 /**
- * Set by hand, as drawing every target and every word anew would cost a frame. One event can be reached with Tab, the current one; the focus
- * follows the cursor where it was in the picture. Words of what is still to come are faint.
+ * Updates the DOM directly, because rendering every target and label again would cost a frame. Only the current event
+ * is a tab stop, and the focus follows the cursor if it was in the diagram. Labels of later events are faint.
  */
 function markCurrent(sheet: Element | null | undefined, cursor: number): void {
   if (!sheet) return;

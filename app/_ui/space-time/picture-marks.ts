@@ -1,4 +1,4 @@
-/** Everything in a picture but its words: where lanes, events, messages and all other marks lie. */
+/** Positions everything in a diagram except its labels: lanes, events, messages and other marks. */
 import type { DiagramWords, Rivals } from '../../../content/words/diagram-words.ts';
 import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -19,9 +19,9 @@ export interface SpaceTimeOptions {
   size: Size;
   /** Pixels across the lanes. */
   width: number;
-  /** Pixels along the time; where given, time is squeezed into it. */
+  /** Pixels along the time axis. If given, the diagram is squeezed to fit. */
   height?: number;
-  /** Pixels along the time that a picture would fill if it can: a short one stands wider. */
+  /** Pixels along the time axis to fill if possible. A short diagram spreads out. */
   fill?: number;
   direction?: Direction;
   /** Index of the event at which the rule broke; without one nothing is faded. */
@@ -32,9 +32,9 @@ export interface SpaceTimeOptions {
   causes?: readonly number[];
   /** Messages that arrive after the end of a trace that was cut. */
   arrivesLater?: ReadonlySet<number>;
-  /** Where given, its folds are cut out of time. */
+  /** If given, the diagram skips the time of the folded lines. */
   lines?: readonly Line[];
-  /** Where the caller has one already. */
+  /** Saves building another, if the caller already has one. */
   telling?: Telling;
 }
 
@@ -44,7 +44,7 @@ export interface Marks {
   breaks: readonly Break[];
   cuts: CutBand[];
   messages: MessageLine[];
-  /** Other nodes that lead the same term when one more comes to lead it: rings on the rule's line. */
+  /** Rings on the rule's line, for the other lanes that share in the violation. */
   rivals: Point[];
   events: EventMark[];
   /** One stroke per lane and per message within the cone. */
@@ -62,7 +62,7 @@ export interface Plan {
   options: SpaceTimeOptions;
   direct: Causality;
   measures: Measures;
-  /** Pixels between two lanes, and of each lane. */
+  /** `gap` is the distance between two lanes, and `xs` their positions, in pixels. */
   gap: number;
   xs: readonly number[];
   broken?: number;
@@ -70,7 +70,7 @@ export interface Plan {
   folded: ReadonlyMap<number, string>;
 }
 
-/** Everything but the words, where events have so much more room than usual. */
+/** `room` gives events extra pixels, by index. */
 export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
   const { trace, diagram, options, direct, measures, xs, broken, cone, folded } = plan;
   const { causes = [] } = options;
@@ -82,7 +82,7 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
     ? squeezed(free, top, (options.height - measures.bottom - top) / Math.max(1, lowest - top))
     : free;
   const { ys, breaks } = scale;
-  // Room for the words of the last event lies below it.
+  // The last event's extra room goes below it.
   const bottom = (ys.at(-1) ?? top) + measures.bottom + (room.get(ys.length) ?? 0);
   const fall = options.height ? (row * (options.height - top)) / Math.max(1, lowest - top) : row;
   const cuts = layoutCuts(trace, xs, scale, bottom);
@@ -95,7 +95,7 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
     folded,
     room,
     isLit: (receive) => !cone || cone.has(receive),
-    // What a cited event sent is what its sentence is about, such as a call; nobody but the judge may have received it.
+    // The sentence is about what a cited event sent, such as a call, even if only the judge received it.
     isSentLit: (send, toJudge) =>
       !cone || (causes.includes(send) && (toJudge || causes.length === 1 || diagram.labelsEveryMessage)),
     arrivesLater: options.arrivesLater ?? new Set(),

@@ -1,5 +1,5 @@
 'use client';
-/** What of the large picture does not move: the marks near the viewport with their targets, and the lanes' names. */
+/** The static parts of the large diagram: the marks near the viewport with their targets, and the lane names. */
 import { type KeyboardEvent, memo, useMemo } from 'react';
 import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -17,13 +17,13 @@ import { Words } from './words-mark.tsx';
 interface MarksProps {
   trace: Trace;
   layout: SpaceTimeLayout;
-  /** What of it is near the viewport. */
+  /** The part of the layout near the viewport. */
   part: SpaceTimeLayout;
   telling: Telling;
   id: string;
   title: string;
   description: string;
-  /** Pixels along the time. */
+  /** Pixels along the time axis. */
   from: number;
   to: number;
   relations?: readonly (Relation | null)[];
@@ -89,7 +89,7 @@ interface WordsProps {
   near: Window;
 }
 
-/** Words lie over the veil: each is faint until its event has happened, and whole from then on. */
+/** Labels lie over the veil. Each is faint until its event has happened. */
 export const PictureWords = memo(function PictureWords({ layout, part, near }: WordsProps) {
   return (
     <svg className={`st st-${layout.size} picture-words`} {...sheetOf(layout, near)} aria-hidden="true">
@@ -98,7 +98,7 @@ export const PictureWords = memo(function PictureWords({ layout, part, near }: W
   );
 });
 
-/** Where an SVG of only a part of the time lies within the whole. */
+/** Positions an SVG that covers only part of the time axis. */
 function sheetOf(layout: SpaceTimeLayout, { from, to }: Window) {
   const start = Math.max(0, from);
   const length = Math.max(1, Math.min(layout.height, to) - start);
@@ -131,7 +131,7 @@ interface LegendProps {
   id: string;
 }
 
-/** Beneath the picture, and as wide as what is in sight. */
+/** Goes below the diagram, and is as wide as the viewport. */
 export const PictureLegend = memo(function PictureLegend({ layout, width, id }: LegendProps) {
   const legend = useMemo(() => legendOf(layout, width), [layout, width]);
   return (

@@ -1,5 +1,5 @@
 'use client';
-/** The words of the event that is pointed at, beside it, over whatever is there. */
+/** A tooltip for the event under the pointer. */
 import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
@@ -13,7 +13,7 @@ interface TipProps {
   layout: SpaceTimeLayout;
   telling: Telling;
   pointed: number;
-  /** Where the picture shows them. */
+  /** Absent unless the diagram shows relations. */
   relations?: readonly (Relation | null)[];
 }
 

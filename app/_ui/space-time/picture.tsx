@@ -1,7 +1,7 @@
 'use client';
 /**
- * The large space-time diagram with a cursor. It is laid out once; stepping moves a veil over what is still to come, the tag of the
- * present moment and the ring of the current event, and draws no mark anew. Only what is near the viewport is drawn at all.
+ * The large space-time diagram with a cursor. It is laid out once: a step moves only the veil, the time tag and the
+ * ring, and redraws no marks. It draws only what is near the viewport.
  */
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { wordsOf } from '../../../content/words/lookup.ts';
@@ -20,10 +20,10 @@ import { type BoxSize, useBox } from './use-box.ts';
 import { type Scroller, useInView, useNear } from './use-scrolling.ts';
 import { within } from './window.ts';
 
-/** The trace, its lines and its causes must be the same objects from one rendering to the next: they are what is laid out. */
+/** The trace, its lines and its causes must keep their identity between renders, or the diagram is laid out again. */
 export interface PictureProps {
   trace: Trace;
-  /** Folds are cut out of time, with their words. */
+  /** The diagram replaces each fold's time with its text. */
   lines: readonly Line[];
   violatedAt?: number;
   causes?: readonly number[];
@@ -56,13 +56,13 @@ export function Picture(props: PictureProps) {
   );
 }
 
-/** From this width on there is room for whole labels. */
+/** From this width on, whole labels fit. */
 const wide = 560;
 
-/** Pixels that are left to the legend: two lines, as on a phone. */
+/** Pixels reserved for the legend: two lines, as on a phone. */
 const legendRoom = 52;
 
-/** Pixels that a lane has at least: more of them than fit are scrolled to. */
+/** A lane's minimum width in pixels. If the lanes do not fit, the diagram scrolls. */
 const leastLane = { down: 44, right: 64 };
 
 function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scroller: Scroller }) {
@@ -115,7 +115,7 @@ function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scr
   );
 }
 
-/** The same function for as long as the picture stands, whatever the page passes: a new one would draw every mark anew. */
+/** Returns a stable callback, because a new one would redraw every mark. */
 function useLatest(onPick: (index: number) => void): (index: number) => void {
   const latest = useRef(onPick);
   useEffect(() => {

@@ -1,6 +1,6 @@
 /**
- * Where a message's line runs through an event of another lane, which then looks as if it had sent or received it: the events before which
- * more room parts the two, the event itself or the next one.
+ * Finds message lines that run through an event of another lane, which then seems to have sent or received them.
+ * Returns the events that need more room above them to clear the line: that event, or the next one.
  */
 import type { Marks } from './picture-marks.ts';
 
@@ -22,7 +22,7 @@ export function piercedBy({ messages, events }: Pick<Marks, 'messages' | 'events
   return [...pierced];
 }
 
-/** Events stand in the order of their moments. */
+/** Events are in time order. */
 function firstBelow(events: readonly { y: number }[], least: number): number {
   let [low, high] = [0, events.length];
   while (low < high) {

@@ -1,4 +1,4 @@
-/** Below the diagram, at a fixed height: which event is pointed at, and how many others it knew of. Also the key to the three marks. */
+/** A fixed-height caption below the diagram: the event under the pointer, and how the others relate to it. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
@@ -39,7 +39,10 @@ export function PointedAt({ trace, pointed, relations }: PointedAtProps) {
   );
 }
 
-/** How many events come before the one pointed at, after it, and neither: also the key to the three marks. */
+/**
+ * Counts the events before, after and concurrent with the one under the pointer. It doubles as the key to the three
+ * marks.
+ */
 export function RelationCounts({ relations }: { relations: readonly (Relation | null)[] }) {
   const count = (relation: Relation) => relations.filter((one) => one === relation).length;
   return (

@@ -1,9 +1,9 @@
-/** What the store of kata 3 holds, as strokes on its lane: a claim from when it was written, then the completed record. */
+/** Lays out the records that a lane holds, as one stroke per write. */
 import type { Records } from '../../../content/words/diagram-words.ts';
 import type { RecordStroke } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';
 
-/** Pixels between the strokes of two keys; more keys than this share the last one's place. */
+/** Pixels between the strokes of two keys. Keys beyond `most` share the last track. */
 const apart = 10;
 const most = 3;
 
@@ -23,7 +23,10 @@ export function layoutRecords({ writes }: Records, x: number, scale: TimeScale, 
   });
 }
 
-/** A record that expires in time that was cut out lasts until the cut: in proportion, an hour of a day would look like no time at all. */
+/**
+ * A record that expires during skipped time lasts until the break. Drawn in proportion, an hour of a day would look
+ * like no time at all.
+ */
 function expiryAt(scale: TimeScale, moment: number): number {
   const after = scale.next(moment);
   return scale.breaks.find(({ next }) => next === after)?.y ?? scale.at(moment);

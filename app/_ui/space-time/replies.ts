@@ -1,13 +1,13 @@
 /**
- * Where replies of the judge's nodes begin. No event says when they were sent, but each was after its request had arrived, and before it
- * was received itself: their lines begin between the two, so that nobody seems to answer what has not reached it yet.
+ * Positions the start of replies from nodes that the judge plays. No event says when they were sent, so each starts
+ * between its request's arrival and its own receipt. That way no node seems to answer a request before it arrives.
  */
 import type { DiagramWords } from '../../../content/words/diagram-words.ts';
 import type { MessageLine } from './messages.ts';
 
-/** Of the way from the sending of a request to the receipt of its reply, where nothing else says when the request arrived. */
+/** When a request arrives if nothing else says: a fraction of the way from its send to the receipt of its reply. */
 const arrival = 0.45;
-/** Of the way from a request's arrival to the receipt of its reply. */
+/** When a reply starts: a fraction of the way from its request's arrival to its own receipt. */
 const thought = 0.25;
 
 export function repliesAfterRequests(
@@ -39,7 +39,7 @@ export function repliesAfterRequests(
     const latest = request.from.y + (to.y - request.from.y) * arrival;
     const arrives = (moved.get(request) ?? request).to.y;
     const reached = arrives < to.y - least ? arrives : Math.min(arrives, latest);
-    // What was answered has arrived, whatever was noted of it.
+    // A request that was answered must have arrived, even if the trace's notes disagree.
     if (reached < arrives || request.fate === 'flying')
       moved.set(request, { ...request, fate: 'received', to: { x: from.x, y: reached } });
     const earliest = reached + (to.y - reached) * thought;
@@ -48,7 +48,7 @@ export function repliesAfterRequests(
   return lines.map((line) => moved.get(line) ?? line);
 }
 
-/** Pixels that a reply falls at least. */
+/** A reply's minimum vertical drop, in pixels. */
 const least = 8;
 
 const wayOf = (from: number, to: number): string => `${from} ${to}`;

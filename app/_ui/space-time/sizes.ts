@@ -1,20 +1,20 @@
 /** How large a drawing's parts are, in pixels. */
 export type Size = 'thumb' | 'mini' | 'full' | 'art';
-/** Where time runs. A layout is always made as if it ran down; a turned one is drawn with its axes exchanged. */
+/** The direction of time. Layouts always run down; a horizontal diagram swaps the axes when it is drawn. */
 export type Direction = 'down' | 'right';
 
 export interface Measures {
-  /** Of the first event; lanes begin above it. */
+  /** The first event's position. Lanes begin above it. */
   top: number;
   /** Below the last event. */
   bottom: number;
-  /** Between two events a usual gap apart. */
+  /** The distance between two events that are a typical time apart. */
   row: number;
-  /** Beside the outer lanes, in parts of the distance between two. */
+  /** The margin beside the outer lanes, as a fraction of the distance between two. */
   side: number;
   /** Room for the time axis; 0: none. */
   axis: number;
-  /** Heads, labels and numbers. */
+  /** Whether to draw lane names, labels and numbers. */
   words: boolean;
   event: number;
   arrow: number;
@@ -30,7 +30,7 @@ const sizes: Record<Size, Measures> = {
   art: { top: 82, bottom: 48, row: 10, side: 0.6, axis: 0, words: false, event: 4, arrow: 0, cone: 18, cap: 8 },
 };
 
-/** Turned, words lie along the time: it needs more room, and the lanes' names stand before it. */
+/** In a horizontal diagram labels lie along the time axis, so it needs more room, and the lane names come before it. */
 export function measuresOf(size: Size, direction: Direction): Measures {
   const measures = sizes[size];
   if (direction === 'down') return measures;

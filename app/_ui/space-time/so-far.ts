@@ -1,15 +1,15 @@
 /**
- * A diagram as it stood after its first events, for stepping through it: nothing moves when the next one comes, and nothing tells which
- * of them will matter.
+ * A diagram cut off after its first events, for stepping through it. Nothing moves when the next event appears, and
+ * nothing reveals which events will matter.
  */
 import type { Lane, Stretch } from './lanes.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import type { MessageLine } from './messages.ts';
 
-/** Pixels by which lanes go on below the latest event, so that a message is seen to leave. */
+/** Lanes continue this many pixels below the latest event, so that the reader sees a message leave. */
 const ahead = 14;
 
-/** `shown`: how many of the trace's events have happened, one at least. */
+/** `shown` counts the events that have happened, at least one. */
 export function soFar(layout: SpaceTimeLayout, shown: number): SpaceTimeLayout {
   const events = layout.events.filter(({ index }) => index < shown);
   const now = Math.min(layout.height, (events.at(-1)?.y ?? 0) + ahead);
@@ -42,7 +42,7 @@ export function soFar(layout: SpaceTimeLayout, shown: number): SpaceTimeLayout {
   };
 }
 
-/** Null for a message that nobody has sent yet; one that has not arrived is under way. */
+/** Null if the message has not been sent yet. One that has not arrived is in flight. */
 function sentSoFar(line: MessageLine, shown: number, now: number): MessageLine | null {
   const { from, to, send, receive } = line;
   if ((send ?? receive ?? 0) >= shown) return null;
@@ -53,7 +53,7 @@ function sentSoFar(line: MessageLine, shown: number, now: number): MessageLine |
   return { ...line, lit: true, fate: 'flying', receive: undefined, to: reached };
 }
 
-/** `happened`: where on this lane there are events already; whatever else begins there is still to come. */
+/** `happened` holds the positions of the lane's events so far. A stretch that begins anywhere else is in the future. */
 function until(lane: Lane, happened: ReadonlySet<number>, now: number): Lane {
   const strokes = lane.strokes.filter(({ y1 }, index) => index === 0 || happened.has(y1));
   const begun = <S extends Stretch>(stretches: readonly S[]): S[] =>

@@ -1,7 +1,7 @@
 'use client';
 /**
- * A space-time diagram to look at and to ask: pointing at an event, or reaching it with the arrow keys, shows what happened before it,
- * what it led to, and what is concurrent with it. Beside it stands the same story as a list.
+ * An interactive space-time diagram. Pointing at an event, or reaching it with the arrow keys, shows what happened
+ * before it, after it and concurrently. A list below tells the same story.
  */
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
 import type { Trace } from '../../../contract/trace.ts';
@@ -25,13 +25,16 @@ export interface SpaceTimeProps {
   rule?: string;
   /** Messages that arrive after the end of a trace that was cut. */
   arrivesLater?: ReadonlySet<number>;
-  /** An event lit from outside, as when its number in the sentence is pointed at. */
+  /** An event that the page highlights, for example while the reader points at its number in the sentence. */
   active?: number | null;
-  /** An event that the others stay related to, whichever is pointed at; given, even as `null`, where the page itself says how they are. */
+  /**
+   * A pinned event, which relations refer to instead of the one under the pointer. Pass it, even as `null`, if the page
+   * explains the relations itself.
+   */
   held?: number | null;
-  /** Told which event is pointed at, `null` when none is any more. */
+  /** Called with the event under the pointer, or `null` when the pointer leaves. */
   onActive?: (index: number | null) => void;
-  /** `false` where the page tells the same story in words of its own, such as a table. */
+  /** `false` if the page tells the story in its own way, such as a table. */
   list?: boolean;
 }
 
@@ -114,7 +117,7 @@ export function SpaceTime({
   );
 }
 
-/** Moves the focus along the trace; the focused event is the one pointed at. */
+/** Moves the focus along the trace. Focusing an event counts as pointing at it. */
 function step(event: KeyboardEvent<SVGSVGElement>, indices: number[]): void {
   const target = event.target as Element;
   const here = indices.indexOf(Number(target.getAttribute('data-event')));

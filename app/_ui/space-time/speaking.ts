@@ -1,6 +1,7 @@
 /**
- * Puts the words into a picture. Where one that matters finds no place, or a line runs through an event, that gets more room, and everything is laid out again:
- * a few times for small pictures, which people read in full, and once for traces of thousands of events, which they walk through.
+ * Places a diagram's labels. If an important label does not fit, or a line runs through an event, that event gets more
+ * room and the layout runs again. Small diagrams, which people read in full, get several rounds; traces of thousands of
+ * events get one.
  */
 import type { Telling } from '../../../content/words/telling.ts';
 import { around, type Box } from './geometry.ts';
@@ -14,9 +15,12 @@ import { breakingSpaces } from './text-width.ts';
 import { wantedWords } from './wanted.ts';
 
 const mostRounds = 7;
-/** Up to so many events every cause gets its words, whatever room that takes. */
+/** Up to this many events, every cause gets its label, however much room that takes. */
 const fewEvents = 40;
-/** Up to so many, events move out of the way of passing lines. Among more, some line always passes one, and every round would be spent. */
+/**
+ * Up to this many events, events move out of the way of passing lines. With more, some line always hits one, and every
+ * round would be used.
+ */
 const untangledEvents = 200;
 const manyEvents = 1500;
 
@@ -40,7 +44,7 @@ export function placeWords(plan: Plan, telling: Telling | null) {
   }
 }
 
-/** `crowded`: events whose words, or whose message's, found no place. */
+/** `crowded` lists the events whose label, or whose message's label, did not fit. */
 function speak(
   plan: Plan,
   marks: Marks,
@@ -55,7 +59,7 @@ function speak(
   const speech = { trace, diagram, telling, measures, direction, gap, rival: rivals.labels, brief, spaces };
   const labels: Label[] = [];
   const crowded: number[] = [];
-  /** Messages with words, by place. */
+  /** The indices of the messages that have a label. */
   const spoken = new Set<number>();
   const byIndex = new Map(marks.events.map((mark) => [mark.index, mark]));
   for (const wanted of wantedWords(marks, speech)) {
@@ -68,7 +72,7 @@ function speak(
     if (mark && badge) mark.badgeAt = badge;
     if (wanted.faint) continue;
     const isCited = mark?.badge !== undefined || mark?.broken === true;
-    // What breaks the rule is said whole, whatever room that takes.
+    // The violation gets its whole label, however much room that takes.
     if (wanted.variants.length === 0 || (found && (whole || !(mark?.broken || (isCited && everyCause))))) continue;
     if (mark && (isCited || everyCause)) crowded.push(mark.index);
     if (about.kind === 'rival' && broken !== undefined) crowded.push(broken);

@@ -1,7 +1,8 @@
 /**
- * How wide a text is drawn, without a browser to ask: advance widths of IBM Plex Sans at weight 600, measured in Chromium at the pictures’
- * sizes. Where a screen has few pixels, letters are whole pixels wide, and a line is some longer than the font says: each letter has the
- * most that it takes at 11 px, at 12 px and unrounded. The regular weight is narrower, so that a label never needs more than it was given.
+ * Measures text without a browser, from the advance widths of IBM Plex Sans at weight 600, measured in Chromium at the
+ * diagrams' sizes. A low-density screen rounds letters to whole pixels, which lengthens a line, so each letter has the
+ * largest of its widths at 11 px, at 12 px and unrounded. The regular weight is narrower, so a label never needs more
+ * room than it gets.
  */
 
 /** Hundredths of the font's size, from U+0020 to U+007E. */
@@ -12,10 +13,10 @@ const advances = [
   83, 58, 55, 55, 36, 42, 36, 64,
 ];
 const accented = 72;
-/** Arrows, ideographs and whatever else another font has to lend. */
+/** Arrows, ideographs and other glyphs from a fallback font. */
 const foreign = 105;
 
-/** Pixels at a font size in pixels. */
+/** Both `size` and the result are in pixels. */
 export function textWidth(text: string, size: number): number {
   let hundredths = 0;
   for (const letter of text) {
@@ -31,7 +32,7 @@ export function breakingSpaces(numberedNouns: readonly string[]): RegExp {
   return new RegExp(String.raw` (?!(?:[A-Z]{3}|ms|min|s|h)\b)${afterNoun.join('')}`);
 }
 
-/** Breaks a text between words into at most `most` lines of `width`; null where it does not fit. */
+/** Breaks a text between words into at most `most` lines of `width`; null if it does not fit. */
 export function wrapped(text: string, size: number, width: number, most: number, spaces: RegExp): string[] | null {
   const lines: string[] = [];
   for (const word of text.split(spaces)) {
@@ -42,7 +43,7 @@ export function wrapped(text: string, size: number, width: number, most: number,
   return lines.length <= most && lines.every((line) => textWidth(line, size) <= width) ? lines : null;
 }
 
-/** Cut to a width, with an ellipsis where something is missing. */
+/** Clips a text to a width, with an ellipsis if it was too long. */
 export function clipped(text: string, size: number, width: number): string {
   if (textWidth(text, size) <= width) return text;
   let kept = text;

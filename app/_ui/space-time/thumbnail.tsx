@@ -1,4 +1,4 @@
-/** A counterexample at the size of a stamp: lanes, cone and the line where the rule broke, no words. */
+/** A stamp-sized counterexample: lanes, the cone and the rule's line, without labels. */
 import { useId } from 'react';
 import type { Trace } from '../../../contract/trace.ts';
 import { describeTrace } from './describe.ts';

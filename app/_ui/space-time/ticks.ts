@@ -1,6 +1,6 @@
 /**
- * The time axis: round moments, close enough to read any other by them. After a long while, as after a day in which a key expires, a
- * stretch begins with its moment in full and counts on from there.
+ * The time axis: round moments, close enough together to estimate any other. After a long gap, such as a day in which a
+ * key expires, a stretch starts with its moment in full and counts on from there.
  */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { duration } from '../../../content/words/moment.ts';
@@ -16,20 +16,20 @@ export interface Tick {
   text: string;
 }
 
-/** Pixels between two ticks: what one wishes, and the least. */
+/** The preferred and the minimum distance between two ticks, in pixels. */
 const wished = 56;
 const least = 20;
 /** Pixels between a hairline and a label. */
 const clearance = 3;
-/** Milliseconds that are told as such. */
+/** Moments below this appear in milliseconds. */
 const inFull = 10_000;
 
 /** Whether the kata counts in durations, so that late moments appear in seconds, minutes and hours. */
 export const spansHours = (trace: Trace): boolean => wordsOf(trace).time === 'durations';
 
-/** `cited`: events whose moments the sentence names, and so does the axis. */
+/** `cited` lists the events whose moments the sentence names. The axis names them too. */
 export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[], direction: Direction): Tick[] {
-  // Turned, moments stand side by side and need their width.
+  // In a horizontal diagram, ticks sit side by side and need their width.
   const isApart = (one: Tick, other: Tick) =>
     Math.abs(one.y - other.y) >=
     (direction === 'down' ? least : Math.max(least, textWidth(one.text + other.text, 11) / 2 + 8));
@@ -77,17 +77,19 @@ export function hairlineOf({ y }: Tick, x1: number, x2: number, labels: readonly
   return starts.flatMap((x, piece) => (x < ends[piece]! ? [{ from: { x, y }, to: { x: ends[piece]!, y } }] : []));
 }
 
-/** 1, 2 or 5 of a power of ten, and no part of a millisecond. */
+/** 1, 2 or 5 times a power of ten, and at least 1. */
 function roundStep(atLeast: number): number {
   const power = 10 ** Math.floor(Math.log10(atLeast));
   return Math.max(1, [1, 2, 5, 10].find((step) => step * power >= atLeast)! * power);
 }
 
-/** "168", "168.4"; of requests, which come hours apart, from ten seconds on as sentences say it: "2 min 30 s". */
+/** "168", "168.4". If the trace spans hours, moments from ten seconds on appear as in sentences: "2 min 30 s". */
 export const onTheAxis = (trace: Trace, at: number): string =>
   spansHours(trace) && at >= inFull ? duration(at) : short(at);
 
-/** The same for one event. Soon after a late beginning, which stands on the axis in full, it counts on from there: "+152 ms". */
+/**
+ * The same for one event. Soon after a late start, which the axis shows in full, it counts on from there: "+152 ms".
+ */
 export function eventOnTheAxis(trace: Trace, index: number): string {
   const { at } = trace.events[index]!;
   const origin = spansHours(trace) && at >= inFull ? originOf(trace, at) : at;
@@ -98,7 +100,7 @@ export function eventOnTheAxis(trace: Trace, index: number): string {
 
 const short = (ms: number): string => String(Math.round(ms * 10) / 10);
 
-/** The moment from which a late one is counted: when something happened again after a long while, or itself. */
+/** The moment that a late one counts from: the first event after the latest long gap, or else the moment itself. */
 function originOf({ events }: Trace, at: number): number {
   let [origin, latest] = [0, 0];
   for (const event of events) {

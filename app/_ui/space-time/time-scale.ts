@@ -1,6 +1,7 @@
 /**
- * Where on the page each moment lies. Time runs down, in proportion as long as that is readable: events of one lane never touch, a
- * message always falls, and a gap of more than six usual ones is cut short and marked. Where words need room, an event gets more of it.
+ * Maps moments to positions. Time runs down, in proportion as long as that is readable: events of one lane never touch,
+ * a message always slopes down, and a gap of more than six typical ones is shortened and marked. An event gets more
+ * room if its label needs it.
  */
 import type { Trace } from '../../../contract/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
@@ -8,7 +9,7 @@ import type { Causality } from './happened-before.ts';
 
 export interface Break {
   y: number;
-  /** What was left out, here or by the judge: "24 heartbeats"; empty where time was quiet. */
+  /** What the diagram or the judge left out: "24 heartbeats". Empty if nothing happened. */
   what: string;
   /** The first event after it. */
   next: number;
@@ -18,22 +19,22 @@ export interface TimeScale {
   /** Pixels from the top, per event. Never decreasing. */
   ys: readonly number[];
   breaks: readonly Break[];
-  /** Pixels from the top of any moment of the trace. */
+  /** Pixels from the top, for any moment of the trace. */
   at(moment: number): number;
   /** The first event at or after a moment, by its index. */
   next(moment: number): number;
 }
 
 export interface TimeScaleOptions {
-  /** Pixels of the first event. */
+  /** The first event's position, in pixels. */
   top: number;
-  /** Pixels between two events a usual gap apart. */
+  /** Pixels between two events that are a typical time apart. */
   row: number;
-  /** `true`: strictly in proportion, nothing cut. For drawings that are made, not found. */
+  /** Whether to stay strictly in proportion and skip nothing. For hand-written artwork. */
   proportional: boolean;
-  /** Events that are not drawn, with the words of the line that stands for them. */
+  /** Maps each folded event to the text of its fold. */
   folded: ReadonlyMap<number, string>;
-  /** Pixels more before an event, by its index. */
+  /** Extra pixels before an event, by its index. */
   room: ReadonlyMap<number, number>;
 }
 
@@ -87,7 +88,7 @@ function firstFrom({ events }: Trace, moment: number): number {
   return low;
 }
 
-/** Between the event before `next` and that one; beyond the end time goes on as usual. */
+/** Interpolates between event `next` and the one before it. Beyond the ends, time runs at its typical rate. */
 function between({ events }: Trace, ys: readonly number[], next: number, moment: number, perUnit: number): number {
   const [earlier, later] = [events[next - 1], events[next]];
   if (!earlier) return (ys[0] ?? 0) - (later ? (later.at - moment) * perUnit : 0);
@@ -95,7 +96,7 @@ function between({ events }: Trace, ys: readonly number[], next: number, moment:
   return ys[next - 1]! + ((ys[next]! - ys[next - 1]!) * (moment - earlier.at)) / (later.at - earlier.at || 1);
 }
 
-/** The median of all gaps but none. */
+/** The median of the non-zero gaps. */
 function usualGap({ events }: Trace): number {
   const gaps: number[] = [];
   for (let i = 1; i < events.length; i++) {
@@ -106,7 +107,7 @@ function usualGap({ events }: Trace): number {
   return gaps[gaps.length >> 1] ?? 1;
 }
 
-/** Rows for a gap of so many usual ones. */
+/** The number of rows for a gap, which is given in typical gaps. */
 function stretch(usualGaps: number, proportional: boolean): number {
   if (proportional || usualGaps === 0) return usualGaps;
   return Math.min(2.2, Math.max(0.6, usualGaps));

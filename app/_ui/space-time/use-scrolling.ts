@@ -6,7 +6,7 @@ import { windowAt } from './window.ts';
 
 export type Scroller = RefObject<HTMLDivElement | null>;
 
-/** The part of the picture to draw: it changes only every few hundred pixels of scrolling. */
+/** The part of the diagram to draw. It changes only every few hundred pixels of scrolling. */
 export function useNear(scroller: Scroller, along: number, turned: boolean) {
   const [near, setNear] = useState(() => windowAt(0, along));
   const drawn = useRef(near);
@@ -18,7 +18,7 @@ export function useNear(scroller: Scroller, along: number, turned: boolean) {
       const next = windowAt(offset, along);
       const { from, to } = drawn.current;
       if (next.from === from && next.to === to) return;
-      // What is in sight is drawn at once; what may come into sight, when there is time.
+      // Draws the visible part at once, and the part around it when there is time.
       const isInSight = offset < from || offset + along > to;
       drawn.current = next;
       if (isInSight) setNear(next);

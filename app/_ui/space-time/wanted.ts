@@ -1,4 +1,4 @@
-/** Which words a picture needs, in the order in which they matter: where the rule broke, what its sentence cites, partitions, causes. */
+/** Lists a diagram's labels by importance: the violation, the cited events, partitions, then other causes. */
 import type { DiagramWords } from '../../../content/words/diagram-words.ts';
 import type { MessageWords, Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -15,9 +15,9 @@ export interface Speech {
   direction: Direction;
   /** Pixels between two lanes. */
   gap: number;
-  /** What the other half of the pair is, at the moment when the rule breaks: "still leader of term 1". */
+  /** The variants of a rival's label at the violation: "still leader of term 1". */
   rival: readonly string[];
-  /** Long traces have words at events, and at the messages of cited ones only. */
+  /** Whether the trace is long. If so, only events and the messages of cited events get labels. */
   brief: boolean;
   trace: Trace;
   diagram: DiagramWords;
@@ -29,12 +29,15 @@ export interface Speech {
 const tight = 110;
 const large = 12;
 const small = 11;
-/** Pixels further out at which an event's words may stand, too; those of the broken rule go with its line, which leads to them. */
+/**
+ * Further distances in pixels to try for an event's label. The violation's label may go further, because the rule's
+ * line leads to it.
+ */
 const nearby = [14, 28];
 const alongTheRule = [60, 95, 130, 170];
-/** Of a partition's band, the middle of which is its cut edge. */
+/** Fractions of a partition's band, whose middle is the cut edge. */
 const besideTheEdge = [0.25, 0.75, 0.5];
-/** Pixels that there are beside an outer lane, at least, where lanes are far apart. */
+/** The minimum room in pixels beside an outer lane, if lanes are far apart. */
 const besideOuter = 100;
 /** Pixels that a number takes from its event's text. */
 const numberRoom = 22;
@@ -49,7 +52,7 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
   const lines = messages.flatMap((line, index) => {
     if (speech.brief && !concerns(line)) return [];
     const isLost = line.fate === 'lost' && !line.lit;
-    // Once is enough for all that an event sent in vain.
+    // One label is enough for all of an event's lost messages.
     const wanted = isLost && lost.has(line.send) ? null : ofLine(line, index, speech);
     if (isLost) lost.add(line.send);
     if (wanted && line.lit && line.send !== undefined)
@@ -58,7 +61,7 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
   });
   const others = lit.filter((mark) => !isCited(mark)).map((mark) => ofEvent(mark, marks, speech));
   const own = others.filter(({ variants }) => variants.length > 0);
-  // What an event did next stands on its message already, if that finds room.
+  // The message's label already says what the event did next, provided that it fits.
   const twice = ({ about, variants }: Wanted) => variants[0]![0] === said.get(about.index)?.text;
   return [
     ...lit
@@ -81,18 +84,18 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
 const explains = (mark: EventMark, messages: readonly MessageLine[], { diagram, trace }: Speech): boolean =>
   !mark.lit && diagram.explains(trace.events[mark.index]!, () => isMeanwhile(mark, messages));
 
-/** An event of the sender's, after it sent a message of the story and before that arrived. */
+/** Whether the event falls between the send, on its lane, and the arrival of a message that is part of the story. */
 const isMeanwhile = ({ index, x }: EventMark, messages: readonly MessageLine[]): boolean =>
   messages.some((line) => line.lit && line.from.x === x && line.send! < index && index < line.receive!);
 
 const isCited = ({ badge, broken }: EventMark): boolean => badge !== undefined || broken;
 
-/** The other half of a broken pair, partitions, and what was folded away. */
+/** Labels for rivals, partitions and folds. */
 function ofMoments(
   { events, lanes, rivals, cuts, breaks, span }: Marks,
   { rival, measures, direction }: Speech,
 ): Wanted[] {
-  // Between each two lanes, or beside the only one: near the event that the story is about.
+  // Tries each gap between lanes, or the side of a single lane, nearest to the violation first.
   const about = ((events.find(({ broken }) => broken)?.x ?? span.x1) - span.x1) / Math.max(1, span.x2 - span.x1);
   const gaps = lanes.length > 1 ? lanes.slice(1).map((_, place) => (place + 0.5) / (lanes.length - 1)) : [0];
   gaps.sort((a, b) => Math.abs(a - about) - Math.abs(b - about));
@@ -133,7 +136,7 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, speech: Speech): Wanted
   const reach = reachOf(mark, measures);
   const size = gap < tight ? small : large;
   const width = gap - reach - 13;
-  // Its number may stand beside the text or on the other side.
+  // The number may go beside the text or on the other side.
   const widths = [width, ...(badge ? [width - numberRoom] : []), ...(width > besideOuter ? [besideOuter] : [])];
   const words = telling.event(mark.index);
   const room = { gap, widths, size, spaces, cited: isCited(mark) };
@@ -155,7 +158,7 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, speech: Speech): Wanted
       at: mark,
       off: reach + 4,
       first: mark.x < (span.x1 + span.x2) / 2 ? 'left' : 'right',
-      // Far from its event, a text without a number seems to be another's.
+      // Far from its event, a label without a number seems to belong to another.
       outs: isCited(mark) ? nearby : [],
       ...(mark.broken
         ? { far: alongTheRule.filter((out) => direction === 'right' || out + reach < gap - numberRoom) }
@@ -168,13 +171,19 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, speech: Speech): Wanted
   };
 }
 
-/** One name for one kind of message within a picture: a shorter one is part of the whole, "RequestVote" and not "asks". */
+/**
+ * Keeps one name per kind of message within a diagram: a shorter variant is part of the full one, so "RequestVote"
+ * rather than "asks".
+ */
 function namesIn({ label, brief }: MessageWords, gap: number): string[] {
   if (gap < roomy) return [brief];
   return [...new Set([label, label.includes(brief) ? brief : label.split(',')[0]!])];
 }
 
-/** Causes and all of a payment's calls are named. Lost messages are no cause, but where there is room it is said what became of them. */
+/**
+ * Causes get a label, and so does every message if the kata asks for that. Other lost messages get "lost" if there is
+ * room.
+ */
 function ofLine(line: MessageLine, index: number, { telling, gap, diagram }: Speech): Wanted | null {
   const words = telling.message(line.message);
   const lost = line.fate === 'lost';

@@ -1,18 +1,18 @@
-/** The part of a layout that is in sight, so that a trace of 50,000 events costs no more to show than one of 50. */
+/** The visible part of a layout, so that a trace of 50,000 events costs no more to show than one of 50. */
 import type { Segment } from './geometry.ts';
 import type { Lane, Stretch } from './lanes.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 
 export interface Window {
-  /** Pixels along the time. */
+  /** Pixels along the time axis. */
   from: number;
   to: number;
 }
 
-/** Pixels by which the window moves: within one step nothing is drawn anew. */
+/** The window moves in steps of this many pixels. Nothing is redrawn within a step. */
 const step = 600;
 
-/** What to draw where so much is in sight from `offset` on: a step more on either side. */
+/** The window for `inSight` pixels from `offset` on, plus a step on either side. */
 export function windowAt(offset: number, inSight: number): Window {
   const first = Math.floor(offset / step) - 1;
   const last = Math.ceil((offset + inSight) / step) + 1;
@@ -26,7 +26,7 @@ export function within(layout: SpaceTimeLayout, { from, to }: Window): SpaceTime
   const reaches = ({ y1, y2 }: Stretch) => y2 >= from && y1 <= to;
   const lane = (one: Lane): Lane => ({
     ...one,
-    // Dashes begin anew at each end: strokes are left out, but never cut short.
+    // Shortening a stroke would shift its dashes, so strokes are kept whole or left out.
     strokes: one.strokes.filter(reaches),
     records: one.records.filter(reaches),
     pauses: one.pauses.filter(reaches),

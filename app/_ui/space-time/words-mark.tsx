@@ -1,4 +1,7 @@
-/** The words and numbers of a layout. Each says from which event on it is true, for those who uncover a picture step by step. */
+/**
+ * Draws a layout's labels and numbers. Each carries the first event at which it is true, for uncovering the diagram
+ * step by step.
+ */
 import { LabelMark } from './label-mark.tsx';
 import { badgeRadius } from './label-places.ts';
 import type { SpaceTimeLayout } from './layout.ts';

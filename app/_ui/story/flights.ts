@@ -1,4 +1,4 @@
-/** Which messages are under way after an event. */
+/** Finds the messages that are in flight after an event. */
 import { isUnreceived, messagesSent } from '../../../content/words/messages.ts';
 import { moment, type TimeUnit } from '../../../content/words/moment.ts';
 import type { Names } from '../../../content/words/names.ts';
@@ -7,11 +7,11 @@ import { inLine } from '../../../content/words/reading.ts';
 import type { Flight } from '../../../content/words/state-view.ts';
 import type { Trace, TraceMessage } from '../../../contract/trace.ts';
 
-/** More than anybody reads. */
+/** Nobody reads more than this. */
 const mostShown = 40;
 
 interface Sending extends Span {
-  /** Absent where the trace does not say whom it is for. */
+  /** Absent if the trace does not name the receiver. */
   message?: TraceMessage;
 }
 
@@ -48,7 +48,10 @@ function sendingsOf(trace: Trace): readonly Sending[] {
   );
 }
 
-/** A message is gone when it is received, when it arrives at a node that is down, and, where nobody noted when, when none was out for so long. */
+/**
+ * The last event after which a message is in flight. It ends when it is received or reaches a node that is down. If the
+ * trace has no arrival times, it ends after the longest flight in the trace.
+ */
 function lastOut(
   { events }: Trace,
   { arrives, id }: TraceMessage,
@@ -62,7 +65,7 @@ function lastOut(
   return Math.max(from, lastAt(events, arrives?.at(-1) ?? events[from]!.at + longest));
 }
 
-/** The last event at that time or before: they stand in its order. */
+/** The last event at or before that time. Events are in time order. */
 function lastAt(events: Trace['events'], at: number): number {
   let [low, high] = [0, events.length];
   while (low < high) {
@@ -73,7 +76,7 @@ function lastAt(events: Trace['events'], at: number): number {
   return low - 1;
 }
 
-/** Infinite where no message arrived at all: then nothing says that any was lost. */
+/** Infinite if no message arrived at all, because nothing then suggests that any was lost. */
 function longestFlight({ events }: Trace, received: ReadonlyMap<number, number>): number {
   let longest = -1;
   for (const event of events)

@@ -43,7 +43,7 @@ test('folded heartbeats are called answered only if none lacks its answer', () =
   expect(folded(answer(70))).toMatchObject({ what: '2 heartbeats of node 0' });
 });
 
-test('what is cited keeps its line, and the rest folds around it', () => {
+test('a cited event keeps its line, and the rest folds around it', () => {
   const lines = linesOf(beating(24), new Set([20]));
   expect(lines.map(inShort)).toEqual([0, 1, '9 heartbeats of node 0', 20, '15 heartbeats of node 0']);
 });
@@ -63,7 +63,7 @@ test('every event is in exactly one line, in order, among 50,000', () => {
   expect(lines.reduce((sum, line) => sum + (line.kind === 'event' ? 1 : line.events), 0)).toBe(trace.events.length);
 });
 
-test('a handler that polls is folded, and what it is charged is not', () => {
+test('a handler’s polling is folded, but its charges are not', () => {
   const [ask, answer] = [
     { id: 1, from: 0, to: 1, type: 'get' },
     { id: 2, from: 1, to: 0, type: 'get → in_progress' },
@@ -79,7 +79,7 @@ test('a handler that polls is folded, and what it is charged is not', () => {
   expect(linesOf({ ...trace, events: charged }, none)).toHaveLength(60);
 });
 
-test('a process that does nothing but count is folded only where it counts on for long', () => {
+test('a process that only counts is folded only after a long run', () => {
   const count = (at: number) => localEvent(at, 0, { lamport: at + 1, vector: [at + 1] });
   const counting = (length: number) => traceOf(1, ...Array.from({ length }, (_, at) => count(at)));
   expect(linesOf(counting(10), none)).toHaveLength(10);

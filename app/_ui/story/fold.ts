@@ -1,4 +1,4 @@
-/** Folds what repeats itself and changes nothing, such as heartbeats, into one line. */
+/** Folds runs of events that change nothing, such as heartbeats, into one line. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { eventsAfterCutChanges } from '../../../content/words/partitions.ts';
 import { before } from '../../../content/words/scene.ts';
@@ -6,7 +6,7 @@ import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from './lines.ts';
 import { sceneOf } from './scene.ts';
 
-/** `kept`: indices that never fold, such as what the verdict cites. */
+/** `kept` holds the indices that never fold, such as the cited events. */
 export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {
   const { events } = trace;
   const { isIdle, leastFolded, inWords } = wordsOf(trace).folding;

@@ -1,4 +1,4 @@
-/** What a trace does not tell, as the judge had no room for it: said wherever the story goes on after it. */
+/** Describes the events that the judge had no room to keep, at the point where the story resumes. */
 import { inLine } from '../../../content/words/reading.ts';
 import type { Omitted, Trace } from '../../../contract/trace.ts';
 import type { Line } from './lines.ts';
@@ -7,7 +7,7 @@ import type { Line } from './lines.ts';
 export const gapInWords = ({ events, what }: Omitted): string =>
   what === undefined ? `${events.toLocaleString('en-US')} more ${events === 1 ? 'event' : 'events'}` : inLine(what, 40);
 
-/** What is missing between a line and the one before it; null where nothing is. Several gaps are told as one. */
+/** What is missing between a line and the one before it; null if nothing is. Several gaps count as one. */
 export function gapBefore({ omitted }: Trace, lines: readonly Line[], place: number): string | null {
   if (!omitted) return null;
   const [after, next] = [lastOf(lines[place - 1]), lastOf(lines[place])];
@@ -18,7 +18,7 @@ export function gapBefore({ omitted }: Trace, lines: readonly Line[], place: num
 
 const lastOf = (line: Line | undefined): number => (!line ? -1 : line.kind === 'event' ? line.index : line.last);
 
-/** What to know of the state after an event; empty where every event before it is there. */
+/** A warning for the state after an event; empty if no earlier event is missing. */
 export function gapNotes({ omitted = [] }: Trace, index: number): string[] {
   const missing = sumOf(omitted.filter(({ before }) => before <= index));
   if (missing === 0) return [];

@@ -1,5 +1,5 @@
-/** One line of the list, and one row of the picture: an event, or many that changed nothing, folded into one. */
+/** One line of the list and one row of the diagram: an event, or a folded run of events that changed nothing. */
 export type Line =
   | { kind: 'event'; index: number }
-  /** Events `first` to `last`, but for those that have a line of their own; `what`: "24 heartbeats". */
+  /** Events `first` to `last`, except those with their own line. `what` names them: "24 heartbeats". */
   | { kind: 'fold'; first: number; last: number; events: number; what: string };

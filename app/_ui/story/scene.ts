@@ -4,11 +4,11 @@ import type { Scene } from '../../../content/words/scene.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { namesOf } from './names.ts';
 
-/** What the verdict says of the trace: where the rule broke, and the events that its sentence cites. */
+/** What the verdict says about the trace: where the rule broke, and which events its sentence cites. */
 export interface Cited {
   violatedAt?: number;
   causes?: readonly number[];
-  /** The broken rule's id, such as `single-leader-per-term`: with it, the words at the violation say what is wrong there. */
+  /** The broken rule's id, such as `single-leader-per-term`. With it, the violation's label says what is wrong. */
   rule?: string;
 }
 

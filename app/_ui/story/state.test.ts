@@ -36,7 +36,7 @@ describe('after two nodes have won one term', () => {
     expect(part(view, 'Votes in term 1')).toEqual(['given to 0 0 and 2! 2', 'received from 0 and 1 none 2 and 1*']);
   });
 
-  test('messages under way stand with since when', () => {
+  test('messages in flight show when they were sent', () => {
     expect(view.flights.at(-1)).toEqual({ what: 'AppendEntries', from: '2', to: '1', since: 'now' });
     expect(view.flights[0]).toMatchObject({ what: 'AppendEntries', since: 'since 173 ms' });
   });
@@ -54,7 +54,7 @@ test('nodes that the judge plays are not shown, and those to come have not start
   expect(part(stateReaderOf(twoLeaders)(0), 'Memory')[0]).toBe('state Follower not started not started');
 });
 
-test('the judge’s votes, timers, the console and a cut network are shown where the trace has them', () => {
+test('the judge’s votes, timers, the console and a cut network are shown if the trace has them', () => {
   const last = twoLeaders.events[13]!;
   const event = {
     ...last,
@@ -86,7 +86,7 @@ describe('after a customer has paid twice', () => {
     ]);
   });
 
-  test('the record stands beside what it was, and who wrote over whom is marked', () => {
+  test('the record appears beside its previous value, and a change of writer is marked', () => {
     expect(view.parts[1]).toMatchObject({ title: 'Store, order-81', columns: ['at 9 ms', 'now'] });
     expect(part(view, 'Store')).toEqual([
       'status in_progress completed',
@@ -104,7 +104,7 @@ describe('after a customer has paid twice', () => {
   });
 });
 
-test('clocks stand beside what the judge counts only where that differs', () => {
+test('the judge’s clocks appear only if they differ', () => {
   const right = localEvent(0, 0, { lamport: 1, vector: [1, 0] });
   const wrong = { ...localEvent(1, 1, { lamport: 1, vector: [1, 1] }), ledger: { lamport: 1, vector: [0, 1] } };
   const trace = traceOf(2, right, wrong);

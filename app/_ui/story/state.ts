@@ -1,4 +1,4 @@
-/** Everything that stands after an event, as tables. */
+/** The state after an event, as tables. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { StateView } from '../../../content/words/state-view.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';

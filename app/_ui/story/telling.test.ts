@@ -15,7 +15,7 @@ const labels = (trace: Trace, cited = {}): string[] =>
   trace.events.map((_, index) => tellingOf(trace, cited).event(index).label.join(' / '));
 
 describe('two leaders of one term', () => {
-  test('are told as who asked whom, and what came of it', () => {
+  test('have a story of who asked whom, and with what result', () => {
     expect(story(twoLeaders, twoLeadersCited).slice(3)).toEqual([
       'Election timer fires: candidate of term 1, votes for itself',
       'Election timer fires: candidate of term 1, votes for itself',
@@ -50,7 +50,7 @@ describe('two leaders of one term', () => {
     expect(story({ ...twoLeaders, ids: [11, 20, 31] })[5]).toContain('RequestVote from node 11');
   });
 
-  test('lines say what is asked, and the term only where it is not the receiver’s', () => {
+  test('have message labels that give the term only if it is not the receiver’s', () => {
     const telling = tellingOf(twoLeaders);
     const granted = twoLeaders.events[8]!.message!;
     expect(telling.message(twoLeaders.events[5]!.message!)).toEqual({
@@ -97,7 +97,7 @@ describe('a customer who pays twice', () => {
   });
 });
 
-test('a clock that is wrong stands beside what it should be', () => {
+test('a wrong clock appears beside the expected one', () => {
   const event = (vector: number[], ledger?: TraceEvent['ledger']): Trace => ({
     nodes: 2,
     events: [{ at: 0, node: 0, kind: 'local', state: { lamport: 1, vector }, ledger }],

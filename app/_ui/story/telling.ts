@@ -1,4 +1,4 @@
-/** The words for one trace, whichever kata it is of. */
+/** Tells a trace in its kata's words, clipped to fit the diagram. */
 import type { Breach } from '../../../content/words/breach.ts';
 import { genericTelling } from '../../../content/words/generic.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
@@ -7,7 +7,7 @@ import type { EventWords, MessageWords, Telling } from '../../../content/words/t
 import type { Trace } from '../../../contract/trace.ts';
 import { type Cited, sceneOf } from './scene.ts';
 
-/** What fits beside an event of the picture, and into a phone's: characters. */
+/** The most characters in a line of a label, and in a label on a phone. */
 const lineMost = 24;
 const briefMost = 18;
 
@@ -33,7 +33,7 @@ export function tellingOf(trace: Trace, cited: Cited = {}): Telling {
 
 function broken({ deed }: EventWords, { label, brief }: Breach): EventWords {
   const wrong = label.join(' ');
-  // "Answers 409" has no need of "nothing in flight, yet answers 409".
+  // After the deed "Answers 409", the outcome "nothing in flight, yet answers 409" need not repeat it.
   const isRepeated = wrong.toLowerCase().endsWith(deed.toLowerCase()) && wrong.length > deed.length;
   const outcome = isRepeated ? wrong.slice(0, -deed.length).replace(/,( yet)? $|: $/, '') : wrong;
   return { deed, outcome, label, brief };

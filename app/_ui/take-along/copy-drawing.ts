@@ -1,19 +1,19 @@
 /**
- * Copies a drawing out of the page into one that needs no page: every style that counts becomes an attribute with its computed value. No
- * variables, no classes, no script, and no font that the reader may lack.
+ * Copies a drawing from the page into a self-contained one: each relevant style becomes an attribute with its computed
+ * value. The copy has no variables, classes or scripts, and needs no font that the reader may lack.
  */
 import { plainColour } from './plain-colour.ts';
 import type { Shape } from './svg-text.ts';
 
-/** What a drawing is made of. */
+/** The elements to copy. */
 const names = new Set(['svg', 'g', 'path', 'rect', 'circle', 'text', 'tspan', 'pattern', 'clipPath']);
 
-/** Where things are. `class`, `style` and all that is for the page's sake stays there. */
+/** The geometry attributes to copy. `class`, `style` and other page-only attributes stay behind. */
 const geometry = new Set(
   'id d x y dx dy cx cy r rx width height transform viewBox patternUnits patternTransform'.split(' '),
 );
 
-/** Style as presentation attributes, with what holds where nobody says anything. */
+/** Inherited presentation attributes, with their initial values. */
 const inherited: Readonly<Record<string, string>> = {
   fill: '#000000',
   'fill-opacity': '1',
@@ -54,7 +54,7 @@ function copyChild(child: ChildNode, styles: Styles): (Shape | string)[] {
   return child instanceof Text && child.parentElement instanceof SVGTextContentElement ? [child.data] : [];
 }
 
-/** Also a target that is there for the pointer alone. */
+/** Includes invisible pointer targets. */
 const isUnseen = (element: Element, { display, opacity, fill, stroke }: CSSStyleDeclaration): boolean =>
   display === 'none' || opacity === '0' || (element.children.length === 0 && isClear(fill) && isClear(stroke));
 
@@ -75,7 +75,7 @@ function stylesOf(computed: CSSStyleDeclaration): Styles {
   return { ...styles, 'font-family': systemFont(styles['font-family']!) };
 }
 
-/** The page's fonts are not in the file: these come close, wherever it is opened. */
+/** The file does not embed the page's fonts. These come close on any system. */
 const systemFont = (family: string): string =>
   /mono/i.test(family)
     ? "'JetBrains Mono', ui-monospace, Menlo, Consolas, 'Liberation Mono', monospace"
@@ -93,13 +93,13 @@ function widthOf(element: Element): Record<string, string> {
   return width > 0 ? { textLength: width.toFixed(1), lengthAdjust: 'spacingAndGlyphs' } : {};
 }
 
-/** `paint-order` puts a text's outline behind it, and many viewers do not know it: the outline becomes a text of its own. */
+/** Many viewers ignore `paint-order`, which puts a text's outline behind it, so the outline becomes a separate text. */
 const withHalo = (text: Shape, outline: string): Shape[] => [
   repainted(text, { fill: outline, 'aria-hidden': 'true' }, ['fill']),
   repainted(text, { stroke: 'none' }, ['stroke', 'stroke-width', 'stroke-linejoin']),
 ];
 
-/** `text` with `paint`, and nothing in it that says otherwise. */
+/** Applies `paint` to `text`, and removes the attributes in `without` from it and its children. */
 function repainted(text: Shape, paint: Record<string, string>, without: readonly string[]): Shape {
   const attributes = Object.entries(text.attributes).filter(([name]) => !without.includes(name));
   const children = text.children.map((child) => (typeof child === 'string' ? child : repainted(child, {}, without)));

@@ -80,7 +80,7 @@ describe('an execution as a file', () => {
   });
 });
 
-describe('a file that is no execution is told what is wrong with it', () => {
+describe('a file that is not an execution is refused with a reason', () => {
   it.each([
     ['cut off anywhere', text.slice(0, 700), 'This file is truncated. Export or copy it again.'],
     ['cut off after a brace', text.slice(0, text.indexOf('},') + 1), /truncated/],
@@ -112,7 +112,7 @@ describe('a file that is no execution is told what is wrong with it', () => {
     expect(reasonFor(file)).toEqual(typeof reason === 'string' ? reason : expect.stringMatching(reason));
   });
 
-  it('in an encoding of another time', () => {
+  it('in a legacy encoding', () => {
     expect(reasonFor(Buffer.from('{"message":"é"}', 'latin1'))).toBe('This file is not UTF-8 or UTF-16 text.');
   });
 });

@@ -1,6 +1,6 @@
 /**
- * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace. docs/executions.md
- * describes the format; raise `version` when a reader of today's would misread tomorrow's.
+ * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace.
+ * docs/executions.md describes the format. Raise `version` if an existing reader would misread a new file.
  */
 import type { Trace } from '../../../contract/trace.ts';
 import type { Counterexample } from '../../../contract/verdict.ts';
@@ -9,8 +9,8 @@ export const format = 'quorum-dojo-execution';
 export const version = 1;
 
 /**
- * A counterexample, or a sample of what passed, with all that it needs away from its verdict. `{ kata, suite, ...violation,
- * ...violation.counterexample }` is one; a crash has its error for a `message`, and a sample only its trace.
+ * A counterexample or a pass's sample, with everything that it needs outside its verdict. `{ kata, suite, ...violation,
+ * ...violation.counterexample }` is one. A crash has its error as `message`, and a sample has only its trace.
  */
 export interface Execution extends Partial<Omit<Counterexample, 'causes' | 'trace'>> {
   kata: string;
@@ -20,7 +20,7 @@ export interface Execution extends Partial<Omit<Counterexample, 'causes' | 'trac
   invariant?: string;
   /** What happened, in a sentence. */
   message?: string;
-  /** Of the learner's source, from 1. */
+  /** The line of the learner's source, from 1. */
   line?: number;
   causes: readonly number[];
   trace: Trace;

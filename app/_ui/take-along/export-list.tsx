@@ -1,5 +1,5 @@
 'use client';
-/** What an execution can be taken along as: a picture, text, data, and a log for ShiViz. */
+/** The export formats of an execution: a diagram, text, JSON, and a log for ShiViz. */
 import { Copy } from 'lucide-react';
 import { copyText } from '../copy-text.ts';
 import { smallIcon } from '../icon.ts';
@@ -14,9 +14,9 @@ import type { Look } from './whole-drawing.tsx';
 
 export interface Exported {
   execution: Execution;
-  /** As the viewer shows the drawing now. */
+  /** The viewer's current look. */
   look: Look;
-  /** What the files are called, without their ending. */
+  /** The file name, without its extension. */
   name: string;
 }
 

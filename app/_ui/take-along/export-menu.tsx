@@ -1,5 +1,5 @@
 'use client';
-/** Takes an execution along. What became of the last export stands in the button for a moment. */
+/** The export menu. Its button briefly shows the result of the last export. */
 import { Check, Download, type LucideIcon, X } from 'lucide-react';
 import { buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
@@ -23,7 +23,7 @@ export function ExportMenu({ className, ...exported }: Exported & { className?: 
 
 interface MenuFaceProps {
   outcome: ExportOutcome | null;
-  /** Of the menu, while there is nothing to tell. */
+  /** The menu's icon while there is no result to show. */
   glyph: LucideIcon;
   name: string;
 }

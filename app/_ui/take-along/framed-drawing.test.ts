@@ -29,7 +29,7 @@ describe('a drawing as a file of its own', () => {
     expect(text.isWellFormed()).toBe(true);
   });
 
-  it('breaks a sentence between words, a word only where it is wider than a line, and ends somewhere', () => {
+  it('wraps between words, breaks only words wider than a line, and limits the lines', () => {
     expect(wrapped('one two three', 80, tenEach)).toEqual(['one two', 'three']);
     expect(wrapped('a 1234567890 b', 40, tenEach)).toEqual(['a', '1234', '5678', '90 b']);
     expect(wrapped('x '.repeat(5000).trim(), 10, tenEach)).toHaveLength(8);

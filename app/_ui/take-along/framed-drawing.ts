@@ -1,4 +1,7 @@
-/** A drawing on a ground of its own, with the rule that broke and the sentence that says how above it: enough to be understood alone. */
+/**
+ * Frames a drawing with a background, and puts the broken rule and its sentence above it, so that it makes sense on its
+ * own.
+ */
 import { inOneLine } from './in-one-line.ts';
 import type { Shape } from './svg-text.ts';
 
@@ -8,7 +11,7 @@ export interface Frame {
   /** The rule, and what happened. */
   title: string;
   sentence: string;
-  /** For those who do not see it. */
+  /** For screen readers. */
   description: string;
   colours: { ground: string; text: string; title: string };
   /** Width of a text in the caption's font, in pixels. */
@@ -17,9 +20,9 @@ export interface Frame {
 
 const margin = 20;
 const lineHeight = 21;
-/** Narrower, a sentence becomes a column of words. */
+/** Any narrower, and a sentence becomes a column of words. */
 const widthMin = 420;
-/** Longer ones are cut: the drawing is what matters. */
+/** Longer sentences are cut, because the drawing matters more. */
 const linesMax = 8;
 
 const fonts = "'IBM Plex Sans', system-ui, 'Segoe UI', Arial, 'Liberation Sans', sans-serif";
@@ -51,7 +54,7 @@ export function framedDrawing(drawing: readonly Shape[], frame: Frame): Shape & 
       { name: 'rect', attributes: { width, height, fill: colours.ground }, children: [] },
       caption(inOneLine(title), 0, { 'font-weight': 600, fill: colours.title }),
       ...lines.map((line, index) =>
-        // As wide as measured, whatever the font of the system that shows it.
+        // Keeps the measured width in any font.
         caption(line, index + 1, {
           fill: colours.text,
           textLength: frame.measure(line).toFixed(1),
@@ -65,7 +68,7 @@ export function framedDrawing(drawing: readonly Shape[], frame: Frame): Shape & 
   };
 }
 
-/** `text` in lines no wider than `width`; a word that is wider by itself is broken. */
+/** Wraps `text` to `width`, breaking any word that is too wide by itself. */
 export function wrapped(text: string, width: number, measure: (text: string) => number): string[] {
   const lines: string[] = [];
   let line = '';

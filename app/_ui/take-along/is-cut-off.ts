@@ -1,4 +1,4 @@
-/** Whether a text is the beginning of a JSON document: a string, a list or an object in it never ends. */
+/** Whether a text is a truncated JSON document: one of its strings, arrays or objects never ends. */
 export function isCutOff(text: string): boolean {
   let depth = 0;
   let inString = false;

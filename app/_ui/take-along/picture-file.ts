@@ -1,4 +1,4 @@
-/** The drawing of an execution as a file of its own: SVG as text, PNG as pixels. */
+/** Exports an execution's diagram as an SVG or PNG file. */
 import { copyDrawing } from './copy-drawing.ts';
 import type { Execution } from './execution.ts';
 import { framedDrawing } from './framed-drawing.ts';
@@ -13,9 +13,12 @@ interface PictureFile {
   height: number;
 }
 
-/** Pixels along the time: about 1,000 events. Of a longer execution a file shows the last ones up to the broken rule. */
+/**
+ * Pixels along the time axis: about 1,000 events. For a longer execution, the file shows the last ones up to the
+ * violation.
+ */
 const lengthMax = 40_000;
-/** Browsers leave a canvas empty that is longer than 16,384 pixels, and each of these has two. */
+/** Browsers leave a canvas empty if it is longer than 16,384 pixels, and the canvas has two per CSS pixel. */
 const pixelsLengthMax = 7_500;
 
 export function pictureOf(execution: Execution, look: Look, length = lengthMax): PictureFile {
@@ -32,7 +35,7 @@ export function pictureOf(execution: Execution, look: Look, length = lengthMax):
   });
 }
 
-/** A sheet within a file cuts what reaches beyond it, as a long label does: a group does not. */
+/** Turns a nested SVG into a group, because an SVG would clip long labels. */
 function unclipped({ attributes, ...shape }: Shape): Shape {
   const { width: _width, height: _height, viewBox: _viewBox, ...styles } = attributes;
   return { ...shape, name: 'g', attributes: styles };
@@ -45,7 +48,7 @@ function measureIn(svg: SVGSVGElement): (text: string) => number {
   return (text) => context?.measureText(text).width ?? text.length * 7;
 }
 
-/** The theme's colours, as they are where the drawing stands. */
+/** The theme's colours at the drawing's place in the page. */
 function coloursAround(svg: SVGSVGElement) {
   const probe = document.createElement('i');
   svg.parentElement!.append(probe);
@@ -56,12 +59,12 @@ function coloursAround(svg: SVGSVGElement) {
   return { ground: colourOf('panel'), text: colourOf('ink'), title: colourOf('shu') };
 }
 
-/** Two pixels for each of the page's; null where the browser can make no picture. */
+/** Renders at twice the page's resolution. Returns null if the browser cannot make the image. */
 export async function pixelsOf(execution: Execution, look: Look): Promise<Blob | null> {
   const { text, width, height } = pictureOf(execution, look, pixelsLengthMax);
   try {
     const image = new Image();
-    // The site's pages may show images from itself and from `data:`, but no blobs.
+    // The site's policy allows images from its own origin and from `data:`, but not blobs.
     image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
     await image.decode();
     const canvas = document.createElement('canvas');

@@ -1,6 +1,6 @@
-/** A colour as old viewers know it. Browsers compute `rgb(…)`, `rgba(…)` and, where colours were mixed, `color(srgb …)`. */
+/** Converts a colour for old viewers. Browsers compute `rgb(…)`, `rgba(…)` and, for mixed colours, `color(srgb …)`. */
 export interface PlainColour {
-  /** "#1d4c8b", or what was given where it is no colour, such as `none` and `url(#hatch)`. */
+  /** "#1d4c8b", or the input if it is not a colour, such as `none` or `url(#hatch)`. */
   colour: string;
   opacity: number;
 }

@@ -46,7 +46,7 @@ export function readExecution(file: Uint8Array | string): ReadExecution {
     );
   const execution = executionSchema.safeParse(value);
   if (!execution.success) return refused(firstIssue(execution.error));
-  // The trace as it stands in the file: zod leaves out what is called `__proto__`, and a payment's key may be.
+  // Returns the file's own trace, because zod drops fields named `__proto__`, and a learner's key may have that name.
   return { kind: 'read', execution: { ...execution.data, trace: (value as Execution).trace } };
 }
 

@@ -1,6 +1,6 @@
-/** Gives the reader a file, made here in the browser. */
+/** Downloads a file that the browser made. */
 export function saveFile(name: string, content: Blob | string, type = 'text/plain'): void {
-  // Editors that guess an encoding take this for UTF-8.
+  // The charset stops editors from guessing another encoding.
   const blob = typeof content === 'string' ? new Blob([content], { type: `${type};charset=utf-8` }) : content;
   const link = document.createElement('a');
   link.href = URL.createObjectURL(blob);
@@ -12,7 +12,7 @@ export function saveFile(name: string, content: Blob | string, type = 'text/plai
 
 const lengthMax = 100;
 
-/** "raft-election-single-leader-per-term.svg": a name that every system takes, whatever `title` is. */
+/** Makes a file name that every system accepts from any `title`: "raft-election-single-leader-per-term.svg". */
 export function fileName(title: string, ending: string): string {
   const words = title
     .normalize('NFKD')

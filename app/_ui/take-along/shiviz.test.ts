@@ -10,7 +10,10 @@ interface Entry {
   clock: Record<string, number>;
 }
 
-/** Reads a log as ShiViz does when a file is opened: the first two lines are expressions, and each has to match whole lines. */
+/**
+ * Reads a log as ShiViz does when a file is opened: the first two lines are expressions, and each has to match whole
+ * lines.
+ */
 function parse(log: string): Entry[] {
   const [parser, delimiter, ...lines] = log.split('\n');
   const [before, after] = lines
@@ -95,7 +98,7 @@ describe('a log for ShiViz', () => {
     expect(pasted.map(({ groups }) => groups!.event)).toEqual(entries.map(({ event }) => event));
   });
 
-  it('survives what a submission writes and lanes are called', () => {
+  it('survives any submission text and lane name', () => {
     const says = (type: string, node: number): TraceEvent => ({
       at: 0,
       node,

@@ -1,7 +1,7 @@
 /**
- * An execution as a log for ShiViz (github.com/DistributedClocks/shiviz). A file's first line is the expression that reads the log, its
- * second one parts several executions. Each event follows as two lines: its text, then its host and vector clock. This is the order
- * that ShiViz expects by default, so the log can also be pasted.
+ * Writes an execution as a log for ShiViz (github.com/DistributedClocks/shiviz). The first line is the expression that
+ * parses the log, and the second is the delimiter between executions. Each event follows as two lines: its text, then
+ * its host and vector clock. ShiViz expects this order by default, so the log can also be pasted.
  */
 import { ofKata } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -29,7 +29,7 @@ export function writeShiviz(execution: Execution): string {
   return `${parser}\n${delimiter}\n=== ${label} ===\n${events.join('\n')}\n`;
 }
 
-/** "168 ms: Receives RequestVote from node 0; adopts term 1, votes for node 0", and before it what the trace leaves out. */
+/** "168 ms: Receives RequestVote from node 0; adopts term 1, votes for node 0", plus any events omitted before it. */
 function lineIn({ trace, causes, violatedAt, invariant: rule }: Execution): (index: number) => string {
   const telling = tellingOf(trace, { causes, violatedAt, rule });
   const left = new Map(trace.omitted?.map((gap) => [gap.before, `after ${gapInWords(gap)}`]));
@@ -39,13 +39,13 @@ function lineIn({ trace, causes, violatedAt, invariant: rule }: Execution): (ind
   };
 }
 
-/** "Node-0", "Request-A", "Network": ShiViz ends a name at the first space. All differ, whatever the lanes are called. */
+/** Unique names without spaces, at which ShiViz would end them: "Node-0", "Request-A", "Network". */
 function hostNames(trace: Trace): string[] {
   const { head } = namesOf(trace);
   const names: string[] = [];
   for (let lane = 0; lane <= trace.nodes; lane++) {
     const said = lane === trace.nodes ? 'Network' : head(lane).replace(/[^\p{L}\p{N}]+/gu, '-');
-    // A capital keeps a lane apart from what every JavaScript object has, such as `constructor`.
+    // The capital avoids clashes with the members of every JavaScript object, such as `constructor`.
     let name = said.charAt(0).toUpperCase() + said.slice(1);
     while (name === '' || names.includes(name)) name += `-${lane}`;
     names.push(name);

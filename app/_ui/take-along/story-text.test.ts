@@ -30,7 +30,7 @@ const execution: Execution = {
   },
 };
 
-it('tells an execution in lines that a mail keeps: the sentence, who did what when, and where it broke', () => {
+it('writes an execution as plain text: the sentence, who did what when, and where it broke', () => {
   const [title, , sentence, , first, beats, broken, , replay] = storyText(execution).split('\n');
   expect(title).toBe('raft-election: one-vote-per-term');
   expect(sentence).toBe('Node 1 voted for node 0 at 3.5 ms (1) and for itself at 20 ms (2).⟨U+202E⟩');

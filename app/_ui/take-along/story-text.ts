@@ -1,4 +1,7 @@
-/** An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for each event. */
+/**
+ * An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for
+ * each event.
+ */
 import { ofKata } from '../../../content/words/lookup.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { linesOf } from '../story/fold.ts';
@@ -27,7 +30,10 @@ export function storyText(execution: Execution): string {
   ].join('\n');
 }
 
-/** Round brackets, as square ones are kata 1's vectors: "Node 1 voted for node 0 at 168 ms (1) and for node 2 at 186 ms (2)." */
+/**
+ * Uses round brackets, because square ones look like vectors: "Node 1 voted for node 0 at 168 ms (1) and for node 2 at
+ * 186 ms (2)."
+ */
 export const citedSentence = ({ message = '', causes, cited, trace, violatedAt = -1 }: Execution): string =>
   inOneLine(
     citedParts(message, { causes: [...causes], cited, trace, violatedAt })
@@ -42,7 +48,7 @@ interface Row {
   broken: boolean;
 }
 
-/** Up to the broken rule, where what follows is another story. */
+/** Stops at the violation if the kata hides later events. */
 function story(execution: Execution): string[] {
   const shown = upToTheBreak(ofKata(execution.kata, execution));
   const left = execution.trace.events.length - shown.trace.events.length;

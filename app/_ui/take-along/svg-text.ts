@@ -11,7 +11,7 @@ export function svgText({ name, attributes, children }: Shape): string {
   return `<${name}${written.join('')}${inner.length > 0 ? `>${inner.join('')}</${name}>` : '/>'}`;
 }
 
-/** XML has no way to write these at all: a single one, and no viewer opens the file. */
+/** XML cannot represent these characters, and a single one makes the file unreadable. */
 // eslint-disable-next-line no-control-regex -- these are what is looked for
 const unwritable = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g;
 const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };

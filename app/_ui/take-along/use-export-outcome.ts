@@ -1,5 +1,5 @@
 'use client';
-/** What became of the last export, for a moment. */
+/** Remembers the result of the last export for a moment. */
 import { useEffect, useState } from 'react';
 
 export type ExportOutcome = 'Saved' | 'Copied' | 'Not saved' | 'Not copied';

@@ -1,15 +1,14 @@
 /**
- * A vector clock for every event of a trace, computed from what happened before what. Kata 1's submissions keep clocks of their own, and
- * those may be wrong.
+ * Computes a vector clock for every event from the happened-before relation. A submission's own clocks may be wrong.
  */
 import { messagesSent } from '../../../content/words/messages.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { causality } from '../space-time/happened-before.ts';
 
 export interface Stamped {
-  /** Index of the lane; `trace.nodes` for what happens to the network and to no node. */
+  /** The lane's index, or `trace.nodes` for a network event. */
   host: number;
-  /** By host, the network last. */
+  /** One entry per host, with the network last. */
   clock: readonly number[];
 }
 

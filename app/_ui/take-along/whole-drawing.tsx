@@ -1,6 +1,6 @@
 /**
- * The drawing of a whole execution, for a file: the page draws only what is near its viewport, and as wide as its window. Rendered where
- * nobody sees it, as only a page can tell what its styles come to.
+ * Draws a whole execution for export, because the page draws only what is near its viewport, at the window's width. It
+ * renders off screen, since only a page can compute its styles.
  */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
@@ -24,20 +24,22 @@ export interface Look {
 }
 
 export interface Sheet {
-  /** Pixels; along the time, at most as many as were asked for. */
+  /** In pixels. Along the time axis it is at most `lengthMax`. */
   box: { x: number; y: number; width: number; height: number };
-  /** Whether the execution is longer than the sheet: its end is on it, where the rule broke. */
+  /** Whether the execution is longer than the sheet, which then shows its end, including the violation. */
   cut: boolean;
-  /** At its foot. */
+  /** Goes at the bottom. */
   legend: Legend;
 }
 
-/** Pixels between two lanes: room for the words beside them. */
+/** Pixels between two lanes, enough for their labels. */
 const laneGap: Record<Direction, number> = { down: 230, right: 150 };
-/** Room for the lanes' names where the sheet begins amid the execution. */
+/** Room for the lane names if the sheet starts in the middle of the execution. */
 const headRoom: Record<Direction, number> = { down: 30, right: 92 };
 
-/** Draws `execution`, hands the drawing to `take`, and takes it away again. `lengthMax`: pixels along the time. */
+/**
+ * Draws `execution`, passes the drawing to `take`, and removes it again. `lengthMax` is in pixels along the time axis.
+ */
 export function withWholeDrawing<T>(
   execution: Execution,
   { direction, cone }: Look,
@@ -79,7 +81,7 @@ function layoutOf({ trace, causes, violatedAt }: Shown, direction: Direction, ru
   });
 }
 
-/** Where the sheet ends: with the execution, or soon after the rule broke where that would leave the break out. */
+/** The sheet ends with the execution, or soon after the violation if it would otherwise miss it. */
 function endOf({ height, ys }: SpaceTimeLayout, { violatedAt }: Shown, lengthMax: number): number {
   const broken = violatedAt === undefined ? undefined : ys[violatedAt];
   const soonAfter = lengthMax / 10;

@@ -1,4 +1,4 @@
-/** The number that an event has in a violation's sentence, with the same face; nothing for 0. */
+/** An event's number, styled as in the violation's sentence. Renders nothing for 0. */
 export function CauseNumber({ number, broken }: { number: number; broken: boolean }) {
   if (number === 0) return null;
   return (

@@ -56,7 +56,7 @@ describe('the causes of a violation', () => {
     );
   });
 
-  it('are told apart where two happened at the same moment', () => {
+  it('are told apart if two happened at the same moment', () => {
     expect(written('Node 0 at 177 ms, and node 1 at 177 ms.', counterexample([0, 1], [177, 177]))).toBe(
       'Node 0 at 177 ms(1), and node 1 at 177 ms<2>.',
     );
@@ -68,11 +68,11 @@ describe('the causes of a violation', () => {
     );
   });
 
-  it('follow the sentence where it does not mention them', () => {
+  it('follow the sentence if it does not mention them', () => {
     expect(written('Nothing is cited.', counterexample([3]))).toBe('Nothing is cited.<1>');
   });
 
-  it('stand where the judge names them, whatever the words look like', () => {
+  it('go where the judge says, regardless of the wording', () => {
     const message = 'Request A moved money at 16 ms and was killed at 136 ms, and nobody heard.';
     const cited = [message.indexOf(' and was'), message.indexOf(', and nobody')];
     expect(written(message, { ...counterexample([0, 1], [136, 136]), cited })).toBe(
@@ -80,7 +80,7 @@ describe('the causes of a violation', () => {
     );
   });
 
-  it('are looked for where what the judge noted cannot be true of the sentence', () => {
+  it('are searched for if the judge’s positions cannot fit the sentence', () => {
     for (const cited of [[], [900], [0], [12, 14]])
       expect(written('It came at 8 ms.', { ...counterexample([0], [8]), cited })).toBe('It came at 8 ms<1>.');
   });

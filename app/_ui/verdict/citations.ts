@@ -1,13 +1,13 @@
 /**
- * Puts the numbers of a violation's causes into its sentence: each event has one, counted in the order of the sentence. The judge says where
- * it names each; in older verdicts the words have to be found.
+ * Inserts the numbers of a violation's causes into its sentence. Each event gets one, in the sentence's order. The
+ * judge records the positions; for older verdicts, this searches the text.
  */
 import type { Counterexample } from '../../../contract/verdict.ts';
 import { mentionsOf } from './mentions.ts';
 
 export interface CitedCause {
   kind: 'cause';
-  /** The last word before the number, with its number where it is a unit, which must stay on one line with it; empty where there is none. */
+  /** The word before the number, which must stay on its line; empty if there is none. A unit includes its figure. */
   word: string;
   number: number;
   event: number;
@@ -17,13 +17,13 @@ export type CitedPart = { kind: 'text'; text: string } | CitedCause;
 
 export type Citing = Pick<Counterexample, 'causes' | 'cited' | 'trace' | 'violatedAt'>;
 
-/** The number of an event in the sentence, in the list and in the picture, from 1; 0 where the sentence does not cite it. */
+/** An event's number in the sentence, the list and the diagram, from 1; 0 if the sentence does not cite it. */
 export function causeNumber(causes: readonly number[], event: number): number {
   const place = causes.indexOf(event);
   return place < 0 ? 0 : new Set(causes.slice(0, place + 1)).size;
 }
 
-/** `message` cut at its citations; what the sentence does not name follows at its end. */
+/** Splits `message` at its citations. Causes that it does not mention follow at the end. */
 export function citedParts(message: string, { causes, cited, trace, violatedAt }: Citing): CitedPart[] {
   const ends = fitting(message, causes, cited) ?? mentionsOf(message, causes, trace);
   const parts: CitedPart[] = [];
@@ -46,7 +46,7 @@ export function citedParts(message: string, { causes, cited, trace, violatedAt }
 /** A unit keeps its figure: "168 ms", "2 min 30 s". */
 const lastWord = /(?:(?<![\d.])[\d.]+ (?:ms|s|min|h) ?)+$|\S*$/;
 
-/** What the judge noted, if it can be true of this sentence. */
+/** The positions that the judge recorded, or null if they cannot fit this sentence. */
 function fitting(message: string, causes: readonly number[], cited: readonly number[] = []): readonly number[] | null {
   const fits = cited.every((end, index) => end > (cited[index - 1] ?? 0) && end <= message.length);
   return fits && cited.length === causes.length ? cited : null;

@@ -1,12 +1,12 @@
 'use client';
-/** What happened, in a violation’s own sentence, with the numbers of its causes: each leads to its event. */
+/** A violation's sentence with the numbers of its causes. Each number leads to its event. */
 import { visibleText } from '../../../content/words/visible-text.ts';
 import { citedParts, type Citing } from './citations.ts';
 
 interface CitedSentenceProps {
   message: string;
   told: Citing;
-  /** Told which event is pointed at, `null` when none is any more. */
+  /** Called with the event under the pointer, or `null` when the pointer leaves. */
   onActive?: (event: number | null) => void;
   onPick?: (event: number) => void;
 }
@@ -35,7 +35,7 @@ export function CitedSentence({ message, told, onActive, onPick }: CitedSentence
   );
 }
 
-/** What stands in a pair of backticks is code; one alone is a character of the learner's. */
+/** Text between two backticks is code. A single backtick is one of the learner's characters. */
 const withCode = (text: string) =>
   text.split(/(`[^`]+`)/).map((part, index) =>
     index % 2 === 1 ? (

@@ -1,5 +1,8 @@
 'use client';
-/** The pairs of concurrent events that the submission answered, folded because they are hundreds; pointing at one marks both of its rows. */
+/**
+ * The concurrent pairs that the submission returned, folded because there are hundreds. Pointing at one marks both of
+ * its rows.
+ */
 import { ChevronRight } from 'lucide-react';
 import { useId, useState, type KeyboardEvent } from 'react';
 import { counted } from '../../../contract/text/counted.ts';
@@ -12,7 +15,7 @@ interface ConcurrentPairsProps {
   onPoint(pair: Pair | null): void;
 }
 
-/** Above this many, a list is for machines. */
+/** Nobody reads a longer list. */
 const shownMax = 1300;
 
 export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {

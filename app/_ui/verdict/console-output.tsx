@@ -1,4 +1,4 @@
-/** What the submission printed, as text and nothing but text. */
+/** What the submission printed, as plain text. */
 import { visibleText } from '../../../content/words/visible-text.ts';
 
 export function ConsoleOutput({ output }: { output: string }) {

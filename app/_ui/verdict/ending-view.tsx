@@ -1,8 +1,8 @@
-/** What ended an execution before it said anything about the rules: the same words for a verdict and for a run. */
+/** Explains why an execution ended before any rule was judged. Verdicts and runs share it. */
 import { type Ending, explainEnding, lineOf } from './words.ts';
 
 export interface LineLinks {
-  /** Where a line of the judged source is now; null where it was changed since. */
+  /** The current number of a line of the judged source; null if the line has been edited since. */
   lineNow(line: number): number | null;
   onReveal(line: number, column?: number): void;
 }
@@ -30,7 +30,7 @@ export function EndingView({ ending, lineNow, onReveal }: { ending: Ending } & L
   );
 }
 
-/** Where it was in the source, as a link that reveals the line. */
+/** A link that reveals the line in the source. */
 export function Place({ line, column, lineNow, onReveal }: { line: number; column?: number } & LineLinks) {
   const now = lineNow(line);
   if (now === null) return <p className="mt-2 text-13 text-ink-2">On line {line}, which has been edited since.</p>;

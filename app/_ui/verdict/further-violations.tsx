@@ -1,5 +1,5 @@
 'use client';
-/** Further broken rules, folded: their execution is drawn only once it is asked for. */
+/** The other violations, folded. Each execution is drawn only when the reader opens it. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { ofKata } from '../../../content/words/lookup.ts';

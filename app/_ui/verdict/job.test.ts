@@ -55,12 +55,12 @@ describe('following', () => {
     expect(follow(lost, { kind: 'told', id: 'a', state: { kind: 'running' } }).followed?.connection).toBe('live');
   });
 
-  it('shows an earlier submission in place of the newest where the address names it', () => {
+  it('shows an earlier submission in place of the newest if the address names it', () => {
     const followed = judged('a');
     expect(after(accepted('b'), { kind: 'shown', followed, named: true }).followed).toBe(followed);
   });
 
-  it('leaves in view what was sent since, when the newest as it was before arrives late', () => {
+  it('keeps a newer job in view when a stale answer arrives late', () => {
     const late = { kind: 'shown', followed: judged('a'), named: false } as const;
     const sending = after(accepted('a'), done('a'), { kind: 'sent' });
     expect(follow(sending, late)).toBe(sending);
@@ -70,7 +70,7 @@ describe('following', () => {
     expect(follow(over, late)).toBe(over);
   });
 
-  it('shows the newest again where the address names none any more', () => {
+  it('shows the newest again once the address names none', () => {
     const newest = judged('b');
     const old = after({ kind: 'shown', followed: judged('a'), named: true });
     expect(follow(old, { kind: 'shown', followed: newest, named: false }).followed).toBe(newest);

@@ -1,12 +1,12 @@
 /**
- * Something handed to the judge and followed until it is done: a submission, or a run. Pure: what arrives goes in, what the page shows comes
- * out. At most one is on its way at a time, and an answer that belongs to an earlier one changes nothing.
+ * The state of a job, a submission or a run, from sending it until it is done. A pure reducer turns events into what
+ * the page shows. At most one job is in progress at a time, and answers about an earlier one change nothing.
  */
 import type { Language } from '../../../contract/languages.ts';
 
-/** What was handed in. */
+/** The code that was sent. */
 export interface Subject {
-  /** A UUID of version 7: what was handed in later has the greater one. */
+  /** A version 7 UUID, so a later job has a greater id. */
   id: string;
   language: Language;
   source: string;
@@ -14,7 +14,7 @@ export interface Subject {
   createdAt: number;
 }
 
-/** What a stream tells of it; `done` carries the outcome. */
+/** What the event stream reports. `done` carries the outcome. */
 export interface JobState {
   kind: 'queued' | 'running' | 'done';
 }
@@ -33,7 +33,7 @@ export interface Job<State extends JobState> {
     | { kind: 'sending' }
     /** The server refused it. */
     | { kind: 'unsent'; message: string }
-    /** It never got there. `reconnected`: the browser has come back online since. */
+    /** It never reached the server. `reconnected` means that the browser has come back online since. */
     | { kind: 'unreachable' }
     | { kind: 'reconnected' };
 }
@@ -46,16 +46,16 @@ export type JobEvent<State extends JobState> =
   | { kind: 'online' }
   | { kind: 'told'; id: string; state: State }
   | { kind: 'connection'; id: string; connection: 'live' | 'lost' }
-  /** What the page's address leads to: the one that it names, else the newest that the server knew of as it answered. */
+  /** The job that the page's address names, or else the newest that the server knew of when it answered. */
   | { kind: 'shown'; followed: Followed<State>; named: boolean };
 
 export const noJob = { followed: null, sending: { kind: 'idle' } } as const;
 
-/** Whether something is on its way: then nothing else may be sent. */
+/** Whether a job is in progress. Nothing else may be sent until it is done. */
 export const isUnderWay = ({ followed, sending }: Job<JobState>): boolean =>
   sending.kind === 'sending' || (followed !== null && followed.state.kind !== 'done');
 
-/** The next state. Total, and indifferent to what comes late or twice. */
+/** Returns the next state. It accepts any event, and ignores late and repeated ones. */
 export function follow<State extends JobState>(job: Job<State>, event: JobEvent<State>): Job<State> {
   const { followed } = job;
   switch (event.kind) {
@@ -84,7 +84,7 @@ export function follow<State extends JobState>(job: Job<State>, event: JobEvent<
   }
 }
 
-/** An answer without a name may be late: something else may have been sent since, and may even be judged. */
+/** An unnamed answer may be stale: another job may have been sent since, and may even be done. */
 function takesPlace(job: Job<JobState>, shown: Extract<JobEvent<JobState>, { kind: 'shown' }>): boolean {
   const [id, inView] = [shown.followed.subject.id, job.followed?.subject.id];
   return shown.named ? id !== inView : !isUnderWay(job) && (inView === undefined || id > inView);

@@ -1,4 +1,4 @@
-/** While the judge is at it: how many are ahead, then how far it has explored. The verdict takes the same place. */
+/** Shows a job's place in the queue, then the judge's progress. The verdict replaces it. */
 import { CircleDashed } from 'lucide-react';
 import type { RunState, SubmissionState } from '../../../contract/progress.ts';
 import { budgetMs } from '../../../contract/turns.ts';

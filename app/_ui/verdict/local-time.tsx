@@ -1,5 +1,5 @@
 'use client';
-/** A moment on the reader's own clock. The server cannot know it: until the page is awake its place is kept by spaces as wide as figures. */
+/** A time on the reader's clock. The server cannot know it, so figure spaces hold its place until hydration. */
 import { useSyncExternalStore } from 'react';
 
 const time = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });

@@ -1,10 +1,13 @@
-/** Finds in a sentence the words for the events that it cites, as the judge writes them: "at tick 7", "event 7", "at 168.4 ms", "at 2 min 30 s". */
+/**
+ * Finds where a sentence mentions its cited events, in the judge's forms: "at tick 7", "event 7", "at 168.4 ms", "at 2
+ * min 30 s".
+ */
 import { duration, inMilliseconds } from '../../../content/words/moment.ts';
 import type { Trace } from '../../../contract/trace.ts';
 
 const anyMention = /\b(?:at tick \d+|event \d+|at (?:\d+ h(?: \d+ min)?|\d+ min(?: \d+ s)?|\d+(?:\.\d+)? m?s))\b/g;
 
-/** For each cause where its words end; null where there are none. No words are about two. */
+/** The end of each cause's mention; null if it has none. No mention counts for two causes. */
 export function mentionsOf(message: string, causes: readonly number[], trace: Trace): (number | null)[] {
   const mentions = [...message.matchAll(anyMention)].map(({ 0: words, index }) => ({
     words,
@@ -17,7 +20,8 @@ export function mentionsOf(message: string, causes: readonly number[], trace: Tr
     if (mention) open.delete(mention);
     return mention?.end ?? null;
   });
-  // A charge may be named by when it was asked for, and not by when the money moved: where each has its words, their order tells.
+  // A sentence may date an effect by its request, rather than by its event. If there is one mention per cause, their
+  // order decides.
   const isSure = !found.includes(null) || mentions.length !== causes.length;
   return isSure ? found : mentions.map(({ end }) => end);
 }

@@ -25,7 +25,7 @@ const trace: Trace = {
 const between = (one: number, another: number) => pairInWords(trace, causality(trace), one, another);
 
 describe('two events of a run', () => {
-  it('are told by which messages one could cause the other, in whichever order they are chosen', () => {
+  it('are explained by the messages that link them, in either order of choosing', () => {
     const way =
       'process 0 sent a message at tick 0 that process 1 received at tick 2, then process 1 sent a message at tick 4 that process 2 received at tick 5';
     expect(between(0, 5)).toBe(`Tick 0 happened before tick 5: ${way}.`);

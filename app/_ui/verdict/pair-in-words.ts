@@ -1,11 +1,11 @@
-/** How two events stand to one another, and why: the way by which one could cause the other, or what each of the two lanes did not know yet. */
+/** Explains how two events relate: the chain by which one could cause the other, or what each lane did not yet know. */
 import { capitalised } from '../../../content/words/reading.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { type Causality, causalPast } from '../space-time/happened-before.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 
-/** Empty where one of the two is the network's, which happens to no node. */
+/** Empty if either is a network event. */
 export function pairInWords(trace: Trace, direct: Causality, one: number, another: number): string {
   const [first, second] = one < another ? [one, another] : [another, one];
   if (!direct[first] || !direct[second] || first === second) return '';
@@ -39,7 +39,7 @@ function notKnown(trace: Trace, direct: Causality, knower: number, event: number
   return `at ${momentOf(trace, knower)}, ${laneInside(trace, knower)} knew ${what}`;
 }
 
-/** The shortest chain of causes from `first` to `last`, both included; null where there is none. */
+/** The shortest chain of causes from `first` to `last`, both included; null if there is none. */
 function wayBetween(direct: Causality, first: number, last: number): number[] | null {
   const next = new Map<number, number>();
   const open = [last];

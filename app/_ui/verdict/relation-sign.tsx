@@ -1,4 +1,4 @@
-/** How an event stands to the one that is pointed at: the picture's own mark, and a word. */
+/** The diagram's mark and the word for an event's relation to the one under the pointer. */
 import type { Relation } from '../space-time/happened-before.ts';
 
 export const relationWords: Record<Relation, string> = {

@@ -1,4 +1,7 @@
-/** The event that is pointed at, and how many others came before it, after it or beside it; for a second event, how the two stand to one another. */
+/**
+ * Describes the event under the pointer, and counts the events before it, after it and concurrent with it. Given a
+ * second event, it explains how the two relate.
+ */
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { describeEvent } from '../space-time/describe.ts';

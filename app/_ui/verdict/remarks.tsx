@@ -1,4 +1,4 @@
-/** What may explain how a submission fares and broke no rule: a global that it reached for in vain. */
+/** Hints that broke no rule but may explain the result, such as a global that the submission failed to find. */
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { Remark } from '../../../contract/verdict.ts';
 import { type LineLinks, Place } from './ending-view.tsx';

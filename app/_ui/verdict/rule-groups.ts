@@ -1,4 +1,4 @@
-/** A verdict's rules, sorted for reading: what needs attention, or is news, comes first. */
+/** Groups a verdict's rules for reading. Rules that need attention, or have changed, come first. */
 import type { RuleNotes } from '../../../contract/progress.ts';
 import { type RuleResult, rulesOf, type Verdict } from '../../../contract/verdict.ts';
 
@@ -7,11 +7,11 @@ type Outcome = RuleResult['outcome'];
 export interface RuleGroup {
   heading: string;
   outcome: Outcome;
-  /** Those that may be named. */
+  /** The rules that the reader may see. */
   rules: readonly RuleResult[];
-  /** With those that may not. */
+  /** Includes the withheld rules. */
   count: number;
-  /** It starts unfolded. */
+  /** Whether the group starts unfolded. */
   open: boolean;
 }
 
@@ -24,7 +24,10 @@ export function countRules(verdict: Verdict, notes: RuleNotes | undefined, outco
   return named && named.length + withheldOf(notes, outcome);
 }
 
-/** The required rules, without empty groups. Bonuses stand apart, so that the counts add up to the verdict's number of rules. */
+/**
+ * The required rules, without empty groups. Bonuses are listed separately, so that the counts add up to the verdict's
+ * number of rules.
+ */
 export function ruleGroups(verdict: Verdict, notes: RuleNotes | undefined): RuleGroup[] {
   const required = rulesOf(verdict)?.filter(({ bonus }) => !bonus) ?? [];
   const isMended = ({ id }: RuleResult): boolean => notes?.kind === 'mended' && notes.ids.includes(id);

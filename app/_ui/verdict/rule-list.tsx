@@ -17,7 +17,7 @@ const signs: Record<Outcome, { tone: Tone; glyph: LucideIcon }> = {
   held: { tone: 'held', glyph: Check },
 };
 
-/** The word for it stands beside it, or heads its group. */
+/** Has no label, because the word is beside it or heads its group. */
 function Sign({ outcome, tone = signs[outcome].tone }: { outcome: Outcome; tone?: Tone }) {
   const Glyph = signs[outcome].glyph;
   return <Glyph {...smallIcon} className={toneClass[tone]} />;

@@ -1,7 +1,7 @@
 'use client';
 /**
- * The trace of a run to ask: pointing at an event, in the picture or in the table, shows its past, its future and what is concurrent with
- * it. A click or ↵ keeps the event, and a second one is then explained against it: by pointing at it, or by a click where nothing can point.
+ * A run's interactive trace. Pointing at an event, in the diagram or the table, shows its past, its future and the
+ * concurrent events. A click or ↵ pins the event; pointing at a second one, or tapping it, then compares the two.
  */
 import { type SyntheticEvent, useMemo, useState } from 'react';
 import type { Trace } from '../../../contract/trace.ts';
@@ -13,10 +13,10 @@ import { RelationsTold } from './relations-told.tsx';
 
 type Pair = readonly [number, number];
 
-/** The event that the others are related to, and one to set beside it. */
+/** The pinned event, and a second one to compare it with. */
 type Held = readonly [] | readonly [number] | Pair;
 
-/** What is kept after a click on an event: another click on it lets it go. */
+/** The pinned events after a click. Clicking a pinned event unpins it. */
 function heldAfter([first, second]: Held, clicked: number): Held {
   if (first === undefined) return [clicked];
   if (first === clicked) return [];
@@ -25,7 +25,7 @@ function heldAfter([first, second]: Held, clicked: number): Held {
 
 interface RunTraceProps {
   trace: Trace;
-  /** The submission's answer to "which events are concurrent", where the kata asks. */
+  /** The submission's answer to "which events are concurrent", if the kata asks. */
   pairs?: readonly Pair[];
   /** Heads the table. */
   heading: string;

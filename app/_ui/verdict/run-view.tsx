@@ -1,5 +1,5 @@
 'use client';
-/** The report of a run: the trace as the learner's own code made it, printed and drawn, compared with no rule. */
+/** A run's report: the trace that the learner's code produced, drawn and listed, but not checked against any rule. */
 import { Play } from 'lucide-react';
 import { useMemo } from 'react';
 import { ofKata, wordsOf } from '../../../content/words/lookup.ts';

@@ -20,7 +20,7 @@ const counterexample = (violatedAt: number, of: Trace = trace, causes = [violate
   violatedAt,
 });
 
-test('an election ends where its rule broke, and what was under way then is known to arrive', () => {
+test('an election ends at its violation, and remembers which messages arrive later', () => {
   const told = upToTheBreak(counterexample(1));
   expect(told.trace.events).toEqual(trace.events.slice(0, 2));
   expect(told.arrivesLater).toEqual(new Set([7]));
@@ -55,7 +55,7 @@ test('timers that changed nothing are left out, and causes are numbered among wh
   expect(withoutIdleTimers(ticking).idle).toBe(4);
 });
 
-test('a timer that sent something, or after which the disk is another, is no idle one', () => {
+test('a timer that sent something or changed the disk is not idle', () => {
   const busy = { nodes: 1, events: [event(0), event(1, { sent: [arriving] }), event(2, { ledger: { disk: null } })] };
   expect(withoutIdleTimers(busy)).toEqual({ trace: busy, idle: 0 });
 });

@@ -1,6 +1,6 @@
 /**
- * An execution as far as it tells why a rule broke. What came after the break is another story; a timer that fired and changed nothing,
- * as in a node that looks at the clock every few milliseconds, is none at all.
+ * Trims an execution to what explains the violation. If its kata asks for it, this drops the events after the
+ * violation, and timers that changed nothing, as in a node that polls its clock.
  */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { omittedAmong } from '../../../contract/omitted.ts';
@@ -10,12 +10,12 @@ import type { Counterexample } from '../../../contract/verdict.ts';
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */
   arrivesLater: ReadonlySet<number>;
-  /** Events left out: after the break, and before it because nothing came of them. */
+  /** Counts of the dropped events: those `after` the violation, and the `idle` timers before it. */
   after: number;
   idle: number;
 }
 
-/** Kata 2's schedules go on after a broken rule; other katas' rules may be about a trace as a whole, and theirs are told as they are. */
+/** Returns the trimmed trace, with `causes` and `violatedAt` renumbered to match. */
 export function upToTheBreak({ trace, causes, cited, violatedAt }: Told | Counterexample): Told {
   const { events } = trace;
   const last = wordsOf(trace).endsAtViolation ? Math.min(violatedAt, events.length - 1) : events.length - 1;
@@ -35,7 +35,7 @@ export function upToTheBreak({ trace, causes, cited, violatedAt }: Told | Counte
   };
 }
 
-/** A trace without the timers that changed nothing, and how many these are. */
+/** The trace without its idle timers, and their count. */
 export function withoutIdleTimers(trace: Trace): { trace: Trace; idle: number } {
   const idle = idleTimers(trace);
   const kept = trace.events.flatMap((_, index) => (idle.has(index) ? [] : [index]));
@@ -46,7 +46,7 @@ function only({ omitted, ...trace }: Trace, kept: readonly number[]): Trace {
   return { ...trace, events: kept.map((index) => trace.events[index]!), ...omittedAmong({ omitted }, kept) };
 }
 
-/** Timers of kata 2 after which a node has sent nothing and is as it was after its event before. */
+/** The timers that sent nothing and left their node unchanged. Empty unless the kata hides them. */
 function idleTimers(trace: Trace): ReadonlySet<number> {
   const idle = new Set<number>();
   if (!wordsOf(trace).hidesIdleTimers) return idle;

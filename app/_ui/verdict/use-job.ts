@@ -1,5 +1,5 @@
 'use client';
-/** A job joined to the network: a server action that accepts, and an event stream that tells. */
+/** Connects a job to the network: a server action accepts it, and an event stream reports its progress. */
 import { useCallback, useEffect, useReducer, useRef } from 'react';
 import type { ZodType } from 'zod';
 import type { Language } from '../../../contract/languages.ts';
@@ -10,16 +10,16 @@ export interface JobRequest {
   kata: string;
   language: Language;
   source: string;
-  /** The attempt that the page believes in. */
+  /** The attempt that the page believes is open. */
   attempt?: string;
-  /** For how long there had been something unsaved in the editor. */
+  /** How long the editor has had unsaved changes. */
   unsavedMs?: number;
 }
 export type Answer = { kind: 'accepted'; id: string } | { kind: 'refused'; message: string };
 
 export interface JobWiring<State extends JobState> {
   send(request: JobRequest): Promise<Answer>;
-  /** The event stream of one id. */
+  /** The path of a job's event stream. */
   eventsPath(id: string): string;
   schema: ZodType<State>;
   queued: State;
@@ -71,7 +71,7 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   return { job: job as Job<State>, send, show };
 }
 
-/** Follows the event stream at `path` until it says that all is done; the returned function ends that. */
+/** Follows the event stream at `path` until the job is done. Returns a function that stops earlier. */
 export function listen<State extends JobState>(
   path: string,
   schema: ZodType<State>,

@@ -1,5 +1,5 @@
 'use client';
-/** Follows one submission that was handed in elsewhere until it is judged. */
+/** Follows a submission that another page sent, until it is judged. */
 import { useEffect, useReducer } from 'react';
 import { type SubmissionState, submissionStateSchema } from '../../../contract/progress.ts';
 import { follow, type Followed, type Subject } from './job.ts';

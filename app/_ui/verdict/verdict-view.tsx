@@ -1,5 +1,5 @@
 'use client';
-/** A verdict: every kind with its own heading, what it says, and what it rests on. */
+/** Shows a verdict of any kind: its heading, its findings and their evidence. */
 import { useMemo, useState } from 'react';
 import { type KataTrace, wordsOf } from '../../../content/words/lookup.ts';
 import type { RuleNotes } from '../../../contract/progress.ts';
@@ -20,11 +20,11 @@ import { Execution, useTelling, ViolationView } from './violation-view.tsx';
 import { headingOf, seconds, summarisePassed } from './words.ts';
 
 export interface VerdictViewProps extends LineLinks {
-  /** The submission's id, for the way to its executions. */
+  /** The submission's id, for the links to its executions. */
   submission: string;
   verdict: Verdict;
   ruleNotes?: RuleNotes;
-  /** When it was handed in: milliseconds since the epoch. */
+  /** When it was submitted, in milliseconds since the epoch. */
   createdAt: number;
   /** Lines of the source edited since. */
   edited: number;

@@ -1,5 +1,8 @@
 'use client';
-/** One broken rule: its sentence with numbered causes, the shortest execution that breaks it, and what the submission said in it. */
+/**
+ * One violation: its sentence with numbered causes, the shortest execution that breaks the rule, and the states that
+ * the submission reported.
+ */
 import { useMemo, useState } from 'react';
 import { ofKata, wordsOf } from '../../../content/words/lookup.ts';
 import { counted } from '../../../contract/text/counted.ts';
@@ -19,7 +22,7 @@ interface ViolationViewProps extends LineLinks {
   submission: string;
   /** The kata's slug. */
   kata: string;
-  /** It is the worst of them. */
+  /** Whether this is the worst violation. */
   first?: boolean;
 }
 
@@ -48,7 +51,7 @@ export function ViolationView({ violation, submission, kata, first = false, ...l
 
 interface ExecutionProps {
   name: string;
-  /** The broken rule's id; absent where the code threw. */
+  /** The broken rule's id; absent if the code threw. */
   rule?: string;
   counterexample: Counterexample;
   telling: Telling;
@@ -61,12 +64,12 @@ interface Telling {
   /** Whether nothing is left out. */
   whole: boolean;
   setWhole: (whole: boolean) => void;
-  /** Events that are left out where it is not whole. */
+  /** Counts of the events that the short version leaves out. */
   after: number;
   idle: number;
 }
 
-/** How a counterexample is told: up to the broken rule, or, where one asks for it, every event. */
+/** Trims a counterexample to its violation, until the reader asks for every event. `kata` is the slug. */
 export function useTelling(kata: string, stored: Counterexample): Telling {
   const counterexample = useMemo(() => ofKata(kata, stored), [kata, stored]);
   const [whole, setWhole] = useState(false);
@@ -81,7 +84,7 @@ export function useTelling(kata: string, stored: Counterexample): Telling {
 /** A table of more events scrolls by itself, or it would bury the rules below it. */
 const unscrolledMax = 60;
 
-/** A counterexample drawn, and as a table; pointing at an event in one marks it in the other. */
+/** A counterexample as a diagram and a table. Pointing at an event in one marks it in the other. */
 export function Execution({ name, rule, counterexample, telling, active, setActive }: ExecutionProps) {
   const { told, whole, setWhole, after, idle } = telling;
   const { trace, causes, violatedAt, arrivesLater } = told;

@@ -37,12 +37,12 @@ describe('every kind of verdict', () => {
     expect(explainEnding(exhausted('output', 64))).toContain('64 KiB');
   });
 
-  it('shows an error as text, whatever it is made of', () => {
+  it('shows any error as harmless text', () => {
     const ended = { ...common, kind: 'crashed', error: 'Error: \u001b[31m<b>\u202e' } as const;
     expect(explainEnding(ended)).toBe('Error: <b>⟨U+202E⟩');
   });
 
-  it('points to a line only where it knows one', () => {
+  it('points to a line only if it knows one', () => {
     expect(lineOf({ ...common, kind: 'crashed', error: 'x', line: 82 })).toEqual({ line: 82 });
     expect(lineOf({ ...common, kind: 'rejected', reason: 'syntax', message: 'x', line: 41, column: 18 })).toEqual({
       line: 41,
@@ -51,7 +51,7 @@ describe('every kind of verdict', () => {
     expect(lineOf({ ...common, kind: 'crashed', error: 'x' })).toBeNull();
   });
 
-  it('says of a pass what held, and in how much', () => {
+  it('says how many rules a pass held, in how many schedules', () => {
     const passed = {
       ...common,
       kind: 'passed',

@@ -1,4 +1,6 @@
-/** What a verdict is called and says in one sentence, for every kind. Numbers with their units; never how the suite finds anything. */
+/**
+ * The heading and summary of each kind of verdict. Numbers have units, and nothing reveals how the suite finds bugs.
+ */
 import { wordsOfKata } from '../../../content/words/lookup.ts';
 import { textIn } from '../../../content/words/reading.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
@@ -19,7 +21,7 @@ export function leftOut(idle: number, after: number): string {
 /** "0.31 s" */
 export const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
 
-/** What a verdict and the report of a run share: an end before anything was said about the rules. */
+/** The outcomes that verdicts and runs share: the execution ended before any rule was judged. */
 export type Ending = Extract<Verdict | RunReport, { kind: 'crashed' | 'exhausted' | 'rejected' | 'internal-error' }>;
 
 /** By resource. */
@@ -29,7 +31,7 @@ export const exhaustedHeadings: Record<Extract<Verdict, { kind: 'exhausted' }>['
   output: 'Too much output',
 };
 
-/** The heading of every kind, as people say it. */
+/** The heading for each kind of outcome. */
 export function headingOf(outcome: Verdict | RunReport): string {
   switch (outcome.kind) {
     case 'passed':
@@ -49,7 +51,7 @@ export function headingOf(outcome: Verdict | RunReport): string {
   }
 }
 
-/** One or two sentences under the heading of what ended an execution early. */
+/** One or two sentences that explain why an execution ended early. */
 export function explainEnding(ended: Ending): string {
   switch (ended.kind) {
     case 'crashed':
@@ -82,14 +84,17 @@ function explainExhausted(resource: keyof typeof exhaustedHeadings, limit: numbe
   }
 }
 
-/** The line a verdict points to, where it points to one. */
+/** The source line that an outcome points to, or null. */
 export function lineOf(outcome: Verdict | RunReport): { line: number; column?: number } | null {
   if (outcome.kind === 'exhausted') return outcome.endless ? { line: outcome.endless.line } : null;
   if ((outcome.kind !== 'crashed' && outcome.kind !== 'rejected') || outcome.line === undefined) return null;
   return outcome.kind === 'rejected' ? { line: outcome.line, column: outcome.column } : { line: outcome.line };
 }
 
-/** The sentence under “Passed”: what held, and in how much. `held` leaves out rules that were not reached. */
+/**
+ * The sentence under “Passed”: how many rules held, in how many schedules. `held` leaves out rules that were not
+ * reached.
+ */
 export function summarisePassed(verdict: Extract<Verdict, { kind: 'passed' }>, held = verdict.invariants): string {
   const { schedules, events, bonus, bonusViolations } = verdict;
   const rule = bonus.length + bonusViolations.length > 0 ? 'required rule' : 'rule';

@@ -1,5 +1,5 @@
 'use client';
-/** Says where one has come to, once the steps rest: a held key would otherwise queue up hundreds of sentences. */
+/** Announces the current step once stepping pauses. A held key would otherwise queue hundreds of sentences. */
 import { useEffect, useRef, useState } from 'react';
 import type { Narration } from './narration.ts';
 
@@ -12,7 +12,7 @@ export function Announcer({ narration, event }: { narration: Narration; event: n
     if (first.current === event) return;
     first.current = -1;
     const timer = setTimeout(() => {
-      // A slider is read out by itself.
+      // Screen readers announce the slider themselves.
       if (!document.activeElement?.matches('input[type=range]')) setSaid(sentenceOf(narration, event));
     }, restMs);
     return () => clearTimeout(timer);

@@ -1,5 +1,5 @@
 'use client';
-/** Kata 3's story: a row for each call, at the moment in which it takes effect. */
+/** The short story of a kata of calls: a row per call, at the moment it takes effect. */
 import { Fragment, memo, type MouseEvent, useMemo } from 'react';
 import type { CallRow } from '../../../content/words/kata-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
@@ -74,7 +74,7 @@ const Spacer = ({ height }: { height: number }) =>
 
 interface RowProps {
   event: number;
-  /** Absent where the sentence cites an event that is no call. */
+  /** Absent if the row is a cited event that is not a call. */
   call: CallRow | undefined;
   /** What the row stands for, if that is more than one event. */
   folded: string | undefined;

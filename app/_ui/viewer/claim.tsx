@@ -1,5 +1,5 @@
 'use client';
-/** What the execution shows: the rule and where it comes from, and what happened, with the numbers of its causes. */
+/** The execution's claim: the rule, its source, and the sentence with the numbers of its causes. */
 import { memo } from 'react';
 import type { RuleWords } from '../../../content/kata-files/read-rules.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
@@ -10,12 +10,12 @@ import { Status } from '../status.tsx';
 import { CitedSentence } from '../verdict/cited-sentence.tsx';
 import type { Execution } from './execution.ts';
 
-/** Of a rule, what is shown here. */
+/** The parts of a rule that the viewer shows. */
 export type RuleShown = Pick<RuleWords, 'title' | 'source'>;
 
 interface ClaimProps {
   execution: Execution;
-  /** Null where the kata has it no more, or nothing broke. */
+  /** Null if the kata no longer has the rule, or nothing broke. */
   rule: RuleShown | null;
   onPick(event: number): void;
 }

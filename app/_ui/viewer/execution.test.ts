@@ -32,7 +32,7 @@ it('finds every broken rule by its id, a bonus too', () => {
   expect(executionOf(passed, 'heals')).toMatchObject({ violation: { invariant: 'heals' } });
 });
 
-it('finds the way to a crash, and a typical schedule of what passed', () => {
+it('finds the execution of a crash, and a pass’s typical schedule', () => {
   expect(executionOf(crashed, 'crash')).toMatchObject({ kind: 'crash', error: 'TypeError' });
   expect(executionOf(passed, 'sample')).toEqual({ kind: 'sample', trace: sample });
 });
@@ -44,7 +44,7 @@ it('finds nothing that the verdict has not', () => {
   expect(executionOf({ ...crashed, counterexample: undefined }, 'crash')).toBeNull();
 });
 
-it('opens the worst failure first, and none of what passed', () => {
+it('opens the worst failure first, and nothing for a pass', () => {
   expect([failed, crashed, passed].map(firstExecution)).toEqual(['one-leader', 'crash', null]);
 });
 

@@ -1,4 +1,4 @@
-/** The executions that a verdict holds, and the names by which the viewer's address calls them. */
+/** The executions in a verdict, and their names in the viewer's address. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { type Counterexample, type Verdict, type Violation, violationsOf } from '../../../contract/verdict.ts';
@@ -7,16 +7,16 @@ import type { Execution as Taken } from '../take-along/execution.ts';
 export type Execution =
   /** One rule, broken. */
   | { kind: 'violation'; violation: Violation }
-  /** Up to the moment in which the submission threw. */
+  /** The events up to the moment the submission threw. */
   | { kind: 'crash'; error: string; line?: number; counterexample: Counterexample }
   /** A typical schedule of a submission that passed. */
   | { kind: 'sample'; trace: Trace };
 
-/** A rule has its own id for a name; these two have none. */
+/** A violation is named after its rule. These two have no rule. */
 export const crashName = 'crash';
 export const sampleName = 'sample';
 
-/** Null where the verdict has none of this name. */
+/** Null if the verdict has no execution of this name. */
 export function executionOf(verdict: Verdict, name: string): Execution | null {
   const violation = violationsOf(verdict).find(({ invariant }) => invariant === name);
   if (violation) return { kind: 'violation', violation };
@@ -25,18 +25,21 @@ export function executionOf(verdict: Verdict, name: string): Execution | null {
   return verdict.kind === 'passed' && name === sampleName ? { kind: 'sample', trace: verdict.sample } : null;
 }
 
-/** What one looks at first: the worst broken rule, or the crash. Null where nothing failed. */
+/** The name of the execution to open first: the worst violation, or the crash. Null if nothing failed. */
 export function firstExecution(verdict: Verdict): string | null {
   if (verdict.kind === 'failed') return verdict.violations[0]?.invariant ?? null;
   return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
 }
 
-/** What of an execution is shown. `causes`: those that its sentence cites, in its order; none where nothing broke. */
+/**
+ * What the viewer shows of an execution. `causes` lists the cited events in the sentence's order; it is empty if
+ * nothing broke.
+ */
 export interface Shown {
   trace: Trace;
   violatedAt?: number;
   causes: readonly number[];
-  /** The broken rule's id: with it, the words at the violation say what is wrong there. */
+  /** The broken rule's id. With it, the violation's label says what is wrong. */
   rule?: string;
 }
 
@@ -51,10 +54,7 @@ export function shownOf(execution: Execution): Shown {
   }
 }
 
-/**
- * Kata 2's schedules go on after a broken rule, and that is another story. Other katas' rules may be about a trace as a whole: theirs is
- * shown to its end.
- */
+/** Drops the events after the violation and its causes, if the kata's words end at the violation. */
 export function upToTheBreak(shown: Shown): Shown {
   const { trace, causes, violatedAt } = shown;
   const last = Math.max(violatedAt ?? Infinity, ...causes);
@@ -62,7 +62,7 @@ export function upToTheBreak(shown: Shown): Shown {
   return { ...shown, trace: { ...trace, events: trace.events.slice(0, last + 1) } };
 }
 
-/** As it is exported; null for a typical schedule, which proves nothing. */
+/** The execution to export; null for a typical schedule, which proves nothing. */
 export function takenAlong(execution: Execution, of: Pick<Taken, 'kata' | 'suite'>): Taken | null {
   switch (execution.kind) {
     case 'violation': {
@@ -76,6 +76,6 @@ export function takenAlong(execution: Execution, of: Pick<Taken, 'kata' | 'suite
   }
 }
 
-/** The viewer's address. `submission`: its id; `name`: the rule's id, or what `crash` and `sample` are called. */
+/** The viewer's address. `submission` is an id; `name` is a rule's id, `crashName` or `sampleName`. */
 export const executionPath = (submission: string, name: string): string =>
   `/submissions/${submission}/executions/${encodeURIComponent(name)}`;

@@ -1,11 +1,14 @@
 'use client';
-/** For a projector: the picture takes the page, and the page the screen. Where a browser gives no screen, as on an iPhone, it fills its window. */
+/**
+ * Full screen for a projector: the diagram fills the page, and the page the screen. If the browser refuses, as on an
+ * iPhone, the page fills the window.
+ */
 import { useCallback, useEffect, useState } from 'react';
 
 export function useFullScreen(): { isFull: boolean; toggleFull(): void } {
   const [isFull, setFull] = useState(false);
   useEffect(() => {
-    // In full screen the browser keeps Escape to itself, and says only that it was left.
+    // In full screen the browser swallows Escape, and only reports the change.
     const onChange = () => setFull(document.fullscreenElement !== null);
     document.addEventListener('fullscreenchange', onChange);
     return () => document.removeEventListener('fullscreenchange', onChange);

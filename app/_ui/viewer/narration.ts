@@ -1,4 +1,4 @@
-/** All that the viewer says of an execution's events, made once for each. */
+/** Everything that the viewer says about an execution's events, built once per execution. */
 import type { Names } from '../../../content/words/names.ts';
 import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -14,9 +14,9 @@ export interface Narration {
   telling: Telling;
   /** "168 ms", "tick 4" */
   when(event: number): string;
-  /** The same where the unit is clear: "168", "4". */
+  /** The same without its unit: "168", "4". */
   figure(event: number): string;
-  /** The number that the sentence gives an event; 0 where it gives none. */
+  /** The number that the sentence gives an event; 0 if it gives none. */
   numberOf(event: number): number;
   violatedAt: number | undefined;
 }

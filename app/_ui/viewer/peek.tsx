@@ -1,5 +1,7 @@
 'use client';
-/** On a phone: this step in one line. It opens to the list and the state, which have no room beside the picture. */
+/**
+ * Shows the current step in one line on a phone. It opens the list and the state, which do not fit beside the diagram.
+ */
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { icon } from '../icon.ts';
 import type { Narration } from './narration.ts';

@@ -1,10 +1,13 @@
-/** Behind the slider: a stroke for each line, long for those that led to the break; where there are too many, only for those that the sentence cites. */
+/**
+ * The marks behind the slider: one per line, longer if the line led to the violation. If there are too many lines, only
+ * cited ones get a mark.
+ */
 import { memo } from 'react';
 import type { Line } from '../story/lines.ts';
 import type { Narration } from './narration.ts';
 import { eventOf } from './steps.ts';
 
-/** Closer than that, strokes are a grey band. */
+/** More marks than this merge into a grey band. */
 const strokesMost = 120;
 
 interface RailProps {

@@ -1,14 +1,14 @@
-/** How high the rows of a long list are: as measured where they have been drawn, as estimated where they have not. */
+/** The row heights of a long list: measured for rows that have been drawn, and estimated for the rest. */
 export class RowHeights {
   private readonly heights: Float64Array;
-  /** Where each row begins; one more than there are rows. Made anew when it is asked for after a change. */
+  /** The top of each row, plus the end of the last. Recomputed on demand after a change. */
   private tops: Float64Array | null = null;
 
   constructor(count: number, estimate: number) {
     this.heights = new Float64Array(count).fill(estimate);
   }
 
-  /** Whether that is news. */
+  /** Returns whether the height changed. */
   set(row: number, height: number): boolean {
     if (Math.abs(this.heights[row]! - height) < 0.5) return false;
     this.heights[row] = height;
@@ -16,12 +16,12 @@ export class RowHeights {
     return true;
   }
 
-  /** Of the row after the last: the height of all. */
+  /** For the row after the last, returns the total height. */
   topOf(row: number): number {
     return this.all()[Math.min(row, this.heights.length)]!;
   }
 
-  /** The row at a height, the first and the last one for what lies outside. */
+  /** The row at a position, clamped to the first and last rows. */
   rowAt(top: number): number {
     const tops = this.all();
     let [low, high] = [0, this.heights.length - 1];

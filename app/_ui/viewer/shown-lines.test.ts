@@ -35,7 +35,7 @@ it('tells all of an execution in which nothing broke', () => {
   expect(shortOf({ trace: shown.trace, causes: [] })).toEqual([0, 1, 2, 3, 4]);
 });
 
-it('has nothing shorter to tell where every event led to the break', () => {
+it('has no shorter story if every event led to the violation', () => {
   const story = storyOf({ ...shown, trace: { nodes: 1, events: [on(0), on(0)] }, violatedAt: 1, causes: [0, 1] });
   const all = allLines(story, none);
   expect(shortLines(story, all)).toBe(all);

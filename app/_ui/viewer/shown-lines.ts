@@ -1,4 +1,4 @@
-/** Which events have a line: the short story, or all of it. */
+/** Chooses which events get a line: the short story, or all of them. */
 import type { CallRow } from '../../../content/words/kata-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { pastOf } from '../space-time/cone.ts';
@@ -7,15 +7,15 @@ import { linesOf } from '../story/fold.ts';
 import type { Line } from '../story/lines.ts';
 import type { Shown } from './execution.ts';
 
-/** `short`: the causes of what broke, or kata 3's calls. */
+/** `short` means the violation's causes, or the calls in a kata of calls. */
 export type Extent = 'short' | 'all';
 
-/** What an execution's lines are made from; found once. */
+/** The inputs for an execution's lines, computed once. */
 export interface Story {
   shown: Shown;
-  /** What happened before the break, or before anything that the sentence cites. */
+  /** The events that happened before the violation or before any cited event. */
   past: ReadonlySet<number>;
-  /** Kata 3's; null elsewhere. */
+  /** Null unless the kata's words list calls. */
   calls: readonly CallRow[] | null;
 }
 
@@ -30,11 +30,11 @@ export function storyOf(shown: Shown): Story {
 export const citedBy = ({ trace, causes, violatedAt }: Shown): number[] =>
   [...new Set([...causes, ...(violatedAt === undefined ? [] : [violatedAt])])].filter((index) => trace.events[index]);
 
-/** `opened`: events that one unfolded. */
+/** `opened` holds the events that the reader unfolded. */
 export const allLines = ({ shown }: Story, opened: ReadonlySet<number>): Line[] =>
   linesOf(shown.trace, new Set([...citedBy(shown), ...opened]));
 
-/** Those of `all` that belong to the short story; `all` itself where nothing would be left out, or nothing broke. */
+/** The lines of the short story. Returns `all` itself if nothing would be left out, or nothing broke. */
 export function shortLines({ shown, past, calls }: Story, all: readonly Line[]): readonly Line[] {
   // A handler prints between its calls, so those events need rows of their own.
   const printing = shown.trace.events.flatMap((event, index) => (event.console ? [index] : []));

@@ -1,5 +1,5 @@
 'use client';
-/** What everybody holds after the current event: tables, messages under way, and what the submission printed. */
+/** The state after the current event: tables, messages in flight, and console output. */
 import { Info } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import type { Flight } from '../../../content/words/state-view.ts';

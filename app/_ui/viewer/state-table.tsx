@@ -1,7 +1,10 @@
-/** Fields in rows, nodes in columns. What changed, contradicts or breaks the rule is marked by more than its colour. */
+/**
+ * Shows fields in rows and nodes in columns. Cells that changed, conflict or break the rule are marked by more than
+ * colour.
+ */
 import type { StateCell, StatePart } from '../../../content/words/state-view.ts';
 
-/** `parts` have the same columns; one alone has its title in the head. */
+/** `parts` share their columns. A single part has its title in the table head. */
 export function StateTable({ parts }: { parts: readonly StatePart[] }) {
   const [{ title, columns }] = parts as [StatePart];
   const changed = columns.map((_, column) =>
@@ -42,7 +45,7 @@ export function StateTable({ parts }: { parts: readonly StatePart[] }) {
   );
 }
 
-/** Characters of a status or an amount, which stay on one line: `in_progress`. */
+/** Texts up to this length stay on one line, such as `in_progress`. */
 const shortMost = 11;
 
 function Cell({ text, changed, odd, broken }: StateCell) {

@@ -1,9 +1,9 @@
-/** Which parts of a state share a table, and which way round it stands. */
+/** Groups the parts of a state into tables, and transposes wide ones. */
 import type { StatePart } from '../../../content/words/state-view.ts';
 
-/** More nodes than that have no room side by side: they go one below the other. */
+/** More nodes than this do not fit side by side, so they become rows. */
 const besideMost = 3;
-/** Of what a node holds. */
+/** The most fields that fit side by side in a transposed table. */
 const fieldsMost = 4;
 
 /** Parts with the same columns share a table. */

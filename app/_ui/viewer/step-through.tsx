@@ -1,5 +1,5 @@
 'use client';
-/** From a verdict to the viewer: a button beside each execution, and V for the one that matters most. */
+/** Links a verdict to the viewer: a button beside each execution, and V for the most important one. */
 import { StepForward } from 'lucide-react';
 import Link, { useLinkStatus } from 'next/link';
 import { useRouter } from 'next/navigation';
@@ -12,9 +12,9 @@ import { executionPath, firstExecution } from './execution.ts';
 interface StepThroughProps {
   /** The submission's id. */
   submission: string;
-  /** The execution's in the viewer's address. */
+  /** The execution's name in the viewer's address. */
   name: string;
-  /** V leads there. */
+  /** Whether V opens this execution. */
   first: boolean;
 }
 
@@ -31,7 +31,7 @@ export function StepThrough({ submission, name, first }: StepThroughProps) {
   );
 }
 
-/** Over a slow line, the page stays until the next one is there: the button says that it is on its way. */
+/** On a slow connection this page stays until the next one arrives, so the button shows that it is loading. */
 function Face({ first }: { first: boolean }) {
   const { pending } = useLinkStatus();
   return (

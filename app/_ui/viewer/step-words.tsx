@@ -1,5 +1,5 @@
 'use client';
-/** On a projector: the current step in words that the last row can read. */
+/** The current step on a projector, in type that the back row can read. */
 import { Minimize } from 'lucide-react';
 import { Button } from '../button.tsx';
 import { smallIcon } from '../icon.ts';

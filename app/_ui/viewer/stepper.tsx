@@ -1,5 +1,8 @@
 'use client';
-/** Under the three panes: back, forward, to what broke, and a slider over all lines. Under the thumb on a phone. */
+/**
+ * The controls below the three panes: back, forward, go to violation, and a slider over all lines. On a phone they are
+ * within thumb reach.
+ */
 import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
 import { memo } from 'react';
 import { Button } from '../button.tsx';
@@ -88,7 +91,7 @@ export const Stepper = memo(function Stepper({ narration, lines, place, past, cu
   );
 });
 
-/** `more`: what is left out where the slider would become too short. */
+/** Hints with the class `more` are hidden if the slider would become too short. */
 const KeyHints = ({ violation }: { violation: boolean }) => (
   <p className="stepper-keys">
     <kbd translate="no">←</kbd>

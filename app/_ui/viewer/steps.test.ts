@@ -20,7 +20,7 @@ const event = (index: number): Line => ({ kind: 'event', index });
 /** Events 1 to 3 are folded; 5 is not shown. */
 const lines: Line[] = [event(0), { kind: 'fold', first: 1, last: 3, events: 3, what: '3 timers' }, event(4)];
 
-it('finds the line of an event, also where it is folded or left out', () => {
+it('finds the line of an event, even if it is folded or left out', () => {
   expect([0, 1, 2, 3, 4, 5].map((index) => placeOf(lines, index))).toEqual([0, 1, 1, 1, 2, 2]);
   expect([0, 2, 4, 5].map((index) => isShown(lines, index))).toEqual([true, true, true, false]);
   expect(isShown([event(3)], 1)).toBe(false);
@@ -39,13 +39,13 @@ it('follows a message to its arrival, and no further', () => {
   expect(nextOfMessage(trace, 1)).toBeNull();
 });
 
-it('picks a node at the moment one is at, or where it begins', () => {
+it('picks a node’s latest event, or else its first', () => {
   expect(latestOnLane(trace, 0, 3)).toBe(2);
   expect(latestOnLane(trace, 1, 0)).toBe(1);
   expect(latestOnLane(trace, 2, 5)).toBeNull();
 });
 
-it('picks nodes by their own names, and by their places where they have others', () => {
+it('picks a node by its id, or else by its position', () => {
   expect(laneOfDigit({ ...trace, ids: [4, 0, 26] }, 0)).toBe(1);
   expect(laneOfDigit({ ...trace, ids: [4, 0, 26] }, 2)).toBe(2);
   expect(laneOfDigit(trace, 9)).toBeNull();

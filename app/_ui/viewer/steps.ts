@@ -1,13 +1,13 @@
-/** Where a step leads. Pure: lines are those of the list, events are indices into the trace. */
+/** Pure functions that find where a step leads. Lines are the list's lines, and events are indices into the trace. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { messagesSent } from '../../../content/words/messages.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 
-/** The event at which one stands on a line: what folds has passed. */
+/** A line's current event. For a fold, that is its last. */
 export const eventOf = (line: Line): number => (line.kind === 'event' ? line.index : line.last);
 
-/** The line that shows an event; between two lines, or behind them, the one before it; −1 before them all. */
+/** The index of the line that shows an event, or else of the nearest line before it; −1 if there is none. */
 export function placeOf(lines: readonly Line[], event: number): number {
   let [low, high] = [0, lines.length];
   while (low < high) {
@@ -25,7 +25,10 @@ export function isShown(lines: readonly Line[], event: number): boolean {
   return line !== undefined && event <= eventOf(line);
 }
 
-/** The next event of the same lane that is shown, `by` 1 or −1 lines away; null where there is none. `byCaller`: a call counts for its request. */
+/**
+ * The next shown event on the same lane, in the direction `by`; null if there is none. With `byCaller`, a call counts
+ * as its caller's.
+ */
 export function alongLane(
   trace: Trace,
   lines: readonly Line[],
@@ -46,7 +49,7 @@ export function alongLane(
   return null;
 }
 
-/** What becomes of the message that an event received, or of what it sent: the next event that has to do with it; null where there is none. */
+/** The next event that involves a message which this event sent or received; null if there is none. */
 export function nextOfMessage({ events }: Trace, from: number): number | null {
   const event = events[from];
   if (!event) return null;
@@ -55,14 +58,14 @@ export function nextOfMessage({ events }: Trace, from: number): number | null {
   return next === -1 ? null : next;
 }
 
-/** A lane's latest event at a moment, or its first after it; null where it has none. */
+/** A lane's latest event at a moment, or its first after it; null if it has none. */
 export function latestOnLane({ events }: Trace, lane: number, moment: number): number | null {
   const latest = events.findLastIndex(({ node }, index) => node === lane && index <= moment);
   const found = latest === -1 ? events.findIndex(({ node }) => node === lane) : latest;
   return found === -1 ? null : found;
 }
 
-/** The lane that a digit picks: the node of this name, else the lane at this place. */
+/** The lane that a digit key selects: the node with that id, or else the lane at that index. */
 export function laneOfDigit({ ids, nodes }: Trace, digit: number): number | null {
   const named = ids?.indexOf(digit) ?? -1;
   if (named !== -1) return named;

@@ -1,5 +1,5 @@
 'use client';
-/** Over the list: how many lines it has, and whether it tells all. */
+/** The list's header: its number of lines, and the switch between the short story and all events. */
 import { memo } from 'react';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Extent } from './shown-lines.ts';
@@ -7,7 +7,7 @@ import type { Moves } from './use-stepping.ts';
 
 interface StoryHeadProps {
   count: number;
-  /** The short story is kata 3's calls. */
+  /** Whether the short story lists calls. */
   byCall: boolean;
   extent: Extent;
   hasShort: boolean;

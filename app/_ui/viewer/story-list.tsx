@@ -1,5 +1,5 @@
 'use client';
-/** The execution in words, an event a line: what a screen reader has in the place of the picture. */
+/** The execution as a list, one event per line. Screen readers use it instead of the diagram. */
 import { ChevronRight } from 'lucide-react';
 import { memo, type MouseEvent } from 'react';
 import { smallIcon } from '../icon.ts';
@@ -15,17 +15,17 @@ export interface StoryProps {
   narration: Narration;
   lines: readonly Line[];
   place: number;
-  /** What led to the broken rule; empty where none broke. */
+  /** The events that led to the violation; empty if nothing broke. */
   past: ReadonlySet<number>;
   moves: Moves;
 }
 
-/** What most rows are high, in pixels. */
+/** The typical row height, in pixels. */
 const estimate = 46;
 
 export const StoryList = memo(function StoryList({ narration, lines, place, past, moves }: StoryProps) {
   const { box, onScroll, first, last, before, after } = useWindow({ rows: lines, current: place, estimate });
-  // One listener for all, so that no row has anything that changes.
+  // One listener serves all rows, so that their props never change.
   const onClick = ({ target }: MouseEvent) => {
     const row = (target as Element).closest<HTMLElement>('[data-row]');
     const line = row && lines[Number(row.dataset.row)];
@@ -59,11 +59,11 @@ interface StoryRowProps {
   row: number;
   rows: number;
   current: boolean;
-  /** It led to what broke. */
+  /** Whether it led to the violation. */
   led: boolean;
-  /** It led to nothing that matters. */
+  /** Whether it is irrelevant to the violation. */
   aside: boolean;
-  /** What the trace has left out before it. */
+  /** What the trace omits before it. */
   missing: string | null;
   narration: Narration;
 }

@@ -1,17 +1,17 @@
 'use client';
-/** The page's address follows the moment that is shown: without a word to the server, and without an entry of the history for each step. */
+/** Keeps the page's address on the current event, without a server request or a history entry per step. */
 import { useCallback, useEffect, useRef } from 'react';
 
 /** Long enough that a held key writes once: browsers refuse more than 100 writes in 30 s. */
 const restMs = 350;
 
-/** Returns the address of the moment, for others. */
+/** Returns a function that gives the current event's address, for sharing. */
 export function useAddress(cursor: number): () => string {
   const first = useRef(cursor);
   const latest = useRef(cursor);
   useEffect(() => {
     latest.current = cursor;
-    // An address that says nothing of a moment stays as short as it is until one steps.
+    // An address without an event stays short until the first step.
     if (first.current === cursor) return;
     first.current = -1;
     const timer = setTimeout(() => window.history.replaceState(null, '', addressOf(cursor)), restMs);
@@ -26,7 +26,7 @@ function addressOf(cursor: number): URL {
   return address;
 }
 
-/** The event that an address asks for, as an index; null if it asks for none that there is. */
+/** The event index that an address asks for; null if there is no such event. */
 export function askedEvent(at: string | null, events: number): number | null {
   if (at === null || !/^\d{1,9}$/.test(at)) return null;
   return Number(at) < events ? Number(at) : null;

@@ -1,5 +1,5 @@
 'use client';
-/** How the execution is shown: which way time runs, whether causes are lit, and whether the screen belongs to it alone. */
+/** The viewer's display options: the direction of time, highlighted causes and full screen. */
 import { useCallback, useMemo, useState } from 'react';
 import type { Look } from '../take-along/whole-drawing.tsx';
 import { useFullScreen } from './full-screen.ts';

@@ -1,16 +1,18 @@
 'use client';
-/** Where one stands in an execution and which of its events are shown. What it returns to move by never changes, so that nothing is drawn anew for it. */
+/**
+ * Tracks the current event and which events are shown. The returned `moves` never change, so they cause no re-render.
+ */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Line } from '../story/lines.ts';
 import { allLines, type Extent, shortLines, type Story } from './shown-lines.ts';
 import { alongLane, eventOf, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';
 
 export interface Moves {
-  /** To an event, by its index; the list shows all if its lines had none for it. */
+  /** Moves to an event by index, and shows all events if it had no line. */
   to(event: number): void;
-  /** By lines of the list. */
+  /** Moves by a number of lines. */
   by(lines: number): void;
-  /** To a line, by its place. */
+  /** Moves to a line by index. */
   toLine(place: number): void;
   start(): void;
   end(): void;
@@ -26,9 +28,9 @@ export interface Moves {
 export interface Stepping {
   /** Index of the event. */
   cursor: number;
-  /** Those of the list. */
+  /** The lines of the list. */
   lines: readonly Line[];
-  /** Every one: those of the picture. */
+  /** Every line, for the diagram. */
   all: readonly Line[];
   place: number;
   extent: Extent;

@@ -1,17 +1,17 @@
 'use client';
-/** The viewer's keys. Those that step go on while they are held. */
+/** The viewer's keyboard shortcuts. Stepping keys repeat while held. */
 import { useLayoutEffect, useRef } from 'react';
 import { shortcutOf } from '../shell/shortcut.ts';
 
 export type Keys = Readonly<Record<string, (() => void) | undefined>>;
 
-/** `steps`: while they are held, too; `once`: at each press. Both are named as in shortcut.ts. */
+/** `steps` repeat while held, and `once` fire once per press. Key names are as in shortcut.ts. */
 export function useViewerKeys(steps: Keys, once: Keys): void {
   const latest = useRef({ steps, once });
   useLayoutEffect(() => {
     latest.current = { steps, once };
   });
-  // Listens before the first paint, so that a page that shows never drops a key.
+  // Listens before the first paint, so that a visible page never drops a key.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const { steps, once } = latest.current;

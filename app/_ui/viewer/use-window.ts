@@ -1,7 +1,7 @@
 'use client';
 /**
- * Draws of a long list only the rows in sight, and keeps the current one there. Rows carry their place as `data-row`; the list leaves
- * `before` and `after` pixels free for the others.
+ * Draws only the visible rows of a long list, and keeps the current row in view. Rows carry their index as `data-row`;
+ * the list pads `before` and `after` pixels for the others.
  */
 import {
   type RefObject,
@@ -19,7 +19,7 @@ interface Window {
   /** The element that scrolls. */
   box: RefObject<HTMLDivElement | null>;
   onScroll: UIEventHandler;
-  /** Places of the rows to draw, the last one excluded. */
+  /** The indices of the rows to draw, excluding `last`. */
   first: number;
   last: number;
   before: number;
@@ -27,17 +27,17 @@ interface Window {
 }
 
 interface Options {
-  /** The list: another one is measured anew. */
+  /** A different list is measured from scratch. */
   rows: readonly unknown[];
-  /** Place of the current row. */
+  /** The current row's index. */
   current: number;
-  /** Of a row, in pixels. */
+  /** The estimated row height, in pixels. */
   estimate: number;
 }
 
-/** As many rows are always drawn: most lists have fewer, and are whole at once. */
+/** The minimum number of rows to draw. Most lists are shorter, and so are drawn whole. */
 const least = 60;
-/** Drawn above and below what is in sight, in pixels. */
+/** Pixels to draw above and below the visible rows. */
 const margin = 500;
 
 export function useWindow({ rows, current, estimate }: Options): Window {
@@ -46,10 +46,10 @@ export function useWindow({ rows, current, estimate }: Options): Window {
   const heights = useMemo(() => new RowHeights(count, estimate), [rows, count, estimate]); // eslint-disable-line react-hooks/exhaustive-deps -- another list, other heights
   const [[from, to], setRange] = useState(() => around(current));
   const [measured, remeasure] = useReducer((times: number) => times + 1, 0);
-  /** The row that is to come into sight. */
+  /** The row to scroll into view. */
   const sought = useRef<number | null>(null);
   const currently = useRef(current);
-  /** What is in sight, as last heard: asking the browser would make it lay out the page at each step. */
+  /** The last known viewport. Asking the browser would force a layout at each step. */
   const sight = useRef({ top: 0, height: 0 });
 
   const first = Math.max(0, Math.min(from, count - least));
@@ -68,7 +68,7 @@ export function useWindow({ rows, current, estimate }: Options): Window {
     if (news) remeasure();
   }, [heights, first, last, measured]);
 
-  // After every layout effect: what they still write would make the browser lay out the page a second time.
+  // Runs after all layout effects, because their writes would force a second layout.
   useEffect(() => {
     const element = box.current;
     if (!element || sought.current === null) return;
@@ -85,7 +85,7 @@ export function useWindow({ rows, current, estimate }: Options): Window {
   }, [heights, current, rows, first, last, measured]);
 
   useEffect(() => {
-    // Another width breaks the lines elsewhere; a pane that was hidden has measured nothing.
+    // A new width rewraps the rows, and a hidden pane has measured nothing.
     const observer = new ResizeObserver(([entry]) => {
       sight.current.height = entry?.contentRect.height ?? 0;
       sought.current = currently.current;
@@ -102,7 +102,7 @@ export function useWindow({ rows, current, estimate }: Options): Window {
     if (top >= first && bottom <= last) return;
     setRange([heights.rowAt(scrollTop - margin), heights.rowAt(scrollTop + clientHeight + margin) + 1]);
   };
-  // Until the page is awake nothing scrolls to the current row: what is drawn stands at the top.
+  // Nothing scrolls to the current row before hydration, so the drawn rows start at the top.
   const [before, after] = measured === 0 ? [0, 0] : [heights.topOf(first), heights.topOf(count) - heights.topOf(last)];
   return { box, onScroll, first, last, before, after };
 }
@@ -115,7 +115,7 @@ const room = 56;
 const isInSight = (heights: RowHeights, row: number, { top, height }: { top: number; height: number }): boolean =>
   heights.topOf(row) - room >= top && heights.topOf(row + 1) + room <= top + height;
 
-/** As little as it takes, with some room to what comes next. Does not move the page, as the browser's own would. */
+/** Scrolls as little as possible, leaving a margin. Unlike `scrollIntoView`, it does not move the page. */
 function bringIntoSight(box: Element, row: Element): void {
   const [outer, inner] = [box.getBoundingClientRect(), row.getBoundingClientRect()];
   const free = Math.min(room, Math.max(0, (outer.height - inner.height) / 2));

@@ -1,5 +1,8 @@
 'use client';
-/** What the keys do, for a pointer and a finger. On a phone the exports are in the same menu: its bar has room for one. */
+/**
+ * The viewer's shortcuts as a menu, for pointer and touch. On a phone it also holds the exports, because the bar has
+ * room for only one menu.
+ */
 import { Check, Menu, SlidersHorizontal } from 'lucide-react';
 import { buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
@@ -13,7 +16,7 @@ import type { Moves } from './use-stepping.ts';
 interface ViewMenuProps {
   look: ViewerLook;
   moves: Moves;
-  /** Null where there is nothing to take along. */
+  /** Null if there is nothing to export. */
   exported: Exported | null;
 }
 

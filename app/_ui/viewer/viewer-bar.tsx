@@ -1,5 +1,5 @@
 'use client';
-/** The viewer's own bar: where one is, the way back, and what to take along. */
+/** The viewer's top bar: breadcrumbs, menus and the link to this step. */
 import { Check, ChevronLeft, ChevronRight, Link2, X } from 'lucide-react';
 import Link from 'next/link';
 import { Fragment, memo, type ReactNode } from 'react';
@@ -13,13 +13,13 @@ export interface Crumb {
 }
 
 interface ViewerBarProps {
-  /** From the furthest to the nearest; a phone has room for the first, which is where the work goes on. */
+  /** Furthest first. A phone shows only the first, which leads back to the work. */
   crumbs: readonly Crumb[];
   /** This page. */
   title: string;
   copied: 'no' | 'yes' | 'refused';
   onCopy(): void;
-  /** What else is in the bar. */
+  /** The bar's other controls. */
   children: ReactNode;
 }
 

@@ -1,5 +1,5 @@
 'use client';
-/** One execution to step through: what it shows, the events in words, the picture, and what everybody holds at the moment. */
+/** Steps through one execution: its claim, its events as a list, its diagram, and the current state. */
 import { memo, useMemo, useState } from 'react';
 import { ofKata } from '../../../content/words/lookup.ts';
 import { Picture } from '../space-time/picture.tsx';
@@ -32,7 +32,7 @@ export interface ViewerProps {
   suite: string;
   rule: RuleShown | null;
   crumbs: readonly Crumb[];
-  /** The event to begin at, as an index; null for where it broke. */
+  /** The index of the first event to show; null for the violation. */
   at: number | null;
 }
 
@@ -67,7 +67,7 @@ export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps
       '[': () => moves.alongLane(-1),
       ']': () => moves.alongLane(1),
       m: moves.message,
-      // What presenters' remote controls send.
+      // Presenters' remote controls send these.
       ...(isFull && { PageUp: () => moves.by(-1), PageDown: () => moves.by(1) }),
     },
     {
@@ -135,5 +135,5 @@ const titles: Record<Execution['kind'], string> = {
   sample: 'Typical schedule',
 };
 
-/** Its own steps are a matter of the cursor alone. */
+/** Memoised, so that a step changes only its cursor. */
 const Drawn = memo(Picture);

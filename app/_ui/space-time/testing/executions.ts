@@ -1,4 +1,5 @@
-/** Small executions that need every sign of the picture's grammar, composed as the judge would write them. */
+/** Small hand-written executions, in the judge's format, that use every sign of the diagram. */
+import { messageWith } from '../../../../content/words/testing/traces.ts';
 import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 
 export interface Told {
@@ -36,7 +37,9 @@ const vote = answers(5, 1, 0, true, 111);
 const refusal = answers(6, 2, 0, false, 130);
 const forgotten = answers(7, 1, 2, true, 158);
 
-/** Node 1 votes for node 0, forgets it in a crash and votes for node 2, which was cut off meanwhile: both lead term 1. */
+/**
+ * Node 1 votes for node 0, forgets it in a crash and votes for node 2, which was cut off meanwhile: both lead term 1.
+ */
 export const twoLeaders: Told = {
   trace: {
     nodes: 3,

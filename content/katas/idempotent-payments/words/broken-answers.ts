@@ -1,4 +1,4 @@
-/** Kata 3's rules of what a client is answered. */
+/** Labels for broken rules about the answer that a client gets. */
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inLine, textIn } from '../../../words/reading.ts';
 import { answerInWords, isError, resultOf } from './calls.ts';
@@ -14,7 +14,7 @@ const yetAnswers = (moment: PaymentMoment, fact: string, brief: string): Breach 
 const otherLetter = (moment: PaymentMoment): string =>
   moment.other ? letterOf(moment, moment.other.event) : 'another';
 
-/** Another answer than an earlier request of the same key had, or than the store holds for it. */
+/** The answer differs from an earlier one for the same key, or from the stored one. */
 function unlikeBefore(moment: PaymentMoment): Breach {
   const { event, other, scene, index } = moment;
   const isAnswer = other !== null && 'answer' in other.event.state;
@@ -36,7 +36,7 @@ function unlikeBefore(moment: PaymentMoment): Breach {
   return yetAnswers(moment, `${whose} ${before},`, `not ${before}`);
 }
 
-/** A status that is right only where something happened that did not. */
+/** The status implies something that did not happen. */
 function unfounded(moment: PaymentMoment): Breach {
   const { answer } = moment.event.state;
   if (answer === 402) return yetAnswers(moment, 'no card declined, yet', 'none declined');
@@ -66,7 +66,7 @@ const endings: Readonly<Record<string, [fact: string, brief: string]>> = {
   CHARGE_TIMEOUT: ['charge timed out, yet', 'timed out'],
 };
 
-/** An answer that does not say how the request's own charge ended. */
+/** The answer does not reflect how the request's own charge ended. */
 function despiteCharge(moment: PaymentMoment): Breach {
   const { event, scene, index } = moment;
   const earlier = scene.trace.events.slice(0, index).filter(({ node }) => node === event.node);
@@ -89,7 +89,7 @@ function afterDeclined(moment: PaymentMoment): Breach {
   return moment.other && 'answer' in moment.other.event.state ? unlikeBefore(moment) : despiteCharge(moment);
 }
 
-/** What a row of the submission's own table says is not in the trace. */
+/** The trace does not contain the rows of the submission's own table. */
 const unlikeTheTable = (moment: PaymentMoment): Breach =>
   'answer' in moment.event.state
     ? yetAnswers(moment, 'contradicts its table,', 'not as claimed')

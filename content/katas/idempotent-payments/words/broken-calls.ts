@@ -1,4 +1,4 @@
-/** Kata 3's rules of what a request may ask of the store and the processor, and when. */
+/** Labels for broken rules about the calls that a request may make to the store and the processor, and when. */
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { duration } from '../../../words/moment.ts';
 import { inLine, member, numberIn, textIn } from '../../../words/reading.ts';
@@ -10,7 +10,7 @@ import { figure, inMoney, sumInMoney } from './money.ts';
 const yetCharges = ({ event }: PaymentMoment, fact: string, brief: string): Breach =>
   breach(brief, fact, chargesInWords(event));
 
-/** A rule that a charge breaks, or the answer where the event asks for no charge. */
+/** For a rule that either a charge or an answer can break. */
 const either =
   (fact: string, brief: string) =>
   (moment: PaymentMoment): Breach => {
@@ -81,7 +81,7 @@ function withoutKey(moment: PaymentMoment): Breach {
   );
 }
 
-/** A completed record that is deleted, reopened or replaced, or one that says so too early. */
+/** A completed record was deleted, reopened or replaced, or was marked completed too early. */
 function overwritten(moment: PaymentMoment): Breach | null {
   const { scene, index, event } = moment;
   if (isRequest(scene.trace.lanes?.[event.node])) return yetCharges(moment, 'record says completed,', 'charges late');
@@ -97,7 +97,7 @@ function overwritten(moment: PaymentMoment): Breach | null {
   );
 }
 
-/** Which argument is not what the contract says. */
+/** Names the argument that breaks the contract. */
 function malformed({ event }: PaymentMoment): Breach {
   const call = event.sent?.at(-1);
   const name = inLine(call?.type ?? 'a call', 8);
@@ -113,7 +113,7 @@ function malformed({ event }: PaymentMoment): Breach {
   );
 }
 
-/** By the times that the handlers wrote into the record, where the call says which claim it expects. */
+/** Uses the times that the handlers wrote into the record, if the call says which claim it expects. */
 function ageOfClaim({ event, other }: PaymentMoment): number {
   const { body } = event.message ?? {};
   const [written, expected] = ['record', 'options'].map((part) => numberIn(member(body, part), 'createdAt'));

@@ -1,4 +1,4 @@
-/** Kata 3 as a table: one row per call, at the moment in which it takes effect. */
+/** Lists a trace's calls, each at the moment it takes effect. */
 import type { Trace } from '../../../../contract/trace.ts';
 import type { CallRow } from '../../../words/kata-words.ts';
 import { askInWords, isAsked, resultOf } from './calls.ts';

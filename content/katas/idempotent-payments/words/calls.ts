@@ -1,4 +1,4 @@
-/** Kata 3's calls: what a request asks of the store or the processor, and what it is answered. */
+/** Reads a request's calls to the store and the processor, and their answers. */
 import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
 import { inLine, member, numberIn, textIn } from '../../../words/reading.ts';
 import type { MessageWords } from '../../../words/telling.ts';
@@ -6,19 +6,19 @@ import { inMoney, type Money, moneyIn } from './money.ts';
 
 export interface Call {
   name: 'get' | 'insert' | 'update' | 'delete' | 'create' | 'other';
-  /** Of the store's record, where it is one of the store's calls. */
+  /** The record's key, for a call to the store. */
   key: string | null;
-  /** What it would write into the record; absent members stay as they are. */
+  /** The status to write. Absent members of the record stay as they are. */
   status: string | null;
   /** "201, ch_1", or null for none. */
   response: string | null;
-  /** What it would charge. */
+  /** The amount to charge. */
   money: Money | null;
 }
 
 const names: ReadonlySet<string> = new Set(['get', 'insert', 'update', 'delete', 'create']);
 
-/** A request's own lane asks; the store's and the processor's answer. */
+/** Whether a message is a call. Requests call; the store and the processor answer. */
 export const isAsked = ({ lanes = [] }: Trace, { from }: TraceMessage): boolean => isRequest(lanes[from]);
 export const isRequest = (lane: string | undefined): boolean => lane?.startsWith('Request ') ?? false;
 
@@ -33,7 +33,7 @@ export function callOf({ type = '', body }: TraceMessage): Call {
   };
 }
 
-/** "201, ch_1": a status and the charge that the body names, or the beginning of what it says instead. */
+/** "201, ch_1": the status, and the charge id if the body has one. */
 export function responseInWords(response: unknown): string | null {
   const status = numberIn(response, 'status');
   if (status === null) return null;
@@ -45,7 +45,7 @@ export function answerInWords(status: unknown, body: unknown): string {
   return id === null ? inLine(status, 12) : `${inLine(status, 12)}, ${inLine(id, 10)}`;
 }
 
-/** "insert claim", "create 19.99 EUR": the call as a table and a line show it. */
+/** A call as tables and message labels show it: "insert claim", "create 19.99 EUR". */
 export function askInWords(message: TraceMessage): string {
   const { name, status, money } = callOf(message);
   switch (name) {
@@ -63,16 +63,16 @@ export function askInWords(message: TraceMessage): string {
   }
 }
 
-/** What a call was answered: "true", "ch_1", "STORE_UNAVAILABLE". */
+/** A call's result: "true", "ch_1", "STORE_UNAVAILABLE". */
 export function resultOf({ type = '' }: TraceMessage): string {
   const arrow = type.indexOf(' → ');
   return inLine(arrow < 0 ? type : type.slice(arrow + 3), 40);
 }
 
-/** Whether the call did what it was made for. */
+/** Whether an answer is an error code, rather than a result. */
 export const isError = ({ type = '' }: TraceMessage): boolean => !type.includes(' → ');
 
-/** In the picture and on a phone. */
+/** Labels for the contract's error codes. */
 const failures: Readonly<Record<string, MessageWords>> = {
   STORE_UNAVAILABLE: { label: 'store unavailable', brief: 'unavailable' },
   CARD_DECLINED: { label: 'card declined', brief: 'declined' },
@@ -81,7 +81,7 @@ const failures: Readonly<Record<string, MessageWords>> = {
   KEY_REUSED: { label: 'key reused', brief: 'key reused' },
 };
 
-/** "card declined" for CARD_DECLINED; the code itself where it is none of the contract's. */
+/** "card declined" for CARD_DECLINED, or the code itself if the contract does not have it. */
 export function failureOf(message: TraceMessage): MessageWords {
   const code = resultOf(message);
   return Object.hasOwn(failures, code) ? failures[code]! : { label: code, brief: code };
@@ -91,6 +91,6 @@ export function paymentMessage(trace: Trace, message: TraceMessage): MessageWord
   if (isAsked(trace, message)) return { label: askInWords(message), brief: callOf(message).name };
   if (isError(message)) return failureOf(message);
   const result = resultOf(message);
-  // As the legend calls such a record.
+  // The legend calls an in-progress record a claim.
   return { label: inLine(message.type, 24), brief: result === 'in_progress' ? 'claim' : result };
 }

@@ -26,7 +26,7 @@ export const paymentsDiagram: Partial<DiagramWords> = {
   },
 };
 
-/** Lanes in order: the first request, the store, the second, the processor, and then all others. */
+/** The first request, the store, the second request, the processor, then all others. */
 function besideTheStore({ lanes = [], nodes }: Trace): number[] {
   const all = Array.from({ length: nodes }, (_, lane) => lane);
   const shared = ['Store', 'Processor'].map((name) => lanes.indexOf(name)).filter((lane) => lane >= 0 && lane < nodes);

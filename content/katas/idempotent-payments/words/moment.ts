@@ -1,4 +1,4 @@
-/** One event of kata 3 with what its words are made of. */
+/** One event, with the context that its words need. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { askInWords, type Call, callOf } from './calls.ts';
 import { type Money, moneyOf } from './money.ts';
@@ -8,7 +8,7 @@ export interface PaymentMoment {
   scene: PaymentsScene;
   index: number;
   event: TraceEvent;
-  /** The other event that the sentence is about; null where there is none. */
+  /** The other event that the sentence is about; null if there is none. */
   other: { index: number; event: TraceEvent } | null;
 }
 
@@ -23,10 +23,10 @@ export function momentAt(scene: PaymentsScene, index: number): PaymentMoment {
   };
 }
 
-/** What the request was sent for; null for the store and the processor. */
+/** The amount that the request ordered; null for the store and the processor. */
 export const orderedBy = ({ state }: TraceEvent): Money | null => moneyOf(state.amount);
 
-/** The charge that the event asks for; null where it asks for none. */
+/** The charge that the event asks for; null if it asks for none. */
 export function chargeAsked({ sent = [] }: TraceEvent): Call | null {
   const create = sent.find(({ type }) => type === 'create');
   return create ? callOf(create) : null;

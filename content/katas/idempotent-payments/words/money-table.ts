@@ -1,4 +1,4 @@
-/** Kata 3: the charges that have moved money, and what they come to for each key. */
+/** The table of charges that moved money, with a total per key. */
 import { duration } from '../../../words/moment.ts';
 import type { StateCell, StatePart, StateRow } from '../../../words/state-view.ts';
 import { inMoney, sumInMoney } from './money.ts';
@@ -8,7 +8,7 @@ import { keyInShort } from './orders.ts';
 const mostMoves = 20;
 const mostKeys = 4;
 
-/** How long a key lives, and pays once: 24 hours. */
+/** A key lives for 24 hours, and may pay only once in that time. */
 export const keyLivesMs = 86_400_000;
 
 export function moneyTable(moves: readonly Move[], index: number): StatePart {

@@ -10,7 +10,7 @@ test('amounts are written as people write them, by currency', () => {
 test('units taken for cents show as what they charge', () =>
   expect(inMoney({ minor: 19.99, currency: 'EUR' })).toBe('0.1999 EUR'));
 
-test('what is written can be read again, and added up', () => {
+test('a formatted amount can be parsed again and added up', () => {
   expect(moneyFrom('19.99 EUR')).toEqual(moneyOf('1999 EUR'));
   expect(sumInMoney([moneyFrom('19.99 EUR')!, moneyFrom('19.99 EUR')!, moneyOf('500 JPY')!])).toBe(
     '39.98 EUR and 500 JPY',

@@ -1,4 +1,7 @@
-/** Amounts as people write them. Payment APIs count in a currency's smallest unit: 1999 EUR is 19.99 EUR, 1999 JPY is 1999 JPY. */
+/**
+ * Amounts as people write them. Payment APIs count in a currency's smallest unit: 1999 EUR is 19.99 EUR, 1999 JPY is
+ * 1999 JPY.
+ */
 import { inLine, member } from '../../../words/reading.ts';
 
 /** ISO 4217's currencies whose smallest unit is not a hundredth. */
@@ -6,30 +9,30 @@ const withoutDecimals = new Set('BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI
 const withThreeDecimals = new Set('BHD IQD JOD KWD LYD OMR TND'.split(' '));
 
 export interface Money {
-  /** In the currency's smallest unit, and so not always whole where a submission got it wrong. */
+  /** In the currency's smallest unit. A faulty submission may make it fractional. */
   minor: number;
   currency: string;
 }
 
-/** `{ amount: 1999, currency: 'EUR' }`, as a submission asked for it; null where it is none. */
+/** Reads a submission's `{ amount: 1999, currency: 'EUR' }`; null for anything else. */
 export function moneyIn(value: unknown): Money | null {
   const [minor, currency] = [member(value, 'amount'), member(value, 'currency')];
   return typeof minor === 'number' && typeof currency === 'string' ? { minor, currency } : null;
 }
 
-/** "1999 EUR", as the judge writes what a request asks for, in the smallest unit. */
+/** Parses "1999 EUR", the judge's format for an order, in the smallest unit. */
 export function moneyOf(text: unknown): Money | null {
   const parts = typeof text === 'string' ? /^(-?\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(text) : null;
   return parts ? { minor: Number(parts[1]), currency: parts[2]! } : null;
 }
 
-/** "19.99 EUR", as `inMoney` writes it. */
+/** Parses "19.99 EUR", the format of `inMoney`. */
 export function moneyFrom(text: unknown): Money | null {
   const money = moneyOf(text);
   return money && { ...money, minor: Number((money.minor * 10 ** placesOf(money.currency)).toPrecision(12)) };
 }
 
-/** "39.98 EUR"; sums in different currencies stand side by side. */
+/** "39.98 EUR". Each currency gets its own sum. */
 export function sumInMoney(all: readonly Money[]): string {
   const sums = new Map<string, number>();
   for (const { minor, currency } of all) sums.set(currency, (sums.get(currency) ?? 0) + minor);

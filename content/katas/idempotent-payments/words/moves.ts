@@ -1,4 +1,4 @@
-/** Money that moved, charge by charge: as the judge's ledger has it, else from the processor's count and what it was asked. */
+/** Finds the charges that moved money, from the judge's ledger or else from the processor's count and its calls. */
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { inLine, member, numberIn, textIn } from '../../../words/reading.ts';
 import { callOf, isError, resultOf } from './calls.ts';
@@ -8,7 +8,7 @@ export interface Move {
   /** The event in which it moved, by index. */
   event: number;
   at: number;
-  /** "ch_1"; empty where nobody was told. */
+  /** "ch_1"; empty if no answer named the charge. */
   charge: string;
   money: Money | null;
   /** The request that asked for it: "A". */

@@ -1,4 +1,4 @@
-/** What a request asks for, in two short lines: of a later one, what it shares with the one before. */
+/** Describes a request's order in two short lines. For a later request, it says what differs from an earlier one. */
 import { inLine } from '../../../words/reading.ts';
 import { inMoney, moneyOf } from './money.ts';
 import type { PaymentsScene } from './scene.ts';
@@ -6,7 +6,10 @@ import type { PaymentsScene } from './scene.ts';
 /** Letters that look like others: accents that stand alone, and the wide forms of East Asian type. */
 const lookalikes = /[\p{M}\uff00-\uffef]/gu;
 
-/** A key in at most `most` characters. Long ones keep both ends, as keys that differ may do so in the last character only. */
+/**
+ * A key in at most `most` characters. Long ones keep both ends, as keys that differ may do so in the last character
+ * only.
+ */
 export function keyInShort(key: unknown, most: number): string {
   if (typeof key !== 'string') return 'no key';
   if (key === '') return 'an empty key';

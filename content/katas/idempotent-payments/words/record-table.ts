@@ -1,13 +1,13 @@
-/** Kata 3: the store's records, each beside what it was before it was last written. */
+/** The tables of the store's records, each beside its value before the last write. */
 import { duration } from '../../../words/moment.ts';
 import type { StatePart, StateRow } from '../../../words/state-view.ts';
 import { keyInShort } from './orders.ts';
 import { living, type StoredRecord, type Write } from './records.ts';
 
-/** Tables for the keys written last; a submission may write thousands. */
+/** Only the most recently written keys get a table, because a submission may write thousands. */
 const mostKeys = 4;
 
-/** `writes` in the order of the events. */
+/** `writes` must be in event order. */
 export function recordTables(writes: readonly Write[]): (index: number, at: number) => StatePart[] {
   const latestUpTo = latestByKey(writes);
   return (index, at) => latestUpTo(index).map((write) => recordTable(write, index, at));
@@ -17,7 +17,7 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
   const now = living(record, at);
   const row = (name: string, read: (record: StoredRecord, seenAt: number) => string): StateRow => {
     const [then, text] = [before ? read(before, beforeAt ?? at) : 'none', now ? read(now, at) : 'none'];
-    // Compared at one moment: time that passes changes no expiry.
+    // Compares both at the same moment, so that passing time does not count as a change of expiry.
     const cell = { text, changed: event === index && (before ? read(before, at) : 'none') !== text };
     return {
       name,
@@ -38,7 +38,7 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
   };
 }
 
-/** The last write of each of the keys that were written last, as it was after an event. */
+/** The last write, up to an event, of each of the most recently written keys. */
 function latestByKey(writes: readonly Write[]): (index: number) => Write[] {
   const seen = new Set<string>();
   const keysSoFar = writes.map(({ key }) => seen.add(key).size);

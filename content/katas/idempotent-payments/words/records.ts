@@ -1,4 +1,4 @@
-/** What was written into the idempotency store, event by event: as the judge's ledger has it, else from the calls and their answers. */
+/** Finds the writes to the idempotency store, from the judge's ledger or else from the calls and their answers. */
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { inLine, isObject, member, numberIn, textIn } from '../../../words/reading.ts';
 import { type Call, callOf, isError, resultOf } from './calls.ts';
@@ -9,7 +9,7 @@ export interface StoredRecord {
   by: string;
   /** "201, ch_1". */
   response: string | null;
-  /** In the trace's milliseconds; null where the trace does not say. */
+  /** In the trace's milliseconds; null if the trace does not say. */
   expires: number | null;
 }
 
@@ -17,11 +17,11 @@ export interface Write {
   /** By index. */
   event: number;
   key: string;
-  /** Null where the key was deleted. */
+  /** Null if the key was deleted. */
   record: StoredRecord | null;
-  /** What it replaced. */
+  /** The record that it replaced. */
   before: StoredRecord | null;
-  /** When that had been written; null where there was none. */
+  /** When the replaced record was written; null if there was none. */
   beforeAt: number | null;
 }
 
@@ -47,7 +47,7 @@ export function writesOf({ events, lanes = [] }: Trace): readonly Write[] {
   return writes;
 }
 
-/** A record ends by itself when its time is up. */
+/** Null if the record has expired. */
 export const living = (record: StoredRecord | undefined | null, at: number): StoredRecord | null =>
   record && (record.expires === null || at < record.expires) ? record : null;
 
@@ -61,7 +61,7 @@ function recordIn(told: Record<string, unknown>): StoredRecord | null {
   };
 }
 
-/** Undefined where the call wrote nothing. */
+/** Undefined if the call wrote nothing. */
 function written(
   event: TraceEvent,
   call: Call,
@@ -86,7 +86,7 @@ function written(
   }
 }
 
-/** A handler that was killed hears no answer, but what it had asked for has happened: then the store's state tells. */
+/** A killed handler gets no answer, but its call still takes effect. The store's state then shows the result. */
 function tookEffect(event: TraceEvent, { name, key }: Call, before: StoredRecord | null): boolean {
   const answer = event.sent?.[0];
   if (answer) return !isError(answer) && resultOf(answer) !== 'false';

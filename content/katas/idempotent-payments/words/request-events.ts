@@ -1,4 +1,4 @@
-/** Kata 3: what a request's handler hears, and what it does next. */
+/** Words for a request's events: what its handler receives, and what it does next. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { inLine, textIn } from '../../../words/reading.ts';
 import type { EventWords } from '../../../words/telling.ts';
@@ -33,7 +33,7 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
   }
 }
 
-/** The line beside an event says what it asks for. Only a cited call, or a charge that is unsafe, has words of its own. */
+/** The message's label already names the call, so only a cited call or an unsafe charge gets an event label. */
 function charging(scene: PaymentsScene, index: number): Pick<EventWords, 'label' | 'brief'> {
   const { trace, unclaimed, cited } = scene;
   const { sent = [] } = trace.events[index]!;
@@ -51,7 +51,7 @@ function heardInWords({ message }: TraceEvent): string {
   return isError(message) ? failureOf(message).label : inLine(message.type, 24);
 }
 
-/** "calls create 19.99 EUR without a claim"; empty where it calls nothing. */
+/** "calls create 19.99 EUR without a claim"; empty if it calls nothing. */
 function callsInWords({ unclaimed, unrecognised }: PaymentsScene, { sent = [] }: TraceEvent): string {
   const calls = sent.map((one) => {
     const [call, key] = [askInWords(one), unrecognised.get(one.id)];

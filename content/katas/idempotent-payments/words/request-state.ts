@@ -1,4 +1,4 @@
-/** What each of kata 3's requests is doing: waiting for which call, answered with what. */
+/** The table of what each request is doing: which call it waits for, or what it answered. */
 import type { TraceMessage } from '../../../../contract/trace.ts';
 import { duration } from '../../../words/moment.ts';
 import { eventsByLane, latestUpTo } from '../../../words/on-lane.ts';
@@ -8,7 +8,7 @@ import type { StatePart } from '../../../words/state-view.ts';
 import { answerInWords, askInWords, isRequest } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';
 
-/** More calls at once than anybody reads. */
+/** Nobody reads more pending calls than this. */
 const mostPending = 3;
 
 interface Asked extends Span {
@@ -39,7 +39,7 @@ export function requestsAfter(scene: PaymentsScene): (index: number) => StatePar
     title: 'Requests',
     columns: ['now'],
     rows: lanes.map(({ lane, events, pendingAfter }) => {
-      // What it answered stays, whatever wakes up or comes back later.
+      // The answer stays in the table, even if a timer or a call returns later.
       const latest = Math.min(latestUpTo(events, index), endOf.get(lane) ?? Infinity);
       const text = latest < 0 ? 'not arrived yet' : doing(scene, latest, pendingAfter(index));
       return { name: names.short(lane), cells: [{ text, changed: latest === index }] };
@@ -59,7 +59,7 @@ function doing({ trace }: PaymentsScene, latest: number, waitsFor: readonly Aske
   return `waiting for ${waitsFor.map(({ message }) => askInWords(message)).join(' and ')} since ${since}`;
 }
 
-/** By the asking message's id, the event in which its answer was heard. */
+/** Maps a call's message id to the event that received its answer. */
 function answersHeard({ trace }: PaymentsScene): ReadonlyMap<number, number> {
   const askOf = new Map<number, number>();
   const heard = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** What kata 3's words need to know of the whole trace. */
+/** What the payment words need to know about the whole trace. */
 import type { Trace } from '../../../../contract/trace.ts';
 import { textIn } from '../../../words/reading.ts';
 import type { Scene } from '../../../words/scene.ts';
@@ -14,9 +14,11 @@ export interface PaymentsScene extends Scene {
   moves: readonly Move[];
   moveAt: ReadonlyMap<number, Move>;
   writeAt: ReadonlyMap<number, Write>;
-  /** Calls made by a request that held no claim at the time, by the message's id. */
+  /** The message ids of charges made by a request that held no claim at the time. */
   unclaimed: ReadonlySet<number>;
-  /** Why the processor took a repeated charge for another one: it had no downstream key, or a new one. By the message's id. */
+  /**
+   * Why the processor treated a repeated charge as a new one, by message id: it had no downstream key, or a new one.
+   */
   unrecognised: ReadonlyMap<number, 'no' | 'new'>;
 }
 

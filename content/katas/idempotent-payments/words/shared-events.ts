@@ -1,11 +1,11 @@
-/** Kata 3: what happened at the store and at the processor, which all requests share. */
+/** Words for events at the store and the processor, which all requests share. */
 import type { TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import type { EventWords } from '../../../words/telling.ts';
 import { askInWords, callOf, failureOf, isError, resultOf } from './calls.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { PaymentsScene } from './scene.ts';
 
-/** `letter`: the request that called. */
+/** `message` is the call that the store receives. */
 export function storeEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
   const event = scene.trace.events[index]!;
   const letter = scene.names.short(message.from);

@@ -1,4 +1,4 @@
-/** Rules about what is handed in, and not about what it does: nothing happens, and one event stands for the source. */
+/** Words for the static checks of a submission. Nothing runs, so one event represents the source. */
 import type { Trace } from '../../../../contract/trace.ts';
 import { breach } from '../../../words/breach.ts';
 import { fieldTable } from '../../../words/field-table.ts';

@@ -1,4 +1,4 @@
-/** Kata 3's tables: the money that moved, the store's records, what each request is waiting for. */
+/** The viewer's state tables: the money moved, the store's records, and what each request is waiting for. */
 import { duration } from '../../../words/moment.ts';
 import type { Scene } from '../../../words/scene.ts';
 import type { PartsReader } from '../../../words/state-view.ts';

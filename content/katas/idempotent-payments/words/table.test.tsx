@@ -22,7 +22,7 @@ const rowsOf = (markup: string) =>
     [...row.matchAll(/<t[hd].*?<\/t[hd]>/g)].map(([cell]) => cell.replace(/<[^>]+>/g, '').trim()),
   );
 
-it('payments are told call by call, and what the sentence cites has its row and its number', () => {
+it('payments have a row per call, and every cited event has a row and its number', () => {
   const rows = rowsOf(renderToStaticMarkup(<EventTable trace={trace} caption="" causes={[1, 3]} violatedAt={3} />));
   expect(rows.slice(0, 2)).toEqual([
     ['ms', 'From', 'Call', 'Result'],

@@ -1,4 +1,4 @@
-/** Kata 3 in words. */
+/** Words for the events, messages and broken rules of a payments trace. */
 import type { TraceMessage } from '../../../../contract/trace.ts';
 import type { Scene } from '../../../words/scene.ts';
 import type { EventWords, KataTelling } from '../../../words/telling.ts';

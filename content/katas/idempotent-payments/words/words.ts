@@ -33,7 +33,10 @@ export const words: KataWords = {
   diagram: paymentsDiagram,
 };
 
-/** The call or the answer of just before once more, as of a handler that polls. Charges are money, and never fold. */
+/**
+ * Whether the event repeats the previous call or answer, as when a handler polls. Charges move money, so they never
+ * fold.
+ */
 function isSameCall(event: TraceEvent, earlier: TraceEvent): boolean {
   const [type, asked] = [event.message?.type, event.sent?.[0]?.type];
   if (type === 'create' || asked === 'create' || event.kind !== earlier.kind) return false;

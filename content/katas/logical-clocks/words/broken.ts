@@ -1,6 +1,6 @@
 /**
- * Kata 1's rules. What is wrong is often not in the trace, but in what `verify()` or `concurrentPairs()` answered, or in many runs taken
- * together: then the words here are all that the picture has.
+ * Labels for the broken rules of logical clocks. The fault is often not in the trace, but in what `verify()` or
+ * `concurrentPairs()` returned, or in many runs together. These labels are then all that the diagram shows of it.
  */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
@@ -9,9 +9,9 @@ import { stampInShort, vectorIn } from './stamps.ts';
 
 export interface Tick {
   event: TraceEvent;
-  /** The tick of the other event that the sentence is about; null where it is about this one alone. */
+  /** The tick of the other cited event; null if the sentence cites only this one. */
   other: number | null;
-  /** The process's event before. */
+  /** The process's previous event. */
   earlier: TraceEvent | undefined;
 }
 
@@ -19,7 +19,7 @@ export interface Tick {
 const clockAnd = ({ event }: Tick, brief: string, what: string): Breach =>
   breach(brief, ...[stampInShort(event.state), what].filter((line) => line !== ''));
 
-/** Rules that only many runs together can break: one of them is shown, and nothing is wrong with it alone. */
+/** For rules that only many runs together can break. The diagram shows one run, which is fine on its own. */
 const ofManyRuns =
   (brief: string, what: string) =>
   (tick: Tick): Breach =>
@@ -73,7 +73,10 @@ export const brokenClocks: Breaches<Tick> = {
 
 const lamportOf = (stamp: unknown): number | null => numberIn(stamp, 'lamport');
 
-/** `expected` follows from what the process had; where the judge counts otherwise, that was wrong already. */
+/**
+ * `expected` follows from the process's previous clock. If the judge expects something else, that clock was already
+ * wrong.
+ */
 function lamport({ event, earlier }: Tick, expected: number): Breach {
   const own = `Lamport ${lamportOf(event.state)}`;
   if (lamportOf(event.ledger ?? event.state) === expected) return breach(own, `${own},`, `should be ${expected}`);
@@ -92,7 +95,7 @@ function vector({ event, earlier }: Tick, expected: readonly number[] | null): B
   return breach(own, `${own}, after`, `it had ${stampInShort(earlier?.state)}`);
 }
 
-/** What a receive has to leave: the larger of each entry, and one more event of its own. */
+/** The vector that a receive must leave: the maximum of each entry, with the process's own entry advanced by one. */
 function merged({ event, earlier }: Tick): readonly number[] | null {
   const carried = numbersIn(event.message?.body, 'vector');
   const own = numbersIn(earlier?.state, 'vector');

@@ -1,7 +1,7 @@
-/** Kata 1's stamps: a vector where there is one, Lamport's time where there is none. */
+/** Formats a stamp: its vector if it has one, otherwise its Lamport time. */
 import { clip, inLine, member, numberIn } from '../../../words/reading.ts';
 
-/** "[2,0]"; null where there is no vector. What stands in it instead of a number is shown as it is. */
+/** "[2,0]"; null if there is no vector. Entries that are not numbers appear as they are. */
 export function vectorIn(stamp: unknown): string | null {
   const vector = member(stamp, 'vector');
   if (!Array.isArray(vector)) return null;
@@ -16,13 +16,13 @@ export const lamportIn = (stamp: unknown): string | null => {
   return time === null ? null : String(time);
 };
 
-/** "Lamport 4"; empty where there is none. */
+/** "Lamport 4"; empty if there is none. */
 export function lamportInShort(stamp: unknown): string {
   const lamport = lamportIn(stamp);
   return lamport === null ? '' : `Lamport ${lamport}`;
 }
 
-/** Either, in at most 24 characters: "[1,0]", "Lamport 4"; empty where there is neither. */
+/** Either, in at most 24 characters: "[1,0]", "Lamport 4"; empty if there is neither. */
 export function stampInShort(stamp: unknown): string {
   return clip(vectorIn(stamp) ?? lamportInShort(stamp), 24);
 }

@@ -1,4 +1,4 @@
-/** Kata 1's tables: each process's clocks, and what the judge counts where that differs. */
+/** The viewer's state tables: each process's clocks, and the judge's if they differ. */
 import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
 import type { Scene } from '../../../words/scene.ts';
 import type { PartsReader, StateCell, StatePart } from '../../../words/state-view.ts';

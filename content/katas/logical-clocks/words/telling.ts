@@ -1,4 +1,4 @@
-/** Kata 1 in words: what a process did, and its clocks after it beside what they should be. */
+/** Words for a clocks trace: what a process did, and its clocks beside the expected ones. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { isUnreceived } from '../../../words/messages.ts';
 import { inLine, textIn } from '../../../words/reading.ts';
@@ -9,7 +9,7 @@ import { lamportIn, lamportInShort, stampInFull, stampInShort, vectorIn } from '
 
 export function clocksTelling(scene: Scene): KataTelling {
   const { trace, names, causes, rule: shown } = scene;
-  // A rule about Lamport's time is seen in Lamport's time.
+  // A rule about Lamport time needs Lamport time in its labels.
   const inShort = shown?.startsWith('lamport-') ? lamportInShort : stampInShort;
   const receives = causes.map((index) => trace.events[index]).filter((event) => event?.kind === 'receive');
   const citedMessages = new Set(receives.map((event) => event?.message?.id));
@@ -27,7 +27,7 @@ export function clocksTelling(scene: Scene): KataTelling {
         brief: waits ? `${inShort(event.state)}, sent` : inShort(event.state),
       };
     },
-    // What a cited receive was handed tells a wrong merge from a wrong send.
+    // The stamp that a cited receive got distinguishes a wrong merge from a wrong send.
     message({ id, body }) {
       const carried = citedMessages.has(id) ? inShort(body) : '';
       return carried === '' ? null : { label: `carries ${carried}`, brief: carried };
@@ -57,7 +57,7 @@ function deedOf({ kind, message }: TraceEvent, nameOf: (node: number) => string)
   }
 }
 
-/** Where the judge counts otherwise, both: "[2,0]", "should be [2,1]". */
+/** Shows both values if the judge disagrees: "[2,0]", "should be [2,1]". */
 function labelOf({ state, ledger }: TraceEvent, inShort: (stamp: unknown) => string): string[] {
   const stopped = textIn(ledger, 'stopped');
   if (stopped !== null) return ['unreadable', inLine(stopped, 24)];

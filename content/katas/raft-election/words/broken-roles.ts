@@ -1,4 +1,4 @@
-/** Kata 2's rules of votes and roles: who may vote for whom, who leads, and who has to give way. */
+/** Labels for broken rules about votes and roles: who may vote for whom, who leads, and who must step down. */
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { neverALeader } from './broken-timing.ts';
 import { logEndIn } from './logs.ts';
@@ -72,14 +72,14 @@ function votesForOlderLog(moment: Moment): Breach {
 const givesUp = (purpose: Purpose | undefined): string =>
   purpose === 'asks' ? 'for a rival in its term' : purpose === 'refuses' ? 'after a refusal' : 'when it times out';
 
-/** The term that a heartbeat or a vote of this event speaks of; the node's own elsewhere. */
+/** The term of the heartbeat or vote that this event sent, or else the node's own term. */
 function termLed({ event, is }: Moment): number | string {
   const sent = event.sent?.find((one) => purposeOf(one) === 'beats' || purposeOf(one) === 'grants');
   const body = sent?.body as { term?: unknown } | undefined;
   return typeof body?.term === 'number' ? body.term : (is.term ?? '–');
 }
 
-/** A leader that goes, or a follower that rises against it, with nothing wrong. */
+/** A leader steps down, or a follower stands against it, although nothing is wrong. */
 function endsLeadership(moment: Moment): Breach {
   const { was, is, event } = moment;
   if (was?.role === 'leader') {
@@ -92,7 +92,7 @@ function endsLeadership(moment: Moment): Breach {
   return breach('new election', `${standsAs(is)},`, `though node ${leader} leads`);
 }
 
-/** Who led the node's term until now, by id. */
+/** The id of the node that led this node's term until now. */
 function leaderBefore({ scene, index, was }: Moment): number | null {
   for (let one = index - 1; one >= 0; one--) {
     const event = scene.trace.events[one]!;

@@ -1,4 +1,4 @@
-/** Kata 2's rules of terms, of what is on disk, and of what messages say. */
+/** Labels for broken rules about terms, the disk and the contents of messages. */
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inLine, member } from '../../../words/reading.ts';
 import { logEndInWords } from './logs.ts';
@@ -39,7 +39,7 @@ export const brokenTerms: Breaches<Moment> = {
     const to = sentTo(moment, 'grants')[0];
     if (to !== undefined) return breach('not saved', 'vote not yet on disk:', `votes for node ${to}`);
     const lost = unsaved(moment.event);
-    // Where both are on disk after the event, neither was when it sent this.
+    // If both are on disk after the event, neither was when the node sent this.
     const what = lost.vote && !lost.term ? 'own vote' : 'term, vote';
     if (sentTo(moment, 'asks').length > 0) return breach('not saved', `${what} not on disk:`, 'asks for votes');
     return breach('not saved', 'term not yet on disk:', `answers in term ${moment.is.term ?? '–'}`);
@@ -57,7 +57,7 @@ export const brokenTerms: Breaches<Moment> = {
   'candidacy-starts-new-term': falseStart,
 };
 
-/** A message in another's name; what else may be wrong with one is not in the trace. */
+/** Detects a message sent in another node's name. The trace shows no other defect of a message. */
 function malformed(moment: Moment): Breach {
   for (const { body } of moment.event.sent ?? []) {
     const sender = member(body, 'leaderId') ?? member(body, 'candidateId');

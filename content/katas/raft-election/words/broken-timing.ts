@@ -1,4 +1,4 @@
-/** Kata 2's rules of time: elections and heartbeats that come too early, too late or never. */
+/** Labels for broken rules about timing: elections and heartbeats that come too early, too late or never. */
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inMilliseconds } from '../../../words/moment.ts';
 import { purposeOf } from './messages.ts';
@@ -6,7 +6,7 @@ import { earlierWhere, leftOut, type Moment, momentAt, sentTo, standsAs } from '
 
 /** The contract allows one further heartbeat per peer in this many milliseconds. */
 const leastBetweenHeartbeats = 20;
-/** And an election at the latest so long after its timer was reset. */
+/** The contract requires an election within this many milliseconds of a timer reset. */
 const mostWithoutElection = 320;
 /** Elections in a row that the judge compares. */
 const compared = 9;
@@ -54,7 +54,7 @@ const beats = (moment: Moment): boolean => sentTo(moment, 'beats').length > 0;
 
 const gap = (from: Moment, to: Moment): string => inMilliseconds(to.event.at - from.event.at);
 
-/** What the sentence cites first: the event that reset the election timer. */
+/** The event that reset the election timer, which the sentence cites first. */
 function resetOf({ scene, index }: Moment): Moment | null {
   const [first] = scene.causes;
   return first === undefined || first === index ? null : momentAt(scene, first);

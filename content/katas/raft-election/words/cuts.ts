@@ -4,7 +4,7 @@ import type { Names } from '../../../words/names.ts';
 import { sidesOf } from '../../../words/partitions.ts';
 import { enumerated } from '../../../words/reading.ts';
 
-/** "The network is partitioned: 0 and 1 | 2, 3 and 4."; null where every message may arrive. */
+/** "The network is partitioned: 0 and 1 | 2, 3 and 4."; null if no link is cut. */
 export function cutInWords({ nodes, cuts = [] }: Trace, names: Names, at: number): string | null {
   const now = cuts.filter(({ since, until = Infinity }) => since <= at && at < until);
   if (now.length === 0) return null;

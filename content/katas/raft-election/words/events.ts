@@ -1,4 +1,4 @@
-/** Kata 2: what happened to a node, and what it made of it, told from its state before and after and from what it sent. */
+/** Words for a node's events, derived from its state before and after, and from what it sent. */
 import { faults } from '../../../../contract/faults.ts';
 import { capitalised, enumerated } from '../../../words/reading.ts';
 import { before } from '../../../words/scene.ts';
@@ -17,14 +17,14 @@ export function electionEvent(moment: Moment): EventWords {
     const outcome = words.label.length > 0 ? `${words.outcome}; ${reset}` : reset;
     return said(words.deed, outcome, [reset, ...words.label.slice(0, 1)], 'resets timer');
   }
-  // What the verdict cites is never without words, even where nothing came of it.
+  // A cited event always gets a label, even if it changed nothing.
   if (words.label.length > 0 || !moment.scene.cited.has(moment.index)) return words;
   return { ...words, ...unchanged(moment) };
 }
 
 /**
- * If an election came too late: the time to which a cited message moved the node's only timer. The sentence cites the last rightful reset
- * first and the missed deadline last, so only events between them count.
+ * If an election came too late: the time to which a cited message moved the node's only timer. The sentence cites the
+ * last rightful reset first and the missed deadline last, so only events between them count.
  */
 function postponedUntil({ scene, index, event }: Moment): number | null {
   if (scene.rule !== 'election-not-late' || event.kind !== 'receive') return null;

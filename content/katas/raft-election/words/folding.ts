@@ -17,7 +17,7 @@ export const heartbeatFolding: Folding = {
   },
 };
 
-/** A heartbeat, its answer, or a timer, after which the node stands as before. */
+/** A heartbeat, its answer or a timer that leaves the node's state unchanged. */
 function isOnlyHeartbeat({ kind, message, sent = [], state }: TraceEvent, earlier: TraceEvent): boolean {
   const beats = kind === 'timer' || (kind === 'receive' && isHeartbeat(message?.type));
   return beats && sent.every(({ type }) => isHeartbeat(type)) && sameState(state, earlier.state);

@@ -1,4 +1,4 @@
-/** Kata 2 for a narrow table: what arrived, and what a node sent within one event, in a few characters each. */
+/** Short words for a narrow table: what a node received and sent in one event. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { enumerated } from '../../../words/reading.ts';
 import { type Purpose, purposeOf } from './messages.ts';
@@ -24,7 +24,7 @@ const words: Readonly<Record<Purpose, Short>> = {
 export const eventInShort = ({ kind, message }: TraceEvent, nameOf: (node: number) => number): string =>
   message && kind === 'receive' ? `${words[purposeOf(message)].received} ${nameOf(message.from)}` : kind;
 
-/** What an event sent, in order: "asks 1 and 2", "refuses 2, then heartbeat to 0 and 2"; empty where nothing. */
+/** What an event sent, in order: "asks 1 and 2", "refuses 2, then heartbeat to 0 and 2". Empty if it sent nothing. */
 export function sentInShort({ sent = [] }: TraceEvent, nameOf: (node: number) => number): string {
   const groups: { sends: string; to: number[] }[] = [];
   for (const message of sent) {

@@ -63,7 +63,7 @@ describe('messages sent within events', () => {
     expect(lit.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 6]);
   });
 
-  test('are lost where longer out than any other, and in flight where sent just before the end', () => {
+  test('are lost if out for longer than any other, and in flight if sent just before the end', () => {
     const quick = {
       ...twoLeaders,
       events: twoLeaders.events.map((one) => (one.at > 173 ? { ...one, at: one.at + 400 } : one)),
@@ -76,7 +76,7 @@ describe('messages sent within events', () => {
     expect([fates.get(7), fates.get(8), fates.get(9)]).toEqual(['lost', 'lost', 'flying']);
   });
 
-  test('are in flight, not lost, where they arrive after a cut', () => {
+  test('are in flight, not lost, if they arrive after the trace was cut', () => {
     const trace = traceOf(2, start(0), start(1), asking(1), event(500, 0, 'timer', 'Candidate'));
     const { messages: cut } = layoutSpaceTime(trace, { ...mini, arrivesLater: new Set([1]) });
     expect(cut).toMatchObject([{ id: 1, fate: 'flying' }]);

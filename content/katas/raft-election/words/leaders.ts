@@ -1,9 +1,9 @@
-/** What an execution of kata 2 came to, in one sentence. */
+/** Sums up an election in one sentence. */
 import { capitalised } from '../../../words/reading.ts';
 import type { Scene } from '../../../words/scene.ts';
 import { purposeOf } from './messages.ts';
 
-/** A longer list says less than its length. */
+/** Beyond this many leaders, their count says more than their names. */
 const namedMax = 3;
 
 export function leadersInWords({ trace: { events }, names }: Scene): string {

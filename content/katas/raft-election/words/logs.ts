@@ -7,7 +7,7 @@ interface LogEnd {
   term: number;
 }
 
-/** Of a node's disk, or of what a RequestVote claims. Null where nothing is said of a log, as on a disk whose log is empty. */
+/** Reads a node's disk or a RequestVote's body. Null if it has no log fields, as on a disk whose log is empty. */
 export function logEndIn(fields: unknown): LogEnd | null {
   const [index, term] = [numberIn(fields, 'lastLogIndex'), numberIn(fields, 'lastLogTerm')];
   return index === null || term === null ? null : { index, term };
@@ -19,7 +19,7 @@ export function logEndInWords(fields: unknown): string | null {
   return end && (end.index === 0 ? 'no entry' : `entry ${end.index} of term ${end.term}`);
 }
 
-/** Whether the candidate's log ends before the voter's: the last term decides, and between equal ones the last index. */
+/** Whether the candidate's log is behind the voter's. The last term decides, and the last index breaks a tie. */
 export function isBehind({ body }: TraceMessage, { ledger }: TraceEvent): boolean {
   const [asks, votes] = [logEndIn(body), logEndIn(ledger?.disk)];
   if (!asks || !votes) return false;

@@ -1,4 +1,4 @@
-/** What Raft's four messages say, on a line of the picture and in a sentence. AppendEntries is a heartbeat here: in this kata it carries nothing. */
+/** Reads and labels Raft's four messages. AppendEntries carries no entries in this kata, so it is a heartbeat. */
 import type { TraceMessage } from '../../../../contract/trace.ts';
 import { inLine, member, numberIn } from '../../../words/reading.ts';
 import type { MessageWords } from '../../../words/telling.ts';
@@ -22,7 +22,7 @@ export function purposeOf({ type, body }: TraceMessage): Purpose {
 
 export const termOf = (message: TraceMessage): number | null => numberIn(message.body, 'term');
 
-/** `foreign`: the receiver is in another term, so that the message's own has to be said. */
+/** `foreign` means that the receiver is in another term, so the label must give the message's own. */
 export function electionMessage(message: TraceMessage, foreign: boolean): MessageWords {
   const term = termOf(message);
   const ofTerm = (words: string): string => (term === null ? words : `${words}, term ${term}`);

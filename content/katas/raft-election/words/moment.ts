@@ -1,4 +1,4 @@
-/** One event of an election with all that its words are made of. */
+/** One event, with the context that its words need. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { before, type Scene } from '../../../words/scene.ts';
 import { type Purpose, purposeOf } from './messages.ts';
@@ -31,7 +31,7 @@ export const selfOf = ({ scene, event }: Moment): number => scene.names.id(event
 /** "leader of term 1". */
 export const standsAs = ({ role, term }: Standing): string => `${role || 'no state'} of term ${term ?? '–'}`;
 
-/** "leader, term 1": where there is little room. */
+/** The same for tight spaces: "leader, term 1". */
 export const standsInShort = ({ role, term }: Standing): string => `${role || 'no state'}, term ${term ?? '–'}`;
 
 export const won = ({ was, is }: Moment): boolean => is.role === 'leader' && was?.role !== 'leader';
@@ -40,11 +40,11 @@ export const won = ({ was, is }: Moment): boolean => is.role === 'leader' && was
 export const tallyOf = ({ scene, index }: Moment): string =>
   `${scene.votes[index]!.held.length} of ${scene.trace.nodes} votes`;
 
-/** Whom the event sent such a message, by id. */
+/** The ids of the nodes to which the event sent a message with this purpose. */
 export const sentTo = ({ scene, event }: Moment, purpose: Purpose): number[] =>
   (event.sent ?? []).filter((one) => purposeOf(one) === purpose).map(({ to }) => scene.names.id(to));
 
-/** The other nodes that the event sent no such message, by id. */
+/** The ids of the other nodes to which the event sent no message with this purpose. */
 export function leftOut(moment: Moment, purpose: Purpose): number[] {
   const asked = new Set(sentTo(moment, purpose));
   const { scene } = moment;
@@ -52,7 +52,7 @@ export function leftOut(moment: Moment, purpose: Purpose): number[] {
   return all.filter((id) => id !== selfOf(moment) && !asked.has(id));
 }
 
-/** The node's event before this one, as far back as `found` wants; null where there is none. */
+/** The node's latest earlier event that satisfies `found`; null if there is none. */
 export function earlierWhere({ scene, index }: Moment, found: (moment: Moment) => boolean): Moment | null {
   for (let one = scene.previous[index]!; one >= 0; one = scene.previous[one]!) {
     const moment = momentAt(scene, one);

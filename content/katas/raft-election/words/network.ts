@@ -1,4 +1,6 @@
-/** What the network did, in words. It has no events of its own, so each fact is told with the nearest event of a node. */
+/**
+ * Describes what the network did. It has no events of its own, so each fact is attached to the nearest event of a node.
+ */
 import type { Trace } from '../../../../contract/trace.ts';
 import type { Names } from '../../../words/names.ts';
 import { eventsAfterCutChanges } from '../../../words/partitions.ts';
@@ -9,7 +11,10 @@ import { cutInWords } from './cuts.ts';
 /** The longest that the network takes to deliver a message, unless a schedule delays it. */
 export const usualDelayMs = 20;
 
-/** Clauses by event: partitions that began or ended before it, a duplicate or late message that it received, and what it sent in vain. */
+/**
+ * Clauses by event: partitions that began or ended before it, a duplicate or late message that it received, and its
+ * lost messages.
+ */
 export function networkRemarks(trace: Trace, names: Names): ReadonlyMap<number, readonly string[]> {
   const remarks = new Map<number, string[]>();
   const remark = (index: number, words: string) => remarks.set(index, [...(remarks.get(index) ?? []), words]);
@@ -32,7 +37,10 @@ export function networkRemarks(trace: Trace, names: Names): ReadonlyMap<number, 
   return remarks;
 }
 
-/** By sending event, the lanes that no copy of a message reached. Older traces note no arrivals, so a loss would be a guess. */
+/**
+ * By sending event, the lanes that no copy of a message reached. Older traces note no arrivals, so a loss would be a
+ * guess.
+ */
 function unreached(passages: readonly Passage[]): ReadonlyMap<number, ReadonlySet<number>> {
   const surviving = new Set(
     passages.filter(({ fate }) => fate !== 'lost' && fate !== 'down').map(({ message }) => message.id),

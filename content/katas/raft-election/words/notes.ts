@@ -1,4 +1,4 @@
-/** What a reader might miss in kata 2's tables, in a sentence each. */
+/** Notes on what a reader might miss in the state tables, one sentence each. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import type { LaneState } from '../../../words/lane-states.ts';
 import type { Names } from '../../../words/names.ts';
@@ -47,7 +47,7 @@ function savedLateNote({ rule, causes, trace, names }: Scene, index: number): st
   return `The table shows the disk after this event, not when ${names.inText(event.node)} sent its message.`;
 }
 
-/** For a request that the logs decide. */
+/** For a vote request that depends on the logs. */
 function logsNote(event: TraceEvent | undefined, names: Names): string | null {
   const { message, ledger } = event ?? {};
   if (event?.kind !== 'receive' || message?.type !== 'RequestVote') return null;

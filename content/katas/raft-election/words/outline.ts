@@ -3,8 +3,8 @@ import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace
 import { previousOnLane } from '../../../words/on-lane.ts';
 
 /**
- * Of an election, only the events that changed a node, the messages that caused them, and their replies: routine heartbeats and lost
- * votes would leave no room for the words that tell the story.
+ * Keeps only the events that changed a node, the messages that caused them, and their replies. Routine heartbeats and
+ * lost votes would leave no room for the labels that tell the story.
  */
 export function outlineOf(trace: Trace): Trace {
   const previous = previousOnLane(trace);

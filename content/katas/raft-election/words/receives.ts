@@ -1,4 +1,4 @@
-/** Kata 2: what a node makes of a message. */
+/** Words for how a node handles a message. */
 import type { TraceMessage } from '../../../../contract/trace.ts';
 import { enumerated } from '../../../words/reading.ts';
 import type { EventWords } from '../../../words/telling.ts';
@@ -71,13 +71,13 @@ function answersRequest(moment: Moment, message: TraceMessage): EventWords {
   );
 }
 
-/** What else matters of a vote: that a leader gave up for it, or the term, where the verdict's sentence is about it. */
+/** The second line of a vote's label: that a leader stepped down for it, or its term if the sentence cites it. */
 function votesAs({ was, is, scene, index }: Moment): string | null {
   if (was?.role === 'leader' && is.role !== 'leader') return 'and steps down';
   return scene.cited.has(index) ? `in term ${is.term ?? '–'}` : null;
 }
 
-/** Empty where nothing speaks against the vote, or the trace does not tell of the logs. */
+/** Empty if there was no reason to refuse, or the trace does not show the logs. */
 function refusalReason(moment: Moment, message: TraceMessage): string {
   const { was, is } = moment;
   const term = termOf(message);
@@ -87,7 +87,7 @@ function refusalReason(moment: Moment, message: TraceMessage): string {
   return vote === selfOf(moment) ? 'has voted for itself' : `has voted for ${vote}`;
 }
 
-/** The same on a phone, where a term that falls, or a vote that is forgotten, must not be lost. */
+/** A change in a phone's label, which must still show a falling term or a forgotten vote. */
 export function changeInShort({ was, is }: Moment): string {
   if (was && is.term !== null && was.term !== is.term)
     return is.term < (was.term ?? 0) ? `back to term ${is.term}` : `adopts term ${is.term}`;
@@ -96,7 +96,7 @@ export function changeInShort({ was, is }: Moment): string {
   return forgets ? 'forgets its vote' : standsInShort(is);
 }
 
-/** What an event did to a node's state, for whatever reason. */
+/** How an event changed a node's state, regardless of the cause. */
 export function changes({ was, is }: Moment): string[] {
   if (!was) return [];
   const found: string[] = [];

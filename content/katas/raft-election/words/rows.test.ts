@@ -33,7 +33,7 @@ test('a row says when, where, what happened, what was sent and how the node stan
   });
 });
 
-test('what is on disk stands beside what is in memory, only where they differ', () => {
+test('the disk’s value appears beside memory’s only if they differ', () => {
   expect(row({ state: state(1, 2) })).toMatchObject({ term: { memory: '1' }, votedFor: { memory: '2', disk: 'null' } });
   expect(row({ state: state(0, null), ledger: { disk: null } })).toMatchObject({
     term: { memory: '0' },
@@ -51,7 +51,7 @@ test('of a crashed node only its disk is left', () => {
   expect(row({ kind: 'crash', ledger: { disk: null } }).term).toEqual({ memory: null });
 });
 
-test('memory counts as unsaved where a disk says otherwise, not where memory is gone', () => {
+test('memory counts as unsaved if the disk differs, but not after a crash', () => {
   expect(isUnsaved([row({ state: state(1, 2) })])).toBe(true);
   expect(isUnsaved([row({}), row({ kind: 'crash' })])).toBe(false);
 });

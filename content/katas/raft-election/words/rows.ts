@@ -1,10 +1,10 @@
-/** Kata 2's trace as rows of a table: what happened to whom, what was sent, and what the node holds in memory and on its disk. */
+/** An election as table rows: each event, what it sent, and what the node holds in memory and on disk. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import type { Scene } from '../../../words/scene.ts';
 import { visibleText } from '../../../words/visible-text.ts';
 import { eventInShort, sentInShort } from './in-short.ts';
 
-/** A persistent field. `memory` is null where there is none left; `disk` is given where it says anything else. */
+/** A persistent field. `memory` is null after a crash. `disk` is present if it differs from memory. */
 export interface Kept {
   memory: string | null;
   disk?: string;
@@ -15,7 +15,7 @@ export interface ElectionRow {
   at: string;
   node: number;
   event: string;
-  /** "grants 0"; empty where nothing was sent. */
+  /** "grants 0"; empty if nothing was sent. */
   sent: string;
   term: Kept;
   votedFor: Kept;
@@ -34,11 +34,11 @@ export function electionRows({ trace, names: { id: nameOf } }: Scene): ElectionR
   }));
 }
 
-/** Whether any node anywhere holds in memory what its disk does not. */
+/** Whether any node ever holds a value in memory that is not on its disk. */
 export const isUnsaved = (rows: readonly ElectionRow[]): boolean =>
   rows.some((row) => [row.term, row.votedFor].some(({ memory, disk }) => memory !== null && disk !== undefined));
 
-/** `fresh`: what a node begins with that has never saved. */
+/** `fresh` is the initial value for a node that has never saved. */
 function kept({ kind, state, ledger }: TraceEvent, field: string, fresh: number | null): Kept {
   const disk = ledger?.disk;
   const saved = typeof disk === 'object' && disk !== null && !Array.isArray(disk) ? disk[field] : undefined;

@@ -1,6 +1,6 @@
 import type { EventWords } from '../../../words/telling.ts';
 
-/** What happened, what came of it, the label in the picture, the label on a phone. */
+/** Builds an event's words from its deed, its outcome, its label and its label on a phone. */
 export const said = (deed: string, outcome = '', label: readonly string[] = [], brief = ''): EventWords => ({
   deed,
   outcome,

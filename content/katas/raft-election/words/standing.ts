@@ -1,10 +1,10 @@
-/** What a node of an election holds: the term, the vote and the role that its submission reports, and what its disk says. */
+/** Reads a node's term, vote and role as its submission reports them, and what its disk holds. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import { inLine, isObject, numberIn } from '../../../words/reading.ts';
 
 export interface Standing {
   term: number | null;
-  /** The id that it says it voted for; null for nobody; undefined where it does not say. */
+  /** The id that it reports as its vote. Null for no vote, and undefined if it reports nothing. */
   vote: unknown;
   /** In lower case: "leader". */
   role: string;
@@ -23,7 +23,10 @@ function roleIn(state: unknown): string {
   return typeof state === 'string' ? inLine(state, 12).toLowerCase() : '';
 }
 
-/** What a restart would find; a node that has never saved begins with term 0 and no vote. Null in traces that say nothing of disks. */
+/**
+ * What a restart would find. A node that has never saved starts with term 0 and no vote. Null if the trace has no
+ * disks.
+ */
 export function diskOf({ ledger }: TraceEvent): Pick<Standing, 'term' | 'vote'> | null {
   if (!ledger || !('disk' in ledger)) return null;
   const { disk } = ledger;
@@ -35,6 +38,6 @@ export function unsaved(event: TraceEvent): { vote: boolean; term: boolean } {
   const [memory, disk] = [standingOf(event), diskOf(event)];
   if (!disk) return { vote: false, term: false };
   const term = memory.term !== disk.term;
-  // Without a vote of this term on disk, a vote in memory is lost; that there is none cannot be.
+  // A crash loses a vote in memory unless the disk has it for this term. A node without a vote has none to lose.
   return { term, vote: typeof memory.vote === 'number' && (term || memory.vote !== disk.vote) };
 }

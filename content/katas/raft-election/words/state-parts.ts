@@ -1,4 +1,4 @@
-/** Kata 2: who has voted for whom, and when the next timers are due. */
+/** The state tables of who voted for whom, and when the next timers are due. */
 import type { LaneState } from '../../../words/lane-states.ts';
 import { enumerated } from '../../../words/reading.ts';
 import type { StateCell, StatePart } from '../../../words/state-view.ts';

@@ -1,4 +1,4 @@
-/** Kata 2's tables: memory, disk, the votes as counted, the timers; a column per node. */
+/** The viewer's state tables, with a column per node: memory, disk, counted votes and timers. */
 import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
 import { inLine, isObject, member, sameValue } from '../../../words/reading.ts';
 import type { Scene } from '../../../words/scene.ts';
@@ -13,7 +13,7 @@ import { votesByEvent } from './votes.ts';
 /** What the contract asks a node to report, in the order of the table. */
 const persistent = ['currentTerm', 'votedFor'] as const;
 const expected = ['state', ...persistent] as const;
-/** Rows for what else a node reports. */
+/** The most rows for other fields that a node reports. */
 const mostOthers = 8;
 
 export function electionState(scene: Scene): PartsReader {

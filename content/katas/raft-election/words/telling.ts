@@ -1,4 +1,4 @@
-/** Kata 2 in words. */
+/** Words for the events, messages and broken rules of an election. */
 import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
 import { before, type Scene } from '../../../words/scene.ts';
 import type { KataTelling } from '../../../words/telling.ts';
@@ -40,7 +40,7 @@ function firstLeaders({ events }: Trace): ReadonlyMap<number, number> {
   return found;
 }
 
-/** Messages that reached a node in another term than their own. */
+/** Messages whose term differs from their receiver's. */
 function foreignMessages(scene: Scene): ReadonlySet<number> {
   const found = new Set<number>();
   scene.trace.events.forEach(({ kind, message }, index) => {

@@ -1,6 +1,6 @@
 /**
- * Who has voted for whom: the judge's count where the trace has one, else counted from the answers that nodes sent and received.
- * All by the nodes' own ids.
+ * Who voted for whom, by node id. Uses the judge's count if the trace has one, and otherwise counts the replies that
+ * nodes sent and received.
  */
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import type { Names } from '../../../words/names.ts';
@@ -8,20 +8,20 @@ import { member, numberIn, numbersIn } from '../../../words/reading.ts';
 import { standingOf } from './standing.ts';
 
 export interface Votes {
-  /** Whom the node has voted for in its present term, itself included. */
+  /** Whom the node has voted for in its current term, including itself. */
   given: readonly number[];
   /** Whose votes it holds as a candidate or leader of that term. */
   held: readonly number[];
 }
 
 interface Book {
-  /** By term: a vote given stays given, crashes and lower terms notwithstanding. */
+  /** By term. A vote stays given, even after a crash or a fall to a lower term. */
   given: Map<number, readonly number[]>;
   held: readonly number[];
   term: number;
 }
 
-/** After each event, the votes of the node that it happened to. */
+/** For each event, the votes of its node afterwards. */
 export function votesOf({ events }: Trace, names: Names): readonly Votes[] {
   const books = new Map<number, Book>();
   return events.map((event) => {
@@ -31,14 +31,14 @@ export function votesOf({ events }: Trace, names: Names): readonly Votes[] {
     const told = event.ledger?.votes;
     const given = numbersIn(told, 'given') ?? book.given.get(book.term) ?? [];
     const self = names.id(event.node);
-    // A node that has voted for another in this term has no vote left for itself, whatever it thinks.
+    // A node that has voted for another in this term has no vote left for itself, even if it believes so.
     const isSpent = given.length > 1 && given[0] !== self;
     const held = numbersIn(told, 'held') ?? book.held;
     return { given, held: isSpent ? held.filter((id) => id !== self) : held };
   });
 }
 
-/** The same by event, for tables that look up whichever is a lane's latest. */
+/** The same, keyed by event, for tables that look up a lane's latest event. */
 export function votesByEvent(trace: Trace, names: Names): ReadonlyMap<TraceEvent, Votes> {
   const votes = votesOf(trace, names);
   return new Map(trace.events.map((event, index) => [event, votes[index]!]));
@@ -53,7 +53,7 @@ function count(book: Book, event: TraceEvent, names: Names): void {
   }
   const self = names.id(event.node);
   const stands = role === 'candidate' || role === 'leader';
-  // To ask for votes is to give one's own, whatever the node says of it.
+  // Asking for votes counts as voting for itself, regardless of what the node reports.
   const asks = event.sent?.some(({ type }) => type === 'RequestVote') ?? false;
   if (stands && (vote === self || asks)) {
     give(book, book.term, self);
@@ -72,5 +72,5 @@ const give = (book: Book, term: number, to: number): void => {
   book.given.set(term, withOne(book.given.get(term) ?? [], to));
 };
 
-/** The same list where it is in there already: most events change no votes. */
+/** Returns the same list if it already has the id, because most events change no votes. */
 const withOne = (list: readonly number[], id: number): readonly number[] => (list.includes(id) ? list : [...list, id]);

@@ -1,5 +1,6 @@
 /** Request B is refused the claim, charges all the same, and the customer pays twice. */
 import type { Trace, TraceEvent, TraceMessage } from '../../../../../contract/trace.ts';
+import { messageWith } from '../../../../words/testing/traces.ts';
 
 const [a, b, store, processor] = [0, 1, 2, 3];
 const order = { key: 'order-81', amount: '1999 EUR' };
@@ -10,7 +11,7 @@ const charge = { amount: 1999, currency: 'EUR', cardToken: 'tok_4242' };
 type Call = [asked: TraceMessage, answered: TraceMessage];
 type State = TraceEvent['state'];
 
-/** One call and its answer: asked for in one event, carried out in the next, heard in the third. */
+/** One call and its answer: sent in one event, carried out in the next, and received in the third. */
 function call(id: number, from: number, to: number, type: string, body: object, answer: string): Call {
   return [messageWith(id, from, to, type, { ...body }), messageWith(id + 1, to, from, answer)];
 }

@@ -1,5 +1,6 @@
 /** Node 1 votes for node 0, forgets it in a crash, and votes for node 2: both lead term 1. */
 import type { Trace, TraceEvent } from '../../../../../contract/trace.ts';
+import { messageWith } from '../../../../words/testing/traces.ts';
 
 type Kind = TraceEvent['kind'];
 type Rest = Partial<TraceEvent>;
@@ -7,7 +8,7 @@ type Vote = number | null;
 interface Held {
   term: number;
   vote: Vote;
-  /** The vote on disk, where it is another one. */
+  /** The vote on disk, if it differs. */
   saved?: Vote;
 }
 

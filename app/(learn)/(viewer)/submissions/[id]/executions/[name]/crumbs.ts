@@ -1,4 +1,7 @@
-/** The way to an execution: from the workbench for those whose work it is, from the learner for those who teach them. */
+/**
+ * Breadcrumbs for an execution. They start at the workbench for its author, and at the learner's page for an
+ * instructor.
+ */
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { WorkOwner } from '../../../../../../_server/cohort/sharing.ts';

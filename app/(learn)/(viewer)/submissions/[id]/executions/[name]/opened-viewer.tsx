@@ -1,5 +1,5 @@
 'use client';
-/** Opens the viewer at the moment that the address names, also where one comes back to it. */
+/** Opens the viewer at the event that the address names, even after going back to the page. */
 import { useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
 import { EmptyExecution } from '../../../../../../_ui/viewer/empty-execution.tsx';
@@ -7,7 +7,7 @@ import { type Execution, shownOf } from '../../../../../../_ui/viewer/execution.
 import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
 
-/** `json`: the execution. As one text, since React would write and read 50,000 events value by value. */
+/** `json` is the execution as one string, because React would serialise 50,000 events value by value. */
 export function OpenedViewer({ json, ...rest }: Omit<ViewerProps, 'execution' | 'at'> & { json: string }) {
   const execution = useMemo(() => JSON.parse(json) as Execution, [json]);
   const { events } = shownOf(execution).trace;

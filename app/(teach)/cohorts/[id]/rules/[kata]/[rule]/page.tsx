@@ -1,4 +1,7 @@
-/** One rule in one cohort: what it says, who breaks it, who mended it and after how many tries, and the shortest execution that breaks it. */
+/**
+ * One rule in one cohort: its text, who breaks it, who fixed it after how many tries, and the shortest execution that
+ * breaks it.
+ */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { medianOf } from '../../../../../../../content/trouble/broken-rules.ts';

@@ -1,4 +1,4 @@
-/** Who breaks a rule still, those with the most tries first: each name leads to the learner. */
+/** Lists the learners who still break a rule, most tries first. Each name links to the learner. */
 import Link from 'next/link';
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import type { Breaker } from '../../../../../../../_server/cohort/rule.ts';

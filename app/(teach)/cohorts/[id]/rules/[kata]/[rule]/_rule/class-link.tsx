@@ -1,5 +1,5 @@
 'use client';
-/** Opens a rule for the class, on the whole screen where the browser gives it; F does the same. */
+/** Opens the class view, in full screen if the browser allows it. F does the same. */
 import { Maximize } from 'lucide-react';
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';

@@ -1,9 +1,9 @@
-/** What stands in place of the figures where there is nothing to count, and why. */
+/** Replaces the figures when there is nothing to count, and says why. */
 import { counted } from '../../../../../../../../contract/text/counted.ts';
 import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
 import { EmptyRing } from '../../../../../../../_ui/empty-ring.tsx';
 
-/** `learners`: who have submitted the kata. */
+/** `learners` counts those who have submitted the kata. */
 export const NobodyBrokeIt = (props: CohortRule & { learners: number }) => (
   <p className="rule-nobody">
     <EmptyRing size={48} /> {reasonFor(props)}

@@ -1,6 +1,6 @@
-/** How many broke a rule, how many of them keep it now, and how long that took. */
+/** How many learners broke a rule, how many fixed it, and how many tries that took. */
 export interface RuleFiguresProps {
-  /** Learners: who broke it, of those who have submitted the kata; who mended it. */
+  /** Learner counts: `broke` out of the `of` who submitted the kata, and `mended` who fixed it. */
   broke: number;
   of: number;
   mended: number;

@@ -1,4 +1,4 @@
-/** What a rule says, why, and where it comes from; `children`: what can be done with it. */
+/** A rule's title, explanation and source. `children` are its actions. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';

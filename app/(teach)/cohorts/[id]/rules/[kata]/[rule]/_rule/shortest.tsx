@@ -1,5 +1,5 @@
 'use client';
-/** The shortest execution that breaks a rule, as its learner saw it, without their name and their code. */
+/** The shortest execution that breaks a rule, as its learner saw it, but without their name or code. */
 import { useState } from 'react';
 import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { CitedSentence } from '../../../../../../../_ui/verdict/cited-sentence.tsx';

@@ -1,5 +1,5 @@
 'use client';
-/** The execution so far, as large as the room beside the words allows. What is longer than the screen follows the event that is told. */
+/** The execution so far, as large as fits beside the text. A long diagram scrolls to the current event. */
 import { useEffect, useId, useMemo } from 'react';
 import { describeTrace } from '../../../../../../../_ui/space-time/describe.ts';
 import { Drawing } from '../../../../../../../_ui/space-time/drawing.tsx';
@@ -11,7 +11,7 @@ import { useWidth } from '../../../../../../../_ui/space-time/use-width.ts';
 import type { Told } from '../../../../../../../_ui/verdict/up-to.ts';
 import type { Frame } from './frames.ts';
 
-/** What a diagram was made for, in pixels, and the least that it can be read in. */
+/** The width that a diagram is designed for, and the narrowest that is legible, in pixels. */
 const usualWidth = 430;
 const leastWidth = 250;
 
@@ -26,7 +26,7 @@ export function StagePicture({ frame, told, zoom }: { frame: Frame; told: Told; 
   );
   const layout =
     frame.kind === 'answer' ? whole : soFar(whole, frame.kind === 'event' ? frame.shown : trace.events.length);
-  // Room for all of its lines from the beginning, so that nothing moves when the next sign occurs.
+  // Reserves room for the whole legend, so that nothing moves when a new sign appears.
   const legendHeight = useMemo(() => legendOf(whole, drawn).height, [whole, drawn]);
   const latest = layout.events.at(-1)?.y ?? 0;
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What is said beside a picture: what has just happened, the question to the class, or what broke the rule. */
+/** The text beside the diagram: the latest event, the question to the class, or what broke the rule. */
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import { describeEvent, outcomeOf } from '../../../../../../../_ui/space-time/describe.ts';
 import { momentOf } from '../../../../../../../_ui/story/moment-of.ts';

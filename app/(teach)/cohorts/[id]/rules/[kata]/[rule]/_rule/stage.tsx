@@ -1,5 +1,8 @@
 'use client';
-/** A rule in class: words for the last row, and its counterexample step by step. The class sees what broke only once it was asked. */
+/**
+ * Presents a rule to a class: large text, and its counterexample step by step. The class gets a question before it sees
+ * what broke.
+ */
 import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-react';
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { RuleWords } from '../../../../../../../../content/kata-files/read-rules.ts';
@@ -18,9 +21,9 @@ import { useFullScreen } from './use-full-screen.ts';
 interface StageProps {
   rule: RuleWords;
   kata: { slug: string; title: string };
-  /** Null where no execution broke the rule: then its words are all there is. */
+  /** Null if no execution broke the rule. The stage then shows only the rule's text. */
   violation: Violation | null;
-  /** Where leaving leads to. */
+  /** The address to go to on exit. */
   back: string;
 }
 

@@ -1,4 +1,4 @@
-/** The sentence of a broken rule, with the numbers that its events have in the picture. */
+/** A violation's sentence, with the numbers that its events have in the diagram. */
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import { CauseNumber } from '../../../../../../../_ui/verdict/cause-number.tsx';
 import { citedParts } from '../../../../../../../_ui/verdict/citations.ts';

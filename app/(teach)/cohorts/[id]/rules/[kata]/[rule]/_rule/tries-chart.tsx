@@ -1,4 +1,4 @@
-/** Tries until a rule was mended: a dot for each learner, and the median. The label says the same in words. */
+/** Charts the tries needed to fix a rule: a dot per learner, and the median. The label says the same in words. */
 import { layoutTries, type LearnerDot, triesChart, triesInWords } from './tries-layout.ts';
 
 export function TriesChart({ learners, median }: { learners: readonly LearnerDot[]; median: number | null }) {

@@ -1,7 +1,7 @@
-/** Where the dots of “tries to fix” stand: a column for each number of tries, a dot for each learner. Pure; px. */
+/** Lays out “tries to fix” in pixels: a column per number of tries, and a dot per learner. */
 
 export interface LearnerDot {
-  /** Submissions that broke the rule, one at least. */
+  /** Submissions that broke the rule, at least one. */
   tries: number;
   mended: boolean;
 }
@@ -17,16 +17,16 @@ export const triesChart = { width: 400, height: 122, top: 8, floor: 98, left: 24
 const columnsMin = 5;
 /** Learners who needed more share the last column. */
 const columnsMax = 10;
-/** From one dot's centre to the next one's: as large as the fullest column allows. */
+/** Distances between dot centres. The chart uses the largest that fits its fullest column. */
 const steps = [13, 11, 9, 7, 5, 4, 3];
 
-/** `median`: of those who mended it; null where nobody did. */
+/** `median` covers the learners who fixed the rule; null if nobody did. */
 export function layoutTries(learners: readonly LearnerDot[], median: number | null): TriesLayout {
   const most = Math.max(...learners.map(({ tries }) => tries), columnsMin);
   const count = Math.min(columnsMax, most);
   const apart = (triesChart.right - triesChart.left) / (count - 1);
   const xOf = (tries: number) => round(triesChart.left + (Math.min(tries, count) - 1) * apart);
-  // Those who mended it stand at the bottom.
+  // Learners who fixed it go at the bottom.
   const stacks = Array.from({ length: count }, (_, index) =>
     learners
       .filter(({ tries }) => Math.min(tries, count) === index + 1)

@@ -3,7 +3,10 @@
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 
-/** Resolves once the screen is ours, or is not to be had, as on an iPhone or without a click or key before. */
+/**
+ * Resolves once the page is in full screen, or the browser has refused, as it does on an iPhone or without a user
+ * gesture.
+ */
 export const fillScreen = async (): Promise<void> => {
   if (!document.fullscreenElement) await document.documentElement.requestFullscreen?.().catch(() => undefined);
 };
@@ -11,7 +14,7 @@ export const fillScreen = async (): Promise<void> => {
 export function useFullScreen(back: string): { enter(): void; leave(): void } {
   const router = useRouter();
   useEffect(() => {
-    // In full screen the browser keeps Escape to itself, and says only that it was left.
+    // In full screen the browser swallows Escape, and only reports the change.
     const onChange = () => document.fullscreenElement ?? router.push(back);
     document.addEventListener('fullscreenchange', onChange);
     return () => document.removeEventListener('fullscreenchange', onChange);

@@ -1,4 +1,4 @@
-/** A rule on the projector: no name, no code. It has an address of its own, so that a link opens it. */
+/** A rule on the projector, without names or code. It has its own address, so that a link can open it. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { listSharing } from '../../../../../../../_server/cohort/managed.ts';
