@@ -7,7 +7,7 @@ import { silentCauses, troubleReading } from '../../app/_ui/space-time/legibilit
 import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
 import type { Trace } from '../../contract/trace.ts';
 import type { Violation } from '../../contract/verdict.ts';
-import { wordsOf } from '../words/lookup.ts';
+import { type KataTrace, ofKata, wordsOf } from '../words/lookup.ts';
 
 const places = [
   { size: 'mini', width: 374, direction: 'down' },
@@ -16,9 +16,11 @@ const places = [
   { size: 'full', width: 640, direction: 'right' },
 ] as const;
 
-/** Lists the problems, one sentence each. */
-export function troubleSeeing({ invariant, counterexample }: Violation): string[] {
-  const { trace, ...told } = upToTheBreak(counterexample);
+const outlined = (sample: KataTrace): Trace => wordsOf(sample).outline(sample);
+
+/** Lists the problems, one sentence each. `kata` is the slug. */
+export function troubleSeeing(kata: string, { invariant, counterexample }: Violation): string[] {
+  const { trace, ...told } = upToTheBreak(ofKata(kata, counterexample));
   return places.flatMap((place) => {
     const layout = layoutSpaceTime(trace, { ...place, ...told, rule: invariant });
     const where = `${place.width} px, ${place.direction}`;
@@ -28,11 +30,11 @@ export function troubleSeeing({ invariant, counterexample }: Violation): string[
 }
 
 /** The same for the sample of a pass. */
-export const troubleSeeingSample = (sample: Trace): string[] =>
-  places.flatMap((place) => troubleReading(layoutSpaceTime(wordsOf(sample).outline(sample), place)));
+export const troubleSeeingSample = (kata: string, sample: Trace): string[] =>
+  places.flatMap((place) => troubleReading(layoutSpaceTime(outlined({ ...sample, kata }), place)));
 
 /** The labels that the verdict pane gives a sample's events, at a width in pixels. */
 export const labelsOfSample = (sample: Trace, width: number): string[] =>
-  layoutSpaceTime(wordsOf(sample).outline(sample), { size: 'mini', width })
+  layoutSpaceTime(outlined(sample), { size: 'mini', width })
     .labels.filter(({ about }) => about.kind === 'event')
     .map(({ text }) => text.join(' '));
