@@ -2,7 +2,7 @@
 /** Asked before an attempt ends: hand in, give up, or go on. */
 import { useId } from 'react';
 import { Button } from '../button.tsx';
-import { RefusalText } from './refusal-text.tsx';
+import { RefusalNote } from './refusal-text.tsx';
 import { Modal } from '../shell/modal.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';
@@ -33,11 +33,7 @@ export function EndDialog({ standing, practice, passed, finished, ending, refusa
           Submitting {!practice && 'stops the clock and '}sends your current code to the judge, unless it’s already been
           judged. {leaving.means} Either way, this can’t be undone.
         </p>
-        {refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={refusal} />
-          </p>
-        )}
+        <RefusalNote message={refusal} className="mt-3" />
         <p className="mt-4 flex flex-wrap gap-2">
           <Button look={finished ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
             Keep working

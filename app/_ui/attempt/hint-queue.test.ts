@@ -7,7 +7,9 @@ const owner = { account: 'ada', attempt: 'one' };
 
 test('hints wait in the order in which they were opened, each once, for their own learner and attempt', () => {
   const storage = new FakeStorage();
-  for (const [hint, openedAt] of [[1, 10], [2, 20], [1, 30]] as const) queueHint(storage, owner, { hint, openedAt }); // prettier-ignore
+  queueHint(storage, owner, { hint: 1, openedAt: 10 });
+  queueHint(storage, owner, { hint: 2, openedAt: 20 });
+  queueHint(storage, owner, { hint: 1, openedAt: 30 });
   queueHint(storage, { account: 'bob', attempt: 'two' }, { hint: 3, openedAt: 5 });
   expect(readHints(storage, owner)).toEqual([
     { hint: 1, openedAt: 10 },

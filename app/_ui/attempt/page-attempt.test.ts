@@ -4,7 +4,7 @@ import { attemptName, grantedText, ordinal } from './mode-words.ts';
 import { afterNews, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 
 const minute = 60_000;
-const sitting: PageAttempt = {
+const attempt: PageAttempt = {
   id: 'one',
   mode: 'from-memory',
   number: 3,
@@ -21,7 +21,7 @@ const sitting: PageAttempt = {
 const ended = (end: End) => ({ kind: 'ended', end, endedAt: 1 }) as const;
 
 test('what ran out can be worked on in overtime, what was ended cannot', () => {
-  expect(phaseOf(sitting)).toBe('open');
+  expect(phaseOf(attempt)).toBe('open');
   expect(phaseOf({ state: { kind: 'expiring' } })).toBe('overtime');
   expect(phaseOf({ state: ended('expired') })).toBe('overtime');
   expect(phaseOf({ state: ended('handed-in') })).toBe('over');
@@ -29,9 +29,9 @@ test('what ran out can be worked on in overtime, what was ended cannot', () => {
 });
 
 test('what is hidden from memory comes back when the time is over', () => {
-  expect(isFromMemory(sitting)).toBe(true);
-  expect(isFromMemory({ ...sitting, state: ended('expired') })).toBe(false);
-  expect(isFromMemory({ ...sitting, mode: 'timed' })).toBe(false);
+  expect(isFromMemory(attempt)).toBe(true);
+  expect(isFromMemory({ ...attempt, state: ended('expired') })).toBe(false);
+  expect(isFromMemory({ ...attempt, mode: 'timed' })).toBe(false);
 });
 
 test('granted minutes move the deadline and widen the whole', () => {
@@ -40,10 +40,10 @@ test('granted minutes move the deadline and widen the whole', () => {
     deadlineAt: 30 * minute,
     minutesGranted: [{ minutes: 10, by: 'A. Okonkwo' }],
   } as const;
-  const after = afterNews(sitting, { ...news, minutesGranted: [...news.minutesGranted], draft: null, current: 'one' });
+  const after = afterNews(attempt, { ...news, minutesGranted: [...news.minutesGranted], draft: null, current: 'one' });
   expect(timingOf(after)).toEqual({ deadlineMs: 30 * minute, wholeMs: 30 * minute });
   expect(grantedText(after.minutesGranted)).toBe('10 min added by A. Okonkwo');
-  expect(timingOf({ ...sitting, deadlineAt: null })).toBeNull();
+  expect(timingOf({ ...attempt, deadlineAt: null })).toBeNull();
 });
 
 test('several grants are said as one', () => {
@@ -57,7 +57,7 @@ test('several grants are said as one', () => {
 });
 
 test('attempts are counted in words', () => {
-  expect(attemptName(sitting)).toBe('From memory, third attempt');
+  expect(attemptName(attempt)).toBe('From memory, third attempt');
   expect([11, 12, 13, 21, 22, 23, 24, 111].map(ordinal)).toEqual([
     '11th',
     '12th',

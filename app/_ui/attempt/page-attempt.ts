@@ -22,9 +22,9 @@ export interface PageAttempt {
   serverNow: number;
 }
 
-/** The sitting after what its event stream told. Drafts are not taken from news: they carry no text. */
-export const afterNews = (sitting: PageAttempt, { state, deadlineAt, minutesGranted }: AttemptNews): PageAttempt => ({
-  ...sitting,
+/** The attempt after what its event stream told. Drafts are not taken from news: they carry no text. */
+export const afterNews = (attempt: PageAttempt, { state, deadlineAt, minutesGranted }: AttemptNews): PageAttempt => ({
+  ...attempt,
   state,
   deadlineAt,
   minutesGranted,
@@ -45,13 +45,13 @@ export interface Timing {
   wholeMs: number;
 }
 
-export function timingOf(sitting: Pick<PageAttempt, 'deadlineAt' | 'limitSeconds' | 'minutesGranted'>): Timing | null {
-  const { deadlineAt, limitSeconds, minutesGranted } = sitting;
+export function timingOf(attempt: Pick<PageAttempt, 'deadlineAt' | 'limitSeconds' | 'minutesGranted'>): Timing | null {
+  const { deadlineAt, limitSeconds, minutesGranted } = attempt;
   if (deadlineAt === null || limitSeconds === null) return null;
   const granted = minutesGranted.reduce((sum, { minutes }) => sum + minutes, 0);
   return { deadlineMs: deadlineAt, wholeMs: limitSeconds * 1000 + granted * 60_000 };
 }
 
 /** Whether prompt, hints and older work are out of sight, and paste and drop are off. */
-export const isFromMemory = (sitting: Pick<PageAttempt, 'mode' | 'state'>): boolean =>
-  sitting.mode === 'from-memory' && phaseOf(sitting) === 'open';
+export const isFromMemory = (attempt: Pick<PageAttempt, 'mode' | 'state'>): boolean =>
+  attempt.mode === 'from-memory' && phaseOf(attempt) === 'open';

@@ -4,7 +4,7 @@ import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { ModesList, type StartProps } from './modes-list.tsx';
-import { RefusalText } from './refusal-text.tsx';
+import { RefusalNote } from './refusal-text.tsx';
 import type { Phase } from './page-attempt.ts';
 
 interface StartDialogProps extends StartProps {
@@ -25,11 +25,7 @@ export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogPr
             ? 'This ends your practice attempt. Its drafts and submissions stay in your history.'
             : 'This ends overtime. Your work stays in your history.'}
         </p>
-        {refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={refusal} />
-          </p>
-        )}
+        <RefusalNote message={refusal} className="mt-3" />
         <ModesList {...start} post={null} primary withoutPractice={phase === 'open'} />
         <p className="mt-4 flex gap-2">
           <Button onClick={onClose}>Not now</Button>

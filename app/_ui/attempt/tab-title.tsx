@@ -10,22 +10,22 @@ import { tabClock, tabVerdict } from './tab-words.ts';
 import { useCountdown } from './use-countdown.ts';
 
 interface TabTitleProps {
-  sitting: PageAttempt;
+  attempt: PageAttempt;
   clock: PageClock | null;
   /** The submission that the verdict pane shows. */
   followed?: Followed<SubmissionState> | null;
 }
 
-export function TabTitle({ sitting, clock, followed = null }: TabTitleProps) {
-  const timing = timingOf(sitting);
-  const verdict = tabVerdict(followed, sitting.startedAt);
-  if (timing) return <Timed {...{ sitting, clock, timing, verdict }} />;
-  return verdict && <Prefix text={`${verdict} · `} renderedAt={sitting.serverNow} />;
+export function TabTitle({ attempt, clock, followed = null }: TabTitleProps) {
+  const timing = timingOf(attempt);
+  const verdict = tabVerdict(followed, attempt.startedAt);
+  if (timing) return <Timed {...{ attempt, clock, timing, verdict }} />;
+  return verdict && <Prefix text={`${verdict} · `} renderedAt={attempt.serverNow} />;
 }
 
-function Timed({ sitting, clock, timing, verdict }: TabTitleProps & { timing: Timing; verdict: string | null }) {
-  const left = tabClock(useCountdown(timing, clock, sitting.serverNow));
-  return <Prefix text={verdict ? `${left} · ${verdict} · ` : `${left} · `} renderedAt={sitting.serverNow} />;
+function Timed({ attempt, clock, timing, verdict }: TabTitleProps & { timing: Timing; verdict: string | null }) {
+  const left = tabClock(useCountdown(timing, clock, attempt.serverNow));
+  return <Prefix text={verdict ? `${left} · ${verdict} · ` : `${left} · `} renderedAt={attempt.serverNow} />;
 }
 
 /**

@@ -8,7 +8,7 @@ import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import { useCountdown } from './use-countdown.ts';
 
 interface RuleProps {
-  sitting: PageAttempt;
+  attempt: PageAttempt;
   clock: PageClock | null;
 }
 
@@ -19,14 +19,14 @@ interface TimerProps extends RuleProps {
 
 /** Nothing in practice. */
 export function Timer(props: TimerProps) {
-  const timing = timingOf(props.sitting);
+  const timing = timingOf(props.attempt);
   return timing && <Figures timing={timing} {...props} />;
 }
 
-function Figures({ timing, sitting, clock, drafted }: TimerProps & { timing: Timing }) {
-  const countdown = useCountdown(timing, clock, sitting.serverNow);
-  const granted = grantedText(sitting.minutesGranted);
-  const expired = sitting.state.kind === 'ended';
+function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Timing }) {
+  const countdown = useCountdown(timing, clock, attempt.serverNow);
+  const granted = grantedText(attempt.minutesGranted);
+  const expired = attempt.state.kind === 'ended';
   return (
     <>
       {granted && <span className="tag tag-ai max-wide:hidden">{granted}</span>}
@@ -54,13 +54,13 @@ function Figures({ timing, sitting, clock, drafted }: TimerProps & { timing: Tim
 }
 
 /** Across the whole bar; empties towards the left. */
-export function TimeRule({ sitting, clock }: RuleProps) {
-  const timing = timingOf(sitting);
-  return timing && <Rule timing={timing} sitting={sitting} clock={clock} />;
+export function TimeRule({ attempt, clock }: RuleProps) {
+  const timing = timingOf(attempt);
+  return timing && <Rule timing={timing} attempt={attempt} clock={clock} />;
 }
 
-function Rule({ timing, sitting, clock }: RuleProps & { timing: Timing }) {
-  const countdown = useCountdown(timing, clock, sitting.serverNow);
+function Rule({ timing, attempt, clock }: RuleProps & { timing: Timing }) {
+  const countdown = useCountdown(timing, clock, attempt.serverNow);
   const look = countdown.kind === 'over' ? 'time-rule-over' : countdown.low ? 'time-rule-low' : '';
   const part = countdown.kind === 'over' ? 1 : countdown.part;
   return (

@@ -14,19 +14,19 @@ export interface HintNotes {
 /** While a hint waits and nothing happens, it is tried again this often. */
 const retryMs = 15_000;
 
-/** `sitting`: the attempt that hints are noted with; null where none is open. What waits of earlier ones is sent all the same. */
-export function useHintNotes(account: string, sitting: Pick<PageAttempt, 'id' | 'hintsOpened'> | null, note: NoteHint) {
+/** `attempt`: the attempt that hints are noted with; null where none is open. What waits of earlier ones is sent all the same. */
+export function useHintNotes(account: string, attempt: Pick<PageAttempt, 'id' | 'hintsOpened'> | null, note: NoteHint) {
   const [waiting, setWaiting] = useState<readonly number[]>([]);
   const latest = useRef(note);
   useEffect(() => {
     latest.current = note;
   });
-  const attempt = sitting?.id ?? null;
+  const id = attempt?.id ?? null;
   const sending = useRef<Promise<void> | null>(null);
   const read = useCallback(() => {
-    const hints = attempt === null ? [] : readHints(localStorage, { account, attempt });
+    const hints = id === null ? [] : readHints(localStorage, { account, attempt: id });
     setWaiting(hints.map(({ hint }) => hint));
-  }, [account, attempt]);
+  }, [account, id]);
   const send = useCallback(() => {
     sending.current ??= sendHints({ storage: localStorage, account }, Date.now(), latest.current).finally(
       () => (sending.current = null),
@@ -43,16 +43,16 @@ export function useHintNotes(account: string, sitting: Pick<PageAttempt, 'id' | 
     };
   }, [read, send]);
 
-  if (sitting === null) return null;
+  if (attempt === null) return null;
   const notes: HintNotes = {
     // What has been sent in the meantime was opened all the same: the page's own list is as old as the page.
-    opened: [...new Set([...sitting.hintsOpened, ...waiting])],
+    opened: [...new Set([...attempt.hintsOpened, ...waiting])],
     open(hint) {
-      const owner = { account, attempt: sitting.id };
+      const owner = { account, attempt: attempt.id };
       const kept = queueHint(localStorage, owner, { hint, openedAt: Date.now() });
       setWaiting((before) => [...before, hint]);
       if (kept) send();
-      else void latest.current({ attempt: sitting.id, hint, openedMsAgo: 0 }).catch(() => undefined);
+      else void latest.current({ attempt: attempt.id, hint, openedMsAgo: 0 }).catch(() => undefined);
     },
   };
   return notes;

@@ -12,28 +12,28 @@ import { troubleOf } from './draft-sync.ts';
 interface OfflineBarProps {
   kept: Kept;
   /** Where there is an attempt, which may have a deadline. */
-  attempt?: { sitting: PageAttempt; clock: PageClock | null };
+  active?: { attempt: PageAttempt; clock: PageClock | null };
 }
 
-export function OfflineBar({ kept, attempt }: OfflineBarProps) {
+export function OfflineBar({ kept, active }: OfflineBarProps) {
   const said = wordsOf(kept);
   if (said === null) return null;
   const { head, text, offline } = said;
   const Glyph = offline ? WifiOff : TriangleAlert;
-  const timing = attempt ? timingOf(attempt.sitting) : null;
+  const timing = active ? timingOf(active.attempt) : null;
   return (
     <p className="offline-bar">
       <Glyph {...smallIcon} className="flex-none text-ochre" />
       <span>
-        <b>{head}.</b> <RefusalText message={text} /> {attempt && timing && <ClockWords timing={timing} {...attempt} />}
+        <b>{head}.</b> <RefusalText message={text} /> {active && timing && <ClockWords timing={timing} {...active} />}
       </span>
     </p>
   );
 }
 
 /** What becomes of what is not saved, by the time that is left. */
-function ClockWords({ timing, sitting, clock }: { timing: Timing; sitting: PageAttempt; clock: PageClock | null }) {
-  const { kind } = useCountdown(timing, clock, sitting.serverNow);
+function ClockWords({ timing, attempt, clock }: { timing: Timing; attempt: PageAttempt; clock: PageClock | null }) {
+  const { kind } = useCountdown(timing, clock, attempt.serverNow);
   return kind === 'left'
     ? 'The clock is still running.'
     : 'Time is up. Work saved before the deadline is submitted, and later changes will be kept as overtime.';

@@ -2,8 +2,9 @@
 /** Two editors have changed one text: what is kept is chosen field by field. */
 import { useId, useState } from 'react';
 import { counted } from '../../../contract/text/counted.ts';
-import type { DraftContent, ServerDraft } from '../draft/draft-sync.ts';
-import { RefusalText } from '../attempt/refusal-text.tsx';
+import type { Kept } from '../draft/draft-keeper.ts';
+import type { DraftContent, OtherDraft } from '../draft/draft-sync.ts';
+import { RefusalNote } from '../attempt/refusal-text.tsx';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
@@ -12,21 +13,30 @@ import { choiceOf, choices, differences, merge, type Choice } from './merge-text
 import type { ProseShape } from './prose-shape.ts';
 
 interface ProseDivergedProps {
-  /** "analysis", "review": what it is called. */
+  draft: {
+    kept: Kept;
+    read(): DraftContent;
+    keepMerged(merged: DraftContent): void;
+    /** Resolves to an error message, or null. */
+    takeTheirs(): Promise<string | null>;
+  };
+  /** The text's name in the dialog, such as "analysis" or "review". */
   what: string;
   shape: ProseShape;
-  /** Whether what is not kept stays in the history of an attempt; else it is gone. */
-  hasHistory: boolean;
-  theirs: ServerDraft;
-  mine: DraftContent;
-  onKeep(merged: DraftContent): void;
-  /** Answers with what is wrong, or null. */
-  onTakeTheirs(): Promise<string | null>;
+  /** Whether the rejected version stays in an attempt's history. Otherwise it is discarded. */
+  hasHistory?: boolean;
 }
 
 const choiceNames: Record<Choice, string> = { theirs: 'Other version', mine: 'This version', both: 'Both' };
 
-export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, onTakeTheirs }: ProseDivergedProps) {
+/** Renders nothing unless the draft has diverged. */
+export function ProseDiverged(props: ProseDivergedProps) {
+  const { sync } = props.draft.kept;
+  return sync.kind === 'diverged' && <MergeDialog {...props} theirs={sync.theirs} />;
+}
+
+function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedProps & { theirs: OtherDraft }) {
+  const mine = draft.read();
   const id = useId();
   const nameOf = (field: number): string => shape.names[field]!;
   const [left, right] = [shape.read(theirs.content.prose), shape.read(mine.prose)];
@@ -36,7 +46,7 @@ export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, o
   const [refusal, setRefusal] = useState<string | null>(null);
   const take = async () => {
     setTaking(true);
-    setRefusal(await onTakeTheirs());
+    setRefusal(await draft.takeTheirs());
     setTaking(false);
   };
   return (
@@ -50,11 +60,7 @@ export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, o
           {fields.length === 1 ? 'differs' : 'differ'}. Choose which version to keep.{' '}
           {hasHistory ? 'The other stays in the attempt’s history.' : 'The other will be discarded.'}
         </p>
-        {refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={refusal} />
-          </p>
-        )}
+        <RefusalNote message={refusal} className="mt-3" />
         <div className="mt-3 min-h-0 flex-1 overflow-auto" tabIndex={0} role="region" aria-label="Differences">
           {fields.map(({ field, left: other, right: own }) => (
             <section key={field} className="border-t border-line py-3">
@@ -85,7 +91,7 @@ export function ProseDiverged({ what, shape, hasHistory, theirs, mine, onKeep, o
             look="primary"
             data-first-focus
             disabled={taking}
-            onClick={() => onKeep({ ...mine, prose: shape.write(merge(left, right, chosen)) })}
+            onClick={() => draft.keepMerged({ ...mine, prose: shape.write(merge(left, right, chosen)) })}
           >
             Keep selected
           </Button>

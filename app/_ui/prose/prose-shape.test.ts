@@ -17,7 +17,12 @@ it('an analysis is seven texts, and the concepts that it cites follow from them'
 
 it('an analysis of another incident is none of it, nor is what has no shape', () => {
   const shape = analysisShape(incident);
-  const others: (Prose | null)[] = [null, {}, { incident: 'another', answers: ['x'] }, { incident, answers: 'x', quotation: ['y'] }]; // prettier-ignore
+  const others: (Prose | null)[] = [
+    null,
+    {},
+    { incident: 'another', answers: ['x'] },
+    { incident, answers: 'x', quotation: ['y'] },
+  ];
   for (const prose of others) expect(shape.read(prose)).toEqual(['', '', '', '', '', '', '']);
 });
 

@@ -46,7 +46,14 @@ test('where two have changed a review, each mark and each remark is chosen for i
   const theirs = proseOfReview({ marks: { q1: 'missing', q2: 'met' }, remarks: { q2: 'Theirs.' }, reasons: '' });
   const [left, right] = [shape.read(theirs), shape.read(proseOfReview(draft))];
   expect(right).toEqual(['The figures.', 'Met', '', '', 'How much?', 'Well put.']);
-  expect(shape.names).toEqual(['Reasons', 'Mark for line 1', 'Remark on line 1', 'Mark for line 2', 'Remark on line 2', 'Overall remark']); // prettier-ignore
+  expect(shape.names).toEqual([
+    'Reasons',
+    'Mark for line 1',
+    'Remark on line 1',
+    'Mark for line 2',
+    'Remark on line 2',
+    'Overall remark',
+  ]);
   const both = shape.names.indexOf('Remark on line 2');
   expect(reviewOf(shape.write(merge(left, right, { [both]: 'both' })))).toEqual({
     marks: { q1: 'met', q2: 'met' },

@@ -12,8 +12,8 @@ import { DivergedDialog } from '../../../_ui/draft/diverged-dialog.tsx';
 import { EndDialog, type EndAs } from '../../../_ui/attempt/end-dialog.tsx';
 import { StartDialog } from '../../../_ui/attempt/start-dialog.tsx';
 import { unsavedWords } from '../../../_ui/draft/unsaved-words.ts';
-import { lacksArgument } from './lacks-argument.ts';
-import type { AttemptInHand } from './use-attempt.ts';
+import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
+import type { BenchState } from './use-bench.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
 
 export type Asking = 'end' | 'start' | null;
@@ -23,43 +23,17 @@ interface AttemptDialogsProps {
   onAsk(asking: Asking): void;
   kata: Kata;
   extraMinutes: number;
-  attempt: AttemptInHand;
-  solution: Solution;
-  row: AttemptRow | null;
+  bench: BenchState;
 }
 
-export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: AttemptDialogsProps) {
-  const { attempt, solution, row } = props;
-  const router = useRouter();
+export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, bench }: AttemptDialogsProps) {
+  const { controls, solution, row } = bench;
   const { draft } = solution;
   const { sync } = draft.kept;
-  /** What waits for the last save: said at once, as that may take its time. */
-  const [savingFor, setSavingFor] = useState<EndAs | Mode | null>(null);
+  const { savingFor, end, start } = useSaveFirst(kata, bench, () => onAsk(null));
   const close = () => {
-    attempt.clearRefusal();
+    controls.clearRefusal();
     onAsk(null);
-  };
-  /** Saves what is left to save; answers with why that could not be done, or null. */
-  const saveFor = async (job: EndAs | Mode): Promise<string | null> => {
-    attempt.clearRefusal();
-    setSavingFor(job);
-    const sync = await draft.keeper?.flush();
-    setSavingFor(null);
-    return sync ? unsavedWords(sync) : null;
-  };
-  const end = async (as: EndAs) => {
-    // What is handed in is what the server has: all of it, first. And what is given up stays in the history, if it can.
-    const unsaved = await saveFor(as);
-    if (as === 'handed-in' && unsaved !== null) return attempt.refuse(unsaved);
-    if (!(await attempt.end(as))) return;
-    onAsk(null);
-    if (row?.passed && !isGivenUp({ mode: row.mode, end: as })) router.push(`/katas/${kata.slug}/passed`);
-  };
-  const start = async (mode: Mode) => {
-    // The practice that this ends keeps all of it, too.
-    const unsaved = await saveFor(mode);
-    if (unsaved !== null && draft.keeper?.current().sync.kind !== 'ended') return attempt.refuse(unsaved);
-    if (await attempt.start(mode)) onAsk(null);
   };
   if (sync.kind === 'diverged')
     return (
@@ -71,27 +45,27 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
         onTakeTheirs={draft.takeTheirs}
       />
     );
-  if (asking === 'end' && attempt.phase === 'open')
+  if (asking === 'end' && controls.phase === 'open')
     return (
       <EndDialog
         standing={standingOf(kata, row, solution)}
-        practice={attempt.sitting?.mode === 'practice'}
+        practice={controls.attempt?.mode === 'practice'}
         passed={row?.passed != null}
-        finished={row?.passed != null && !lacksArgument(kata, solution.prose)}
-        ending={attempt.ending ?? (isEnd(savingFor) ? savingFor : null)}
-        refusal={attempt.refusal}
+        finished={bench.finished}
+        ending={controls.ending ?? (isEnd(savingFor) ? savingFor : null)}
+        refusal={controls.refusal}
         onEnd={(as) => void end(as)}
         onClose={close}
       />
     );
-  if (asking === 'start' && attempt.phase !== null)
+  if (asking === 'start' && controls.phase !== null)
     return (
       <StartDialog
         required={requiredKatas.includes(kata.slug)}
-        phase={attempt.phase}
+        phase={controls.phase}
         limitMinutes={kata.limitMinutes + extraMinutes}
-        starting={attempt.starting ?? (isEnd(savingFor) ? null : savingFor)}
-        refusal={attempt.refusal}
+        starting={controls.starting ?? (isEnd(savingFor) ? null : savingFor)}
+        refusal={controls.refusal}
         onStart={(mode) => void start(mode)}
         onClose={close}
       />
@@ -99,7 +73,37 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, ...props }: 
   return null;
 }
 
-const isEnd = (job: EndAs | Mode | null): job is EndAs => job === 'handed-in' || job === 'abandoned';
+/** Ends or starts an attempt, after saving the current draft. */
+function useSaveFirst(kata: Kata, { controls, solution: { draft }, row }: BenchState, onDone: () => void) {
+  const router = useRouter();
+  /** What waits for the last save: said at once, as that may take its time. */
+  const [savingFor, setSavingFor] = useState<EndAs | Mode | null>(null);
+  /** Saves what is left to save; answers with why that could not be done, or null. */
+  const saveFor = async (step: EndAs | Mode): Promise<string | null> => {
+    controls.clearRefusal();
+    setSavingFor(step);
+    const sync = await draft.keeper?.flush();
+    setSavingFor(null);
+    return sync ? unsavedWords(sync) : null;
+  };
+  const end = async (as: EndAs) => {
+    // What is handed in is what the server has: all of it, first. And what is given up stays in the history, if it can.
+    const unsaved = await saveFor(as);
+    if (as === 'handed-in' && unsaved !== null) return controls.refuse(unsaved);
+    if (!(await controls.end(as))) return;
+    onDone();
+    if (row?.passed && !isGivenUp({ mode: row.mode, end: as })) router.push(`/katas/${kata.slug}/passed`);
+  };
+  const start = async (mode: Mode) => {
+    // The practice that this ends keeps all of it, too.
+    const unsaved = await saveFor(mode);
+    if (unsaved !== null && draft.keeper?.current().sync.kind !== 'ended') return controls.refuse(unsaved);
+    if (await controls.start(mode)) onDone();
+  };
+  return { savingFor, end, start };
+}
+
+const isEnd = (step: EndAs | Mode | null): step is EndAs => step === 'handed-in' || step === 'abandoned';
 
 function standingOf(kata: Kata, row: AttemptRow | null, solution: Solution): string {
   const code = row?.passed ? 'This attempt has a passing submission.' : 'This attempt has no passing submission yet.';

@@ -57,7 +57,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
     <Workbench
       account={actor.id}
       kata={kata}
-      sitting={attempt && pageAttemptOf(kata, attempt)}
+      attempt={attempt && pageAttemptOf(kata, attempt)}
       work={workOf(kata, attempt?.draft ? work : { ...work, language: asked.language ?? work.language })}
       starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
       api={shown?.api ?? ''}

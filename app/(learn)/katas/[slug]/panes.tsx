@@ -11,6 +11,8 @@ interface PanesProps {
   dock: Dock;
   /** Which pane is shown where there is room for one. */
   front: PaneName;
+  /** The pane beside the code on a tablet. */
+  side: PaneName;
   prompt: ReactNode;
   code: ReactNode;
   verdict: ReactNode;
@@ -42,10 +44,9 @@ export function useSidePane(front: PaneName): PaneName {
   return side;
 }
 
-export function Panes({ layout, dock, front, ...panes }: PanesProps) {
+export function Panes({ layout, dock, front, side, ...panes }: PanesProps) {
   const [kept, setKept] = useState(layout);
   const beside = dock === 'right';
-  const side = useSidePane(front);
   const name = (pane: PaneName) =>
     `pane-cell ${front === pane ? '' : 'pane-behind'} ${side === pane ? 'pane-side' : ''}`;
   return (

@@ -4,8 +4,8 @@ import Link from 'next/link';
 import { useState, type ReactNode, type Ref } from 'react';
 import { HiddenPrompt } from '../../../_ui/attempt/hidden-prompt.tsx';
 import type { HintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
-import { Hints } from './hints.tsx';
-import { Tabs } from './tabs.tsx';
+import { Hints } from '../../../_ui/attempt/hints.tsx';
+import { Tabs } from '../../../_ui/desk/tabs.tsx';
 
 interface PromptPaneProps {
   /** Null while they are hidden: then the server has not sent them. */
@@ -24,7 +24,7 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
     <p className="pane-foot">
       <span className="grow truncate">{source}</span>
       <span className="whitespace-nowrap">{limitMinutes} min when timed</span>
-      {/* Beside the sitting, not instead of it; and not while it is from memory. */}
+      {/* Beside the attempt, not instead of it; and not while it is from memory. */}
       {shown !== null && (
         <Link href="/concepts" target="_blank">
           Glossary

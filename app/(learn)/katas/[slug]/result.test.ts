@@ -67,12 +67,12 @@ test('a pass says what it does for the standard, if it does anything', () => {
 });
 
 test('a payments pass that ended without a finished argument says that the kata must be repeated', () => {
-  const sitting = attempt('idempotent-payments', 'timed');
+  const timed = attempt('idempotent-payments', 'timed');
   const said = (...more: ReturnType<typeof argument>[]) =>
-    argumentSentence(requirementsOf([submission(sitting), ...more]), sitting.id);
+    argumentSentence(requirementsOf([submission(timed), ...more]), timed.id);
   expect(said()).toMatch(/^This pass doesn’t count.*Pass it again/);
-  expect(said(argument(sitting, { words: 10 }))).toBe(said());
-  expect(said(argument(sitting))).toBeNull();
+  expect(said(argument(timed, { words: 10 }))).toBe(said());
+  expect(said(argument(timed))).toBeNull();
 });
 
 test('neither practice nor overtime makes a personal best', () => {

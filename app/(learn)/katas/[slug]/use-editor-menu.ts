@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { useEditorSettings } from '../../../_ui/editor/use-editor-settings.ts';
 import { useVim } from '../../../_ui/editor/use-vim.ts';
-import { useCaughtKeys } from './use-shortcuts.ts';
+import { useCaughtKeys } from '../../../_ui/desk/use-shortcuts.ts';
 import type { Solution } from './use-solution.ts';
 
 /** `inCode` is false while the pane shows the argument instead. */

@@ -12,14 +12,14 @@ export interface JobActions {
   run(work: Work): Promise<Answer>;
 }
 
-interface JudgingSettings {
+interface JobSettings {
   shown: ShownSubmission | null;
   /** Whether the address names it. */
   named: boolean;
   actions: JobActions;
 }
 
-export function useJobs({ shown, named, actions }: JudgingSettings) {
+export function useJobs({ shown, named, actions }: JobSettings) {
   const { refresh } = useRefresh();
   const submission = useJob({
     send: actions.submit,

@@ -13,7 +13,7 @@ import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
 import { JobView, type LinksOf } from './job-view.tsx';
 import type { Dock } from './pane-layout.ts';
 import { SubmissionsList } from './submissions-list.tsx';
-import { Tabs } from './tabs.tsx';
+import { Tabs } from '../../../_ui/desk/tabs.tsx';
 
 export type VerdictTab = 'verdict' | 'run' | 'submissions';
 

@@ -4,11 +4,11 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '../../../../content/prose/rubric.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
+import { Pane } from '../../../_ui/desk/desk.tsx';
 import { RubricMarks } from '../../../_ui/prose/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
 
 interface KeyPaneProps {
-  behind: boolean;
   writing: WritingDetail;
   rubric: Rubric;
   reviews: readonly EarlierReview[];
@@ -22,9 +22,9 @@ interface KeyPaneProps {
   children: ReactNode;
 }
 
-export function KeyPane({ behind, writing, rubric, reviews, marked, children, ...marking }: KeyPaneProps) {
+export function KeyPane({ writing, rubric, reviews, marked, children, ...marking }: KeyPaneProps) {
   return (
-    <section className={`pane pane-cell ${behind ? 'pane-behind' : ''}`} aria-label="Key and rubric">
+    <Pane name="key" label="Key and rubric">
       <div className="pane-head">
         <h2 className="grow">Key and rubric</h2>
         {marking.onMark && (
@@ -39,7 +39,7 @@ export function KeyPane({ behind, writing, rubric, reviews, marked, children, ..
         <EarlierReviews reviews={reviews} rubric={rubric} marks={marking.marks} />
       </div>
       {children}
-    </section>
+    </Pane>
   );
 }
 

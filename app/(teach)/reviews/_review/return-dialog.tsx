@@ -2,7 +2,7 @@
 /** Asks for the reasons before something is returned. What is typed is part of the draft, and survives closing it. */
 import { useId, type KeyboardEvent } from 'react';
 import { counted } from '../../../../contract/text/counted.ts';
-import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
@@ -45,11 +45,7 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
           onChange={({ target }) => onChange(target.value)}
           onKeyDown={onKeyDown}
         />
-        {refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={refusal} />
-          </p>
-        )}
+        <RefusalNote message={refusal} className="mt-3" />
         <p className="mt-4 flex flex-wrap gap-2">
           <Button look="primary" disabled={sending} onClick={onReturn}>
             {sending ? 'Returning' : 'Return work'} <kbd translate="no">Ctrl ↵</kbd>

@@ -3,6 +3,7 @@
 import { useState, type ReactNode } from 'react';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
+import { Pane } from '../../../_ui/desk/desk.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import { usedText } from '../../../_ui/prose/used-text.ts';
@@ -10,7 +11,6 @@ import { WritingText } from '../../../_ui/prose/writing-text.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 interface TextPaneProps {
-  behind: boolean;
   writing: WritingDetail;
   name: string;
   quoted: Quoted | undefined;
@@ -19,11 +19,11 @@ interface TextPaneProps {
   beside: ((line: string) => ReactNode) | undefined;
 }
 
-export function TextPane({ behind, writing, name, quoted, changes, current, beside }: TextPaneProps) {
+export function TextPane({ writing, name, quoted, changes, current, beside }: TextPaneProps) {
   const [shown, setShown] = useState<'whole' | 'changes'>('whole');
   const remarks = writing.reviews.flatMap(({ remarks: each, by }) => each.map((remark) => ({ ...remark, by })));
   return (
-    <section className={`pane pane-cell desk-write ${behind ? 'pane-behind' : ''}`} aria-label="Text">
+    <Pane name="text" label="Text" className="desk-write">
       <div className="pane-head flex-wrap gap-y-1 bg-panel py-2">
         <h2 className="min-w-0 wrap-anywhere">
           <bdi>{visibleText(writing.writer)}</bdi>
@@ -50,6 +50,6 @@ export function TextPane({ behind, writing, name, quoted, changes, current, besi
           changes
         )}
       </div>
-    </section>
+    </Pane>
   );
 }

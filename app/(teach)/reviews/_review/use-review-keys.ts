@@ -1,13 +1,23 @@
 'use client';
-/** J and K go through the queue, N writes a remark, A accepts, R returns. */
+/** J and K move through the queue, N writes a remark, A accepts and R returns. */
+import { useRouter } from 'next/navigation';
 import { useKeys } from '../../../_ui/shell/use-keys.ts';
+import type { ReviewState } from './use-review.ts';
 
-export interface ReviewKeys {
-  j(): void;
-  k(): void;
-  n?(): void;
-  a?(): void;
-  r?(): void;
+/** Calls `onRemark` before it opens a remark's field, so that the desk can show the right pane. */
+export function useReviewKeys(review: ReviewState, onRemark: () => void): void {
+  const router = useRouter();
+  const go = (id: string | null) => id !== null && router.push(`/reviews/${id}`);
+  useKeys({
+    j: () => go(review.neighbours.next),
+    k: () => go(review.neighbours.previous),
+    ...(review.work.open && {
+      n: () => {
+        onRemark();
+        review.remarks.begin(review.line ?? '');
+      },
+      a: () => void review.send('accepted'),
+      r: () => review.askReasons(true),
+    }),
+  });
 }
-
-export const useReviewKeys = (keys: ReviewKeys): void => useKeys({ ...keys });

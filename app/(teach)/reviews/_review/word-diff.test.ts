@@ -23,7 +23,11 @@ test('puts together both texts, whatever they hold', () => {
   const before = '\u202Eevil <b>x</b>\u0000 ' + 'a b '.repeat(2000);
   const after = 'c d '.repeat(2000) + '𝒜 \uD800';
   const pieces = wordDiff(before, after);
-  const without = (kind: string) => pieces.filter((piece) => piece.kind !== kind).map(({ text }) => text).join(''); // prettier-ignore
+  const without = (kind: string) =>
+    pieces
+      .filter((piece) => piece.kind !== kind)
+      .map(({ text }) => text)
+      .join('');
   expect(without('added')).toBe(before);
   expect(without('removed')).toBe(after);
 });

@@ -7,8 +7,8 @@ import { countSentences, countWords } from '../../../../../content/prose/prose.t
 import type { LeisureText } from '../../../../../contract/draft.ts';
 import { counted } from '../../../../../contract/text/counted.ts';
 import { submitExplanation } from '../../../../_server/review/actions.ts';
-import { RefusalText } from '../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
+import { RefusalNote } from '../../../../_ui/attempt/refusal-text.tsx';
+import type { ServerDraft } from '../../../../_ui/draft/local-copy.ts';
 import { OfflineBar } from '../../../../_ui/draft/offline-bar.tsx';
 import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';
@@ -18,7 +18,7 @@ import { ProseDiverged } from '../../../../_ui/prose/prose-diverged.tsx';
 import { textShape } from '../../../../_ui/prose/prose-shape.ts';
 import { useLeisureText } from '../../../../_ui/prose/use-leisure-text.ts';
 import { Status } from '../../../../_ui/status.tsx';
-import { useShortcuts } from '../../../katas/[slug]/use-shortcuts.ts';
+import { useShortcuts } from '../../../../_ui/desk/use-shortcuts.ts';
 
 interface SentenceFormProps {
   account: string;
@@ -47,7 +47,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
   const sentence = shape.read(work.prose)[0]!;
   const check = checkSentence(sentence);
   const ready = check.kind === 'ready';
-  useShortcuts({ submit: () => void work.handIn(), run: () => undefined, focusPane: () => undefined });
+  useShortcuts({ submit: () => void work.handIn() });
   const { least, most } = explanationWords;
   return (
     <>
@@ -83,11 +83,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
             </span>
           )}
         </p>
-        {work.refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={`${work.refusal} Your text is still here.`} />
-          </p>
-        )}
+        <RefusalNote message={work.refusal && `${work.refusal} Your text is still here.`} className="mt-3" />
         <p className="mt-4 flex items-center gap-3">
           <Button type="submit" look="primary" disabled={!work.open} aria-keyshortcuts="Control+Enter">
             {sending ? 'Submitting' : again ? 'Resubmit' : 'Submit'} <kbd translate="no">Ctrl ↵</kbd>
@@ -100,17 +96,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
           <OfflineBar kept={draft.kept} />
         </div>
       </form>
-      {draft.kept.sync.kind === 'diverged' && (
-        <ProseDiverged
-          what="sentence"
-          shape={shape}
-          hasHistory={false}
-          theirs={draft.kept.sync.theirs}
-          mine={draft.read()}
-          onKeep={draft.keepMerged}
-          onTakeTheirs={draft.takeTheirs}
-        />
-      )}
+      <ProseDiverged draft={draft} what="sentence" shape={shape} />
     </>
   );
 }

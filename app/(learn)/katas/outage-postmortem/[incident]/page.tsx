@@ -54,7 +54,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       account={actor.id}
       kata={kata}
       incident={{ slug: incident.slug, title: incident.title, publisher: incident.publisher }}
-      sitting={here && pageAttemptOf(kata, here)}
+      attempt={here && pageAttemptOf(kata, here)}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
       elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode, number: elsewhere.number }}
       attempts={attemptsHere}

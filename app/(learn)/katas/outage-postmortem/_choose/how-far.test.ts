@@ -36,5 +36,8 @@ it('stays accepted, whatever came later', () => {
 });
 
 it('counts already once one is accepted or waits to be', () => {
-  expect([accepted, { kind: 'waiting' } as const, returned].map((state) => countsAlready(howFar('a', [writing('1', state, 1)], null)))).toEqual([true, true, false]); // prettier-ignore
+  const counts = (state: Parameters<typeof writing>[1]) => countsAlready(howFar('a', [writing('1', state, 1)], null));
+  expect(counts(accepted)).toBe(true);
+  expect(counts({ kind: 'waiting' })).toBe(true);
+  expect(counts(returned)).toBe(false);
 });

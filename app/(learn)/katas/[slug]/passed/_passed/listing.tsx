@@ -1,28 +1,30 @@
 'use client';
 /** Numbered source lines, some of them marked. The text comes with the page and the colours follow. */
 import { useEffect, useState, type CSSProperties } from 'react';
+import type { Language } from '../../../../../../contract/languages.ts';
 import type { Token } from './colour-lines.ts';
 import type { Excerpt } from './excerpt.ts';
 
 interface ListingProps {
   /** The whole file: colours depend on what comes before the excerpt. */
   lines: readonly string[];
+  language: Language;
   marked: readonly number[];
   excerpt: Excerpt;
 }
 
-export function Listing({ lines, marked, excerpt: { first, last } }: ListingProps) {
+export function Listing({ lines, language, marked, excerpt: { first, last } }: ListingProps) {
   const [coloured, setColoured] = useState<{ text: string; tokens: Token[][] } | null>(null);
   const text = lines.join('\n');
   useEffect(() => {
     let gone = false;
     import('./colour-lines.ts').then(
-      ({ colourLines }) => gone || setColoured({ text, tokens: colourLines(text.split('\n')) }),
+      ({ colourLines }) => gone || setColoured({ text, tokens: colourLines(text.split('\n'), language) }),
       // Plain text will do.
       () => undefined,
     );
     return () => void (gone = true);
-  }, [text]);
+  }, [text, language]);
   const tokens = coloured?.text === text ? coloured.tokens : null;
   const marks = new Set(marked);
   return (

@@ -61,6 +61,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
             </figcaption>
             <Listing
               lines={lines}
+              language={language}
               marked={marked}
               excerpt={excerptOf(lines.length, marked, whole ? lines.length : excerptLines)}
             />

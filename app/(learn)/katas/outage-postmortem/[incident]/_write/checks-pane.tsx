@@ -2,11 +2,11 @@
 /** What must hold before handing in, and the fifteen concepts with where they are cited. */
 import type { Ref } from 'react';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
 import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
 
 interface ChecksPaneProps {
-  className: string;
   bodyRef: Ref<HTMLDivElement>;
   /** Null while nothing is written. */
   findings: readonly Finding[] | null;
@@ -16,9 +16,9 @@ interface ChecksPaneProps {
   said: string;
 }
 
-export function ChecksPane({ className, bodyRef, findings, answers, onCite, said }: ChecksPaneProps) {
+export function ChecksPane({ bodyRef, findings, answers, onCite, said }: ChecksPaneProps) {
   return (
-    <section className={`pane pane-cell ${className}`} aria-label="Checks">
+    <Pane name="checks" label="Checks">
       <div className="pane-head">
         <h2 className="grow">{findings ? 'Before you submit' : 'The fifteen concepts'}</h2>
       </div>
@@ -40,6 +40,6 @@ export function ChecksPane({ className, bodyRef, findings, answers, onCite, said
       <p className="pane-foot">
         <span className="grow">You’ll see the key once this is accepted, or when you self-assess.</span>
       </p>
-    </section>
+    </Pane>
   );
 }

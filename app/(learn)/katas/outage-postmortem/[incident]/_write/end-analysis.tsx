@@ -2,7 +2,7 @@
 /** Asked before an attempt ends: hand in, give up, or go on. */
 import { useId } from 'react';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
 import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
 import { Button } from '../../../../../_ui/button.tsx';
 import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
@@ -32,11 +32,7 @@ export function EndAnalysis({ findings, ending, refusal, onEnd, onClose }: EndAn
             : 'Your analysis isn’t ready to submit. If you give up, your drafts are kept but the attempt doesn’t count. This can’t be undone.'}
         </p>
         {worthSaying.length > 0 && <CheckList findings={worthSaying} />}
-        {refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={refusal} />
-          </p>
-        )}
+        <RefusalNote message={refusal} className="mt-3" />
         <p className="mt-4 flex flex-wrap gap-2">
           <Button look={ready ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
             Keep working

@@ -4,11 +4,11 @@ import Link from 'next/link';
 import { useState, type ReactNode, type Ref } from 'react';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import type { HintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
-import { Hints } from '../../../[slug]/hints.tsx';
-import { Tabs } from '../../../[slug]/tabs.tsx';
+import { Hints } from '../../../../../_ui/attempt/hints.tsx';
+import { Pane } from '../../../../../_ui/desk/desk.tsx';
+import { Tabs } from '../../../../../_ui/desk/tabs.tsx';
 
 interface IncidentPaneProps {
-  className: string;
   bodyRef: Ref<HTMLDivElement>;
   facts: ReactNode;
   prompt: ReactNode;
@@ -18,7 +18,7 @@ interface IncidentPaneProps {
   contentChanged: boolean;
 }
 
-export function IncidentPane({ className, bodyRef, facts, prompt, hints, note, contentChanged }: IncidentPaneProps) {
+export function IncidentPane({ bodyRef, facts, prompt, hints, note, contentChanged }: IncidentPaneProps) {
   const [selected, select] = useState<'incident' | 'task' | 'hints'>('incident');
   const task = (
     <>
@@ -29,7 +29,7 @@ export function IncidentPane({ className, bodyRef, facts, prompt, hints, note, c
     </>
   );
   return (
-    <section className={`pane pane-cell ${className}`} aria-label="Incident">
+    <Pane name="incident" label="Incident">
       <Tabs
         label="About this analysis"
         selected={selected}
@@ -46,6 +46,6 @@ export function IncidentPane({ className, bodyRef, facts, prompt, hints, note, c
           { name: 'hints', label: 'Hints', count: hints.length, panel: <Hints hints={hints} note={note} /> },
         ]}
       />
-    </section>
+    </Pane>
   );
 }

@@ -4,13 +4,13 @@ import Link from 'next/link';
 import type { Ref } from 'react';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
+import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { AnalysisSheet, type AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
 import { QuotationState } from '../../../../../_ui/prose/quotation-state.tsx';
 import type { QuotationKnown } from '../../../../../_ui/prose/use-quotation-check.ts';
 import type { AnalysisInHand } from './use-analysis.ts';
 
 interface WritePaneProps {
-  className: string;
   bodyRef: Ref<HTMLDivElement>;
   sheetRef: Ref<AnalysisSheetHandle>;
   work: AnalysisInHand;
@@ -23,11 +23,11 @@ interface WritePaneProps {
   over: { expired: boolean; handedIn: Pick<WritingRow, 'id' | 'state'> | null; drafts: string | null } | null;
 }
 
-export function WritePane({ className, bodyRef, sheetRef, work, writing, quotation, over }: WritePaneProps) {
+export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }: WritePaneProps) {
   const { analysis, write, draft, recovered } = work;
   const known = quotation === 'asking' || quotation === 'later' ? null : quotation;
   return (
-    <section className={`pane pane-cell desk-write ${className}`} aria-label="Analysis">
+    <Pane name="write" label="Analysis" className="desk-write">
       <div className="pane-body" ref={bodyRef} tabIndex={-1}>
         <div className="mx-auto max-w-[41rem]" aria-live="polite">
           {over && <Over {...over} unsaved={draft.kept.sync.kind === 'ended' && draft.kept.sync.unsaved !== null} />}
@@ -43,7 +43,7 @@ export function WritePane({ className, bodyRef, sheetRef, work, writing, quotati
           quotationState={analysis.quotation.trim() !== '' && known && <QuotationState state={known} />}
         />
       </div>
-    </section>
+    </Pane>
   );
 }
 

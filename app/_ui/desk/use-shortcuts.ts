@@ -1,22 +1,23 @@
 'use client';
 /** The workbench's keys. They work inside Monaco, too: what is caught on the way down never reaches it. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { shortcutOf } from '../../../_ui/shell/shortcut.ts';
+import { shortcutOf } from '../shell/shortcut.ts';
 
-export interface Shortcuts {
+interface Shortcuts {
   submit(): void;
-  run(): void;
+  run?(): void;
   /** 0, 1, 2: prompt, editor, verdict. */
-  focusPane(index: number): void;
+  focusPane?(index: number): void;
 }
 
+/** Catches all five keys, even if the desk has no use for some, so that the browser never acts on them. */
 export function useShortcuts({ submit, run, focusPane }: Shortcuts): void {
   useCaughtKeys({
     'Ctrl+Enter': submit,
-    "Ctrl+'": run,
-    'Ctrl+1': () => focusPane(0),
-    'Ctrl+2': () => focusPane(1),
-    'Ctrl+3': () => focusPane(2),
+    "Ctrl+'": () => run?.(),
+    'Ctrl+1': () => focusPane?.(0),
+    'Ctrl+2': () => focusPane?.(1),
+    'Ctrl+3': () => focusPane?.(2),
   });
 }
 

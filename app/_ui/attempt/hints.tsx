@@ -1,8 +1,8 @@
 'use client';
 /** Hints, opened one by one. During an attempt each is noted, and that is said before it is opened. */
 import { useState, type ReactNode } from 'react';
-import type { HintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
-import { Button } from '../../../_ui/button.tsx';
+import type { HintNotes } from './use-hint-notes.ts';
+import { Button } from '../button.tsx';
 
 export function Hints({ hints, note }: { hints: readonly ReactNode[]; note: HintNotes | null }) {
   const [pressed, setPressed] = useState(0);

@@ -1,13 +1,12 @@
 'use client';
 /** The attempt that the workbench shows, and what is done with it: begun, ended, told of. */
 import { useRef, useState } from 'react';
-import type { AttemptNews } from '../../../../contract/attempt-events.ts';
-import type { Mode } from '../../../../contract/attempt.ts';
-import type { EndAs } from '../../../_ui/attempt/end-dialog.tsx';
-import { afterNews, phaseOf, type PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
-import { useAttemptNews } from '../../../_ui/attempt/use-attempt-news.ts';
-import { useServerClock } from '../../../_ui/attempt/use-countdown.ts';
-import { useRefresh } from '../../../_ui/use-refresh.ts';
+import type { AttemptNews } from '../../../contract/attempt-events.ts';
+import type { EndAs } from './end-dialog.tsx';
+import { afterNews, phaseOf, type Mode, type PageAttempt } from './page-attempt.ts';
+import { useAttemptNews } from './use-attempt-news.ts';
+import { useServerClock } from './use-countdown.ts';
+import { useRefresh } from '../use-refresh.ts';
 
 type Answer = { kind: string; message?: string };
 /** The attempt that is open now: the one that was asked for, or another that was open already. */
@@ -44,7 +43,7 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
     if (told.current !== null && told.current !== given?.id) refresh();
   });
   const news = heard ?? toldFirst;
-  const sitting = given && news && given.state.kind !== 'ended' ? afterNews(given, news) : given;
+  const attempt = given && news && given.state.kind !== 'ended' ? afterNews(given, news) : given;
   const clock = useServerClock(given?.id ?? null, given?.serverNow ?? 0);
 
   /** Whether it has begun; else `refusal` says why not. `onBegun` comes before the page shows it. */
@@ -67,11 +66,11 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
 
   /** Whether it has ended. What is unsaved is to be saved before. */
   const end = async (as: EndAs): Promise<boolean> => {
-    if (sitting === null || ending !== null) return false;
+    if (attempt === null || ending !== null) return false;
     setEnding(as);
     setRefusal(null);
     const answer = await actions
-      .end({ attempt: sitting.id, as })
+      .end({ attempt: attempt.id, as })
       .catch(() => ({ kind: 'refused', message: unreachable }));
     setEnding(null);
     if (answer.kind === 'refused') {
@@ -83,8 +82,8 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
   };
 
   return {
-    sitting,
-    phase: sitting ? phaseOf(sitting) : null,
+    attempt,
+    phase: attempt ? phaseOf(attempt) : null,
     clock,
     start,
     /** The mode under way, also while the page that shows it is on its way. */
@@ -97,4 +96,4 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
   };
 }
 
-export type AttemptInHand = ReturnType<typeof useAttempt>;
+export type AttemptControls = ReturnType<typeof useAttempt>;

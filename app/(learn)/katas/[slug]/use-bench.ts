@@ -1,0 +1,69 @@
+'use client';
+/** The workbench's state: the attempt, the solution in its editor, and the jobs sent to the judge. */
+import { useState, type RefObject } from 'react';
+import type { AttemptNews } from '../../../../contract/attempt-events.ts';
+import { isFromMemory, timingOf } from '../../../_ui/attempt/page-attempt.ts';
+import { focusMain, useArrivalFocus, useEndFocus } from '../../../_ui/attempt/use-arrival-focus.ts';
+import { useAttempt } from '../../../_ui/attempt/use-attempt.ts';
+import { useDeadlineSaves } from '../../../_ui/attempt/use-countdown.ts';
+import { useHintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
+import { lacksArgument } from './lacks-argument.ts';
+import { useRemarks } from './use-followed-submission.ts';
+import { useJobs } from './use-jobs.ts';
+import { useSolution } from './use-solution.ts';
+import type { WorkbenchProps } from './workbench.tsx';
+
+export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
+  const { account, kata, actions, asked, attempt: given } = props;
+  // If the attempt expired before the page opened, the learner must ask to continue in overtime.
+  const [mayContinue, setMayContinue] = useState(given?.state.kind !== 'ended' || asked.overtime);
+  const [told, setTold] = useState<AttemptNews | null>(null);
+  const onAttempt = (news: AttemptNews) => {
+    setTold(news);
+    // The same applies if it expired before the editor opened, even though a stale page shows it as open.
+    if (!solution.ready && news.state.kind === 'ended' && given?.state.kind !== 'ended') setMayContinue(asked.overtime);
+  };
+  const solution = useSolution({
+    owner: { account, attempt: given?.id ?? '' },
+    kata,
+    server: given?.draft ?? null,
+    work: props.work,
+    api: props.api,
+    pasteOff: given !== null && isFromMemory(given),
+    onAttempt,
+  });
+  const { draft } = solution;
+  const controls = useAttempt({
+    kata: kata.slug,
+    given,
+    told,
+    actions,
+    onNews: (news) => void draft.follow(news.draft),
+  });
+  const { attempt, phase, clock } = controls;
+  const jobs = useJobs({ shown: props.shown, named: props.named, actions });
+  useRemarks(solution, jobs.submission.followed);
+  useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
+
+  const isWorking = attempt !== null && phase !== 'over' && mayContinue;
+  const focusWork = () => (isWorking ? solution.editor.current?.focus() : focusMain());
+  useArrivalFocus(arrivals, solution.ready || !isWorking, focusWork);
+  useEndFocus(isWorking);
+  const hintNotes = useHintNotes(account, attempt, actions.openHint);
+  const row = props.attempts.find(({ id }) => id === attempt?.id) ?? null;
+  return {
+    solution,
+    controls,
+    jobs,
+    /** Null while the start panel replaces the editor. */
+    active: isWorking ? { attempt, clock, kept: draft.kept } : null,
+    hintNotes: isWorking ? hintNotes : null,
+    /** The attempt's row in the history, which says whether it has passed. */
+    row,
+    /** The attempt has passed, so it only remains to end it. */
+    finished: phase === 'open' && row?.passed != null && !lacksArgument(kata, solution.prose),
+    continueInOvertime: phase === 'overtime' ? () => setMayContinue(true) : null,
+  };
+}
+
+export type BenchState = ReturnType<typeof useBench>;

@@ -1,0 +1,54 @@
+'use client';
+/** Submit and End: in the top bar of a wide window, and in the footer of a small one. */
+import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { Button } from '../../../../../_ui/button.tsx';
+import { count } from '../../../../../_ui/verdict/words.ts';
+
+interface ButtonsProps {
+  /** Nothing blocks submitting. */
+  ready: boolean;
+  onHandIn(): void;
+  onEnd(): void;
+}
+
+export function BarButtons(props: ButtonsProps) {
+  return (
+    <>
+      <HandInButton {...props} withKey />
+      <Button look="ghost" onClick={props.onEnd}>
+        End attempt
+      </Button>
+    </>
+  );
+}
+
+export function ActionBar({ findings, ...props }: ButtonsProps & { findings: readonly Finding[] }) {
+  const words = findings.find((finding) => finding.check === 'words')?.words ?? 0;
+  const answered = findings.find((finding) => finding.check === 'answers')?.answered ?? 0;
+  return (
+    <footer className="actionbar wide:hidden">
+      <span className="text-13">
+        <b>{count(words)}</b> words, {answered} of 6 answered
+      </span>
+      <HandInButton {...props} />
+      <Button look="ghost" className="flex-none" onClick={props.onEnd}>
+        End
+      </Button>
+    </footer>
+  );
+}
+
+/** Stays clickable before the analysis is ready, and then leads to the checklist. */
+function HandInButton({ ready, onHandIn, withKey }: ButtonsProps & { withKey?: boolean }) {
+  return (
+    <Button
+      look="primary"
+      aria-disabled={!ready}
+      aria-keyshortcuts="Control+Enter"
+      title={ready ? undefined : 'See “Before you submit” for what’s missing.'}
+      onClick={onHandIn}
+    >
+      Submit {withKey && <kbd translate="no">Ctrl ↵</kbd>}
+    </Button>
+  );
+}

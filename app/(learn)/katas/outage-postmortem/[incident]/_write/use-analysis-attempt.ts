@@ -1,0 +1,88 @@
+'use client';
+/** The analysis desk's state: the attempt, its draft, and the checks that run as the learner types. */
+import { useRouter } from 'next/navigation';
+import { useRef, useState } from 'react';
+import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
+import { endAttempt, openHint, startAttempt } from '../../../../../_server/attempt/actions.ts';
+import { checkQuotation } from '../../../../../_server/publication/actions.ts';
+import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
+import { timingOf } from '../../../../../_ui/attempt/page-attempt.ts';
+import { useAttempt, type AttemptActions } from '../../../../../_ui/attempt/use-attempt.ts';
+import { useDeadlineSaves } from '../../../../../_ui/attempt/use-countdown.ts';
+import { useHintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
+import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
+import { liveFindings } from '../../../../../_ui/prose/live-findings.ts';
+import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
+import type { AnalysisDeskProps } from './analysis-desk.tsx';
+import { useAnalysis } from './use-analysis.ts';
+
+export function useAnalysisAttempt(props: AnalysisDeskProps) {
+  const { account, kata, stored, attempt: given } = props;
+  const incident = props.incident.slug;
+  const router = useRouter();
+  const [told, setTold] = useState<AttemptNews | null>(null);
+  // An attempt that expired before the page opened is over. One that expires while the learner writes stays in view.
+  const [wasOpen] = useState(given?.state.kind === 'open' || given?.state.kind === 'expiring');
+  const handedIn = useRef<string | null>(null);
+  const work = useAnalysis({
+    owner: { account, attempt: given?.id ?? '' },
+    incident,
+    server: given?.draft ?? null,
+    work: props.work,
+    idle: !wasOpen,
+    onAttempt: setTold,
+  });
+  const { analysis, draft } = work;
+  const actions = actionsFor(incident, (writing) => (handedIn.current = writing));
+  const controls = useAttempt({
+    kata: kata.slug,
+    given,
+    told,
+    actions,
+    onNews: (news) => void draft.follow(news.draft),
+  });
+  const { attempt, phase, clock } = controls;
+  const hintNotes = useHintNotes(account, attempt, openHint);
+  useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
+  const quotation = useQuotationCheck({ incident, quotation: analysis.quotation, stored }, checkQuotation);
+
+  const end = async (as: EndAs, onEnded: () => void) => {
+    // Abandoned work stays in the history if it can be saved.
+    if (as === 'abandoned') await draft.keeper?.flush();
+    if (as === 'handed-in' && !(await work.save()))
+      return controls.refuse('Couldn’t save your latest changes. They’re kept in this browser. Try again.');
+    if (!(await controls.end(as))) return;
+    onEnded();
+    if (as === 'handed-in' && handedIn.current !== null) router.push(`/writings/${handedIn.current}`);
+  };
+  return {
+    work,
+    controls,
+    /** Null while the start pane replaces the answers. */
+    active: attempt && wasOpen ? { attempt, clock, kept: draft.kept } : null,
+    isWriting: phase === 'open' && work.ready,
+    hintNotes: phase === 'open' ? hintNotes : null,
+    quotation,
+    findings: liveFindings(analysis, quotation),
+    end,
+  };
+}
+
+export type AnalysisState = ReturnType<typeof useAnalysisAttempt>;
+
+/** Binds the server's actions to one incident. `onEnded` gets the id of the writing that was submitted, if any. */
+function actionsFor(incident: string, onEnded: (writing: string | null) => void): AttemptActions {
+  return {
+    async start(input) {
+      const answer = await startAttempt({ ...input, incident });
+      if (answer.kind !== 'already-open' || answer.attempt.incident === incident) return answer;
+      const other = answer.attempt.incident === null ? 'another incident' : incidentName(answer.attempt.incident);
+      return { kind: 'refused', message: `Your analysis of ${other} is still open. End that attempt first.` };
+    },
+    async end(input) {
+      const answer = await endAttempt(input);
+      if (answer.kind === 'ended') onEnded(answer.writing);
+      return answer;
+    },
+  };
+}

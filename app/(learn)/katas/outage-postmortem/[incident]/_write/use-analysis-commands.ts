@@ -1,0 +1,41 @@
+'use client';
+/** Submit, cite and focus a pane. Each command also brings the right pane to the front. */
+import { useRef, useState } from 'react';
+import { useFront } from '../../../../../_ui/desk/desk.tsx';
+import { useShortcuts } from '../../../../../_ui/desk/use-shortcuts.ts';
+import type { AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
+import { holds } from '../../../../../_ui/prose/live-findings.ts';
+import type { AnalysisState } from './use-analysis-attempt.ts';
+
+const paneNames = ['incident', 'write', 'checks'] as const;
+export type PaneName = (typeof paneNames)[number];
+
+/** Calls `onConfirm` when the learner submits an analysis that passes its checks. */
+export function useAnalysisCommands({ isWriting, findings }: AnalysisState, onConfirm: () => void) {
+  const front = useFront<PaneName>('write');
+  const [announcement, announce] = useState('');
+  const sheet = useRef<AnalysisSheetHandle>(null);
+  const bodies = {
+    incident: useRef<HTMLDivElement>(null),
+    write: useRef<HTMLDivElement>(null),
+    checks: useRef<HTMLDivElement>(null),
+  };
+  const focus = (pane: PaneName) => {
+    front.showNow(pane);
+    (pane === 'write' && isWriting ? sheet : bodies[pane]).current?.focus();
+  };
+  const submit = () => {
+    if (!isWriting) return;
+    if (holds(findings)) onConfirm();
+    else focus('checks');
+  };
+  const cite = (number: number) => {
+    front.showNow('write');
+    const question = sheet.current?.cite(number);
+    announce(question === undefined ? '' : `Cited in answer ${question}.`);
+  };
+  useShortcuts({ submit, focusPane: (index) => focus(paneNames[index]!) });
+  return { front, sheet, bodies, submit, cite, announcement };
+}
+
+export type AnalysisCommands = ReturnType<typeof useAnalysisCommands>;

@@ -1,0 +1,64 @@
+'use client';
+/** The new version of a returned text: its draft, its checks, and resubmitting it. */
+import { useRef } from 'react';
+import type { Prose } from '../../../../../../contract/draft.ts';
+import { checkQuotation } from '../../../../../_server/publication/actions.ts';
+import { submitRevision } from '../../../../../_server/review/actions.ts';
+import type { WritingDetail } from '../../../../../_server/review/queries.ts';
+import { useFront } from '../../../../../_ui/desk/desk.tsx';
+import { useShortcuts } from '../../../../../_ui/desk/use-shortcuts.ts';
+import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
+import type { AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
+import { holds, liveFindings } from '../../../../../_ui/prose/live-findings.ts';
+import { useLeisureText } from '../../../../../_ui/prose/use-leisure-text.ts';
+import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
+import type { ReviseDeskProps } from './revise-desk.tsx';
+
+export type PaneName = 'feedback' | 'write' | 'checks';
+
+export function useRevision({ account, writing, draft: server, stored }: ReviseDeskProps) {
+  const incident = writing.incident ?? '';
+  const isAnalysis = writing.kind === 'analysis';
+  const work = useLeisureText({
+    account,
+    text: { kind: 'again', writing: writing.id },
+    server,
+    begin: proseIn(writing),
+    submit: (prose, revision) => submitRevision({ writing: writing.id, prose, revision }),
+  });
+  const analysis = analysisOf(work.prose, incident);
+  const quotation = useQuotationCheck(
+    { incident, quotation: analysis.quotation, stored: stored && isAnalysis },
+    checkQuotation,
+  );
+  const findings = isAnalysis ? liveFindings(analysis, quotation) : [];
+  const ready = work.ready && holds(findings);
+
+  const front = useFront<PaneName>('write');
+  const sheet = useRef<AnalysisSheetHandle>(null);
+  const checks = useRef<HTMLDivElement>(null);
+  const submit = () => {
+    if (ready || !work.ready) return void work.handIn();
+    front.showNow('checks');
+    checks.current?.focus();
+  };
+  const cite = (number: number) => {
+    front.showNow('write');
+    sheet.current?.cite(number);
+  };
+  useShortcuts({ submit });
+  return { work, incident, isAnalysis, analysis, quotation, findings, ready, front, sheet, checks, submit, cite };
+}
+
+export type RevisionState = ReturnType<typeof useRevision>;
+
+function proseIn({ text }: WritingDetail): Prose {
+  switch (text.kind) {
+    case 'analysis':
+      return proseOf(text.analysis);
+    case 'argument':
+      return { argument: text.argument };
+    case 'explanation':
+      return { sentence: text.sentence };
+  }
+}

@@ -1,0 +1,66 @@
+'use client';
+/** The top bar of a desk for attempts: breadcrumbs, save status, time left and the desk's own buttons. */
+import { ChevronRight } from 'lucide-react';
+import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { attemptName } from '../attempt/mode-words.ts';
+import type { PageAttempt } from '../attempt/page-attempt.ts';
+import type { PageClock } from '../attempt/server-clock.ts';
+import { Timer, TimeRule } from '../attempt/timer.tsx';
+import type { Kept } from '../draft/draft-keeper.ts';
+import { OfflineBar } from '../draft/offline-bar.tsx';
+import { SavedState } from '../draft/saved-state.tsx';
+import { smallIcon } from '../icon.ts';
+import { Brand } from '../shell/brand.tsx';
+
+/** The attempt whose work is on the desk. */
+export interface ActiveAttempt {
+  attempt: PageAttempt;
+  clock: PageClock | null;
+  kept: Kept;
+}
+
+interface AttemptBarProps {
+  title: string;
+  /** The title's link, if the desk is below the kata's own page. */
+  href?: string;
+  /** Null while the desk offers to start an attempt. */
+  active: ActiveAttempt | null;
+  /** Shown in wide windows only. The desk's footer replaces them in small ones. */
+  buttons: ReactNode;
+}
+
+export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
+  const name = active && attemptName(active.attempt);
+  return (
+    <>
+      <header className="topbar attempt-bar">
+        <h1 className="sr-only">{name ? `${title}, ${name}` : title}</h1>
+        <Brand compact />
+        <nav className="crumbs grow" aria-label="Breadcrumb">
+          <Link href="/" className="max-wide:hidden">
+            Katas
+          </Link>
+          <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />
+          {href === undefined ? (
+            <span aria-current="page">{title}</span>
+          ) : (
+            <Link href={href} className="truncate">
+              {title}
+            </Link>
+          )}
+          {name && <span className="tag max-wide:hidden">{name}</span>}
+        </nav>
+        {active && (
+          <>
+            <SavedState kept={active.kept} />
+            <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />
+            {buttons && <span className="contents max-wide:hidden">{buttons}</span>}
+          </>
+        )}
+      </header>
+      {active && <TimeRule attempt={active.attempt} clock={active.clock} />}
+      {active && <OfflineBar kept={active.kept} active={active} />}
+    </>
+  );
+}
