@@ -1,4 +1,4 @@
-/** The way into the queue: its oldest entry, or that there is none. */
+/** Leads to the oldest entry in the queue, or says that the queue is empty. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';

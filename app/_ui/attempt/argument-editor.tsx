@@ -1,5 +1,8 @@
 'use client';
-/** Prose beside the code: written as Markdown, read as it will be reviewed, counted as it will be counted. */
+/**
+ * The editor for the argument beside the code. It takes Markdown, previews it as the reviewer will see it, and counts
+ * words as the server does.
+ */
 import { useState } from 'react';
 import ReactMarkdown from 'react-markdown';
 import remarkGfm from 'remark-gfm';
@@ -11,7 +14,7 @@ import { Status } from '../status.tsx';
 interface ArgumentEditorProps {
   value: string;
   pasteOff: boolean;
-  /** The newest draft is not there yet. */
+  /** True until the newest draft has loaded. */
   readOnly: boolean;
   onChange(value: string): void;
   onPasteRefused(): void;
@@ -35,7 +38,7 @@ export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRef
       {preview ? (
         <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">
           <div className="prose">
-            {/* A learner's own words: no raw HTML, no images, no links that lead away unseen. */}
+            {/* The learner's own text, so no raw HTML, images or disguised links. */}
             <ReactMarkdown
               remarkPlugins={[remarkGfm]}
               disallowedElements={['img']}

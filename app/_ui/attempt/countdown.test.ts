@@ -17,14 +17,14 @@ const minute = 60_000;
 const deadline = Date.UTC(2026, 10, 23, 19, 0);
 const at = (leftMs: number) => countdownAt(deadline, 60 * minute, deadline - leftMs);
 
-test('the server’s time goes on by the monotonic clock, whatever this machine takes the time of day to be', () => {
+test('the server’s time advances by the monotonic clock, regardless of the local time of day', () => {
   const clock = clockFrom(deadline, 5_000, 5_040);
   expect(serverNow(clock, 5_020)).toBe(deadline);
   expect(serverNow(clock, 65_020)).toBe(deadline + minute);
   expect(clock.uncertaintyMs).toBe(20);
 });
 
-test('a second is left until it is over, and what is over counts up', () => {
+test('a second counts until it has passed, and overtime counts up', () => {
   expect(timerText(at(38 * minute + 11_001))).toBe('38:12');
   expect(timerText(at(60 * minute))).toBe('60:00');
   expect(timerText(at(1))).toBe('0:01');
@@ -32,13 +32,13 @@ test('a second is left until it is over, and what is over counts up', () => {
   expect(timerText(at(-3 * minute - 24_900))).toBe('+3:24');
 });
 
-test('the rule empties from full to nothing, and is no fuller than full where the clocks disagree', () => {
+test('the rule goes from full to empty, and never overflows if the clocks disagree', () => {
   expect(at(60 * minute)).toMatchObject({ part: 1 });
   expect(at(61 * minute)).toMatchObject({ part: 1 });
   expect(at(15 * minute)).toMatchObject({ part: 0.25 });
 });
 
-test('granted minutes widen the whole', () => {
+test('granted minutes extend the total time', () => {
   expect(countdownAt(deadline, 70 * minute, deadline - 35 * minute)).toMatchObject({ part: 0.5, low: false });
 });
 
@@ -55,7 +55,7 @@ test('a machine that slept is noticed, and so is a time of day that was changed;
   expect(driftMs(before, { monotonicMs: 11_000, wallMs: 401_000 })).toBe(-600_000);
 });
 
-test('a jump back of the time of day gives no time back, but what an earlier jump had taken', () => {
+test('setting the time of day back returns only the time that an earlier jump took', () => {
   expect(sleptAfter(0, 600_000)).toBe(600_000);
   expect(sleptAfter(600_000, 60_000)).toBe(660_000);
   expect(sleptAfter(600_000, -600_000)).toBe(0);
@@ -71,7 +71,7 @@ test('a slow answer does not replace a quick one, unless the quick one may be wr
   expect(betterClock(slow, quick, false)).toBe(quick);
 });
 
-test('is said aloud at ten, five and one minute and at the end, once each', () => {
+test('the time is announced once each at ten, five and one minute, and at the end', () => {
   const looks = [11 * minute, 10 * minute, 9 * minute + 59_000, 5 * minute, 4 * minute, 59_000, 58_000, -1, -1000].map(
     at,
   );
@@ -88,7 +88,7 @@ test('is said aloud at ten, five and one minute and at the end, once each', () =
   ]);
 });
 
-test('after a sleep only the latest of what was missed is said, and nothing at the first look', () => {
+test('only the latest announcement missed in a sleep is made, and none on the first reading', () => {
   expect(announcement(at(20 * minute), at(30_000), true)).toBe('1 minute left.');
   expect(announcement(null, at(4 * minute), true)).toBeNull();
   expect(announcement(at(30_000), at(-1), false)).toBe('Time is up.');
@@ -110,7 +110,7 @@ test('times are spoken in words', () => {
   expect(spokenText(0)).toBe('0 seconds');
 });
 
-test('the next look is when the shown second changes', () => {
+test('the next tick comes when the displayed second changes', () => {
   expect(untilNextSecond(at(90_400))).toBe(400);
   expect(untilNextSecond(at(-400))).toBe(600);
   expect(untilNextSecond(at(90_001))).toBe(20);

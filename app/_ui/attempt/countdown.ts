@@ -1,6 +1,6 @@
 /**
- * What is left of an attempt, by the server's clock. Pure: the browser's own time of day is never believed, only how much time has passed
- * since the server last said what time it was.
+ * The time left in an attempt, by the server's clock. Pure. It never trusts the browser's time of day, only the time
+ * elapsed since the server last reported its own.
  */
 import { counted } from '../../../contract/text/counted.ts';
 
@@ -8,11 +8,14 @@ import { counted } from '../../../contract/text/counted.ts';
 export interface ServerClock {
   serverMs: number;
   monotonicMs: number;
-  /** How far off it may be: half of the way there and back. */
+  /** The largest possible error: half the round trip. */
   uncertaintyMs: number;
 }
 
-/** What an answer of the server tells, asked for at `askedMs` and there at `answeredMs` (monotonic). The answer was made somewhere between. */
+/**
+ * Builds a clock from a request sent at `askedMs` and answered at `answeredMs` (both monotonic). The server read its
+ * time somewhere in between.
+ */
 export const clockFrom = (serverMs: number, askedMs: number, answeredMs: number): ServerClock => ({
   serverMs,
   monotonicMs: (askedMs + answeredMs) / 2,
@@ -23,18 +26,19 @@ export const clockFrom = (serverMs: number, askedMs: number, answeredMs: number)
 export const serverNow = (clock: ServerClock, monotonicMs: number): number =>
   clock.serverMs + (monotonicMs - clock.monotonicMs);
 
-/** Two clocks of one browser at the same moment, in milliseconds. */
+/** The browser's two clocks, read at the same moment, in milliseconds. */
 export interface Ticks {
   monotonicMs: number;
   wallMs: number;
 }
 
-/** Apart by more than this, the two clocks have not seen the same time go by. */
+/** A larger difference means that the two clocks measured different amounts of time. */
 const driftMsMax = 1000;
 
 /**
- * How much more the time of day has moved than the monotonic clock: what the machine slept, where the monotonic clock stops then, or by
- * how much somebody changed the time of day. Which of the two only the server knows. 0 where the two agree but for a busy second.
+ * How much further the time of day has moved than the monotonic clock. Either the machine slept and its monotonic clock
+ * stopped, or someone changed the time of day; only the server can tell which. Returns 0 if they agree to within a
+ * second.
  */
 export function driftMs(before: Ticks, now: Ticks): number {
   const apart = now.wallMs - before.wallMs - (now.monotonicMs - before.monotonicMs);
@@ -42,40 +46,40 @@ export function driftMs(before: Ticks, now: Ticks): number {
 }
 
 /**
- * What the machine is taken to have slept since the server last answered, after one more drift. A jump forwards may be a sleep, and time
- * that is thought gone and is not costs nobody anything; a jump back is no sleep, and only takes back what an earlier jump had added.
+ * Adds a drift to the sleep assumed since the server last answered. A forward jump may be a sleep, and wrongly assuming
+ * one costs the learner nothing. A backward jump can't be a sleep, so it only cancels earlier forward jumps.
  */
 export const sleptAfter = (sleptMs: number, drift: number): number => Math.max(0, sleptMs + drift);
 
-/** The better of two: an exact answer is not given up for a vague one, unless the old one may have drifted. */
+/** Keeps the more precise of two clocks, unless the old one may have drifted. */
 export const betterClock = (before: ServerClock | null, asked: ServerClock, drifted: boolean): ServerClock =>
   before === null || drifted || asked.uncertaintyMs <= before.uncertaintyMs + 50 ? asked : before;
 
-/** From here on the time that is left is low. */
+/** The timer warns from this point on. */
 const lowMs = 5 * 60_000;
 
 export type Countdown =
-  /** `part`: of limit and granted minutes, from 1 down to 0. */
+  /** `part` is the fraction of the total time that remains, from 1 down to 0. */
   { kind: 'left'; leftMs: number; part: number; low: boolean } | { kind: 'over'; overMs: number };
 
-/** Where an attempt stands: `wholeMs` is the limit with all granted minutes. */
+/** `wholeMs` is the limit plus all granted minutes. */
 export function countdownAt(deadlineMs: number, wholeMs: number, nowMs: number): Countdown {
   const leftMs = deadlineMs - nowMs;
   if (leftMs <= 0) return { kind: 'over', overMs: -leftMs };
   return { kind: 'left', leftMs, part: Math.min(1, leftMs / wholeMs), low: leftMs <= lowMs };
 }
 
-/** "38:12", "0:07", "70:00": minutes are never folded into hours, as limits are said in minutes. */
+/** "38:12", "0:07", "70:00". It never shows hours, because limits are stated in minutes. */
 export function clockText(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** What the timer shows. A second counts as left until it is over. */
+/** The timer's text. A second counts as remaining until it has fully passed. */
 export const timerText = (countdown: Countdown): string =>
   countdown.kind === 'left' ? clockText(Math.ceil(countdown.leftMs / 1000) * 1000) : `+${clockText(countdown.overMs)}`;
 
-/** "38 minutes 12 seconds", for those who hear it. */
+/** "38 minutes 12 seconds", for screen readers. */
 export function spokenText(ms: number): string {
   const seconds = Math.round(ms / 1000);
   const minutes = Math.floor(seconds / 60);
@@ -87,12 +91,12 @@ export function spokenText(ms: number): string {
   return parts.filter((part) => part !== '').join(' ');
 }
 
-/** What is said aloud, and when: three times and at the end, not each second. */
+/** Screen readers announce the time at these three points and at the end, not every second. */
 const announcedMs = [10, 5, 1].map((minutes) => minutes * 60_000);
 
 /**
- * The sentence that falls due between two looks at the clock, or null. Nothing is said of what had passed before the first look. `drafted`:
- * whether there is a draft to hand in.
+ * The announcement due between two readings of the clock, or null. The first reading announces nothing. `drafted` says
+ * whether there is a draft to submit.
  */
 export function announcement(before: Countdown | null, now: Countdown, drafted: boolean): string | null {
   if (before?.kind !== 'left') return null;
@@ -105,7 +109,10 @@ export function announcement(before: Countdown | null, now: Countdown, drafted: 
 export const minutesLeft = (countdown: Countdown): number =>
   countdown.kind === 'left' ? Math.ceil(countdown.leftMs / 60_000) : 0;
 
-/** What the live region holds after another look at the clock. A sentence is withdrawn once its minute has passed or time is granted. */
+/**
+ * The live region's text after another reading of the clock. An announcement is withdrawn once its minute has passed or
+ * time is granted.
+ */
 export function saidAfter(said: string, before: Countdown | null, now: Countdown, drafted: boolean): string {
   const isStillTrue = before !== null && minutesLeft(before) === minutesLeft(now);
   return announcement(before, now, drafted) ?? (isStillTrue ? said : '');

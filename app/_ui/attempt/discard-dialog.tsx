@@ -1,11 +1,11 @@
 'use client';
-/** Asked before text that only this browser has is deleted. There is no way back. */
+/** Asks before deleting text that only this browser has. Deleting can't be undone. */
 import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 
 interface DiscardDialogProps {
-  /** Of the attempt. */
+  /** The attempt's name. */
   name: string;
   extent: string;
   onDiscard(): void;

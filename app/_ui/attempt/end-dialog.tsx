@@ -1,5 +1,5 @@
 'use client';
-/** Asked before an attempt ends: hand in, give up, or go on. */
+/** Asks before an attempt ends: submit, give up or keep working. */
 import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { RefusalNote } from './refusal-text.tsx';
@@ -8,13 +8,13 @@ import { Modal } from '../shell/modal.tsx';
 export type EndAs = 'handed-in' | 'abandoned';
 
 interface EndDialogProps {
-  /** What is true of the work now: that it has passed, what is still missing. */
+  /** Says whether the work has passed and what it still lacks. */
   standing: string | null;
   practice: boolean;
   passed: boolean;
   /** Nothing is left to do, so ending is the expected answer. */
   finished: boolean;
-  /** Under way. */
+  /** The request in progress. */
   ending: EndAs | null;
   refusal: string | null;
   onEnd(as: EndAs): void;

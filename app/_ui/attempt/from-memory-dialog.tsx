@@ -1,5 +1,5 @@
 'use client';
-/** Before the clock starts: what will be hidden, and what will be off. */
+/** Explains, before the clock starts, what an attempt from memory hides and turns off. */
 import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';

@@ -1,4 +1,4 @@
-/** In the prompt's place while an attempt from memory is open: what is hidden, and why. */
+/** Replaces the prompt during an attempt from memory, and explains what is hidden and why. */
 export function HiddenPrompt() {
   return (
     <div className="prose prose-close">

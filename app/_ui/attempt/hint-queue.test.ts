@@ -21,7 +21,7 @@ test('hints wait in the order in which they were opened, each once, for their ow
   expect(attemptsWithHints(storage, 'ada')).toEqual([]);
 });
 
-test('rubbish in the storage is no hint', () => {
+test('invalid data in storage is ignored', () => {
   const storage = new FakeStorage();
   for (const rubbish of ['', '{', '{}', '[{"hint":0,"openedAt":1}]', 'null']) {
     storage.setItem('quorum-dojo/hints/ada/one', rubbish);
@@ -29,7 +29,7 @@ test('rubbish in the storage is no hint', () => {
   }
 });
 
-test('they are sent once there is a way, with how long ago they were opened, and wait on where there is none', async () => {
+test('hints stay queued while offline, and are then sent with their age', async () => {
   const storage = new FakeStorage();
   queueHint(storage, owner, { hint: 1, openedAt: 1_000 });
   queueHint(storage, { account: 'ada', attempt: 'over' }, { hint: 2, openedAt: 4_000 });
@@ -48,7 +48,7 @@ test('they are sent once there is a way, with how long ago they were opened, and
   expect(attemptsWithHints(storage, 'ada')).toEqual([]);
 });
 
-test('a time of day that was put back makes no hint that is opened in the future', async () => {
+test('setting the time of day back never dates a hint in the future', async () => {
   const storage = new FakeStorage();
   queueHint(storage, owner, { hint: 1, openedAt: 9_000 });
   const sent: object[] = [];

@@ -1,16 +1,16 @@
-/** Hints that were opened and are not noted on the server yet: kept in this browser until they are. The storage is passed in. */
+/** Keeps opened hints in this browser until the server has recorded them. The caller passes in the storage. */
 import { z } from 'zod';
 import type { DraftStorage } from '../draft/local-copy.ts';
 
 const openedSchema = z.object({
   /** 1, 2, 3… */
   hint: z.number().int().positive(),
-  /** By this browser's clock, which is compared with nothing but itself. */
+  /** By this browser's clock, and only ever compared with that clock. */
   openedAt: z.number(),
 });
 export type OpenedHint = z.infer<typeof openedSchema>;
 
-/** Whose, and in which attempt. */
+/** The account and attempt that the hints belong to. */
 export interface HintOwner {
   account: string;
   attempt: string;
@@ -19,7 +19,7 @@ export interface HintOwner {
 const root = 'quorum-dojo/hints/';
 const keyOf = ({ account, attempt }: HintOwner): string => `${root}${account}/${attempt}`;
 
-/** The hints of an attempt that wait, in the order in which they were opened. */
+/** An attempt's queued hints, in the order they were opened. */
 export function readHints(storage: DraftStorage, owner: HintOwner): OpenedHint[] {
   try {
     return z.array(openedSchema).safeParse(JSON.parse(storage.getItem(keyOf(owner)) ?? '[]')).data ?? [];
@@ -28,7 +28,7 @@ export function readHints(storage: DraftStorage, owner: HintOwner): OpenedHint[]
   }
 }
 
-/** The first opening counts. False where the browser refused. */
+/** Only the first opening counts. Returns false if the browser refuses to store it. */
 export function queueHint(storage: DraftStorage, owner: HintOwner, opened: OpenedHint): boolean {
   const waiting = readHints(storage, owner);
   return waiting.some(({ hint }) => hint === opened.hint) || write(storage, owner, [...waiting, opened]);
@@ -42,7 +42,7 @@ export function dropHint(storage: DraftStorage, owner: HintOwner, hint: number):
   );
 }
 
-/** Every attempt of this account of which hints wait: also of those that are over. */
+/** The account's attempts that have queued hints, including ended ones. */
 export function attemptsWithHints(storage: DraftStorage, account: string): string[] {
   try {
     const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '');

@@ -1,5 +1,5 @@
 'use client';
-/** Hints, opened one by one. During an attempt each is noted, and that is said before it is opened. */
+/** Hints, opened one by one. During an attempt each one is recorded, and the page says so beforehand. */
 import { useState, type ReactNode } from 'react';
 import type { HintNotes } from './use-hint-notes.ts';
 import { Button } from '../button.tsx';

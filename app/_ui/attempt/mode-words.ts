@@ -1,5 +1,4 @@
-/** What the three modes are called, and what each of them means, in the learner's words. */
-import type { Mode } from '../../../contract/attempt.ts';
+/** The names and descriptions of the three modes, as learners see them. */
 import { counted } from '../../../contract/text/counted.ts';
 import type { PageAttempt } from './page-attempt.ts';
 
@@ -20,7 +19,7 @@ export function ordinal(number: number): string {
 export const attemptName = ({ mode, number }: Pick<PageAttempt, 'mode' | 'number'>): string =>
   `${modeNames[mode]}, ${ordinal(number)} attempt`;
 
-/** "10 min added by A. Okonkwo"; several are added up. Null where none were. */
+/** "10 min added by A. Okonkwo". Several grants are summed. Null if there are none. */
 export function grantedText(grants: PageAttempt['minutesGranted']): string | null {
   const minutes = grants.reduce((sum, grant) => sum + grant.minutes, 0);
   if (minutes === 0) return null;
@@ -28,6 +27,6 @@ export function grantedText(grants: PageAttempt['minutesGranted']): string | nul
   return `${minutes} min added by ${names.join(' and ')}`;
 }
 
-/** Ends a sentence about a kata's limit: what this learner has beyond it, in advance. */
+/** Ends a sentence about a kata's limit with the extra time granted to this learner in advance. */
 export const extraText = (minutes: number): string =>
   minutes === 0 ? '' : `, plus your ${counted(minutes, 'extra minute')}`;

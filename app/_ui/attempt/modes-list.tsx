@@ -1,5 +1,5 @@
 'use client';
-/** The three ways to begin an attempt, what each means, and the button that begins it. */
+/** The three modes, each with its description and start button. */
 import { useState } from 'react';
 import type { Mode } from '../../../contract/attempt.ts';
 import type { ButtonLook } from '../button.tsx';
@@ -10,19 +10,21 @@ export interface StartProps {
   limitMinutes: number;
   /** Whether the kata is part of the completion standard. */
   required: boolean;
-  /** Which is under way; null while none is. */
+  /** The mode being started, if any. */
   starting: Mode | null;
   onStart(mode: Mode): void;
 }
 
 interface ModesListProps extends StartProps {
-  /** Null where the page is awake whenever this shows. */
+  /** Null if the list only ever appears after the page's scripts have loaded. */
   post: StartPost | null;
-  /** Whether one of them is the filled button of its screen. */
+  /** Whether one of the buttons is the screen's filled button. */
   primary: boolean;
-  /** Which one: what a link asked for; timed where none did. Starting is still the learner's to press. */
+  /**
+   * The mode that a link asked for, timed by default. It gets the filled button, which the learner must still press.
+   */
   asked?: Mode | null;
-  /** Where practice is what is open already. */
+  /** Set if a practice attempt is already open. */
   withoutPractice?: boolean;
 }
 

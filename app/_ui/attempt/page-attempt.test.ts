@@ -20,7 +20,7 @@ const attempt: PageAttempt = {
 };
 const ended = (end: End) => ({ kind: 'ended', end, endedAt: 1 }) as const;
 
-test('what ran out can be worked on in overtime, what was ended cannot', () => {
+test('an expired attempt can continue in overtime, but an ended one cannot', () => {
   expect(phaseOf(attempt)).toBe('open');
   expect(phaseOf({ state: { kind: 'expiring' } })).toBe('overtime');
   expect(phaseOf({ state: ended('expired') })).toBe('overtime');
@@ -28,13 +28,13 @@ test('what ran out can be worked on in overtime, what was ended cannot', () => {
   expect(phaseOf({ state: ended('abandoned') })).toBe('over');
 });
 
-test('what is hidden from memory comes back when the time is over', () => {
+test('an attempt from memory stops hiding things when its time is up', () => {
   expect(isFromMemory(attempt)).toBe(true);
   expect(isFromMemory({ ...attempt, state: ended('expired') })).toBe(false);
   expect(isFromMemory({ ...attempt, mode: 'timed' })).toBe(false);
 });
 
-test('granted minutes move the deadline and widen the whole', () => {
+test('granted minutes move the deadline and extend the total time', () => {
   const news = {
     state: { kind: 'open' },
     deadlineAt: 30 * minute,
@@ -46,7 +46,7 @@ test('granted minutes move the deadline and widen the whole', () => {
   expect(timingOf({ ...attempt, deadlineAt: null })).toBeNull();
 });
 
-test('several grants are said as one', () => {
+test('several grants are reported as one', () => {
   const grants = [
     { minutes: 5, by: 'A. Okonkwo' },
     { minutes: 5, by: 'A. Okonkwo' },

@@ -1,4 +1,7 @@
-/** An attempt as its page has it: what the server said when the page was made, and what it has told since. Pure. Times are ms since 1970, of the server's clock. */
+/**
+ * A page's view of an attempt: its state at render time, updated by the server's news. Pure. Times are ms since 1970 on
+ * the server's clock.
+ */
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import type { ServerDraft } from '../draft/draft-sync.ts';
@@ -6,7 +9,7 @@ import type { ServerDraft } from '../draft/draft-sync.ts';
 export interface PageAttempt {
   id: string;
   mode: Mode;
-  /** 1, 2, 3… of this learner and kata. */
+  /** Counts from 1, per learner and kata. */
   number: number;
   startedAt: number;
   /** With granted minutes; null in practice. */
@@ -15,14 +18,14 @@ export interface PageAttempt {
   limitSeconds: number | null;
   minutesGranted: readonly { minutes: number; by: string }[];
   state: AttemptNews['state'];
-  /** The kata's texts are no longer those that this attempt began with. */
+  /** The kata's texts have changed since this attempt started. */
   contentChanged: boolean;
   hintsOpened: readonly number[];
   draft: ServerDraft | null;
   serverNow: number;
 }
 
-/** The attempt after what its event stream told. Drafts are not taken from news: they carry no text. */
+/** Applies news from the attempt's event stream. It ignores the draft, because news carries no text. */
 export const afterNews = (attempt: PageAttempt, { state, deadlineAt, minutesGranted }: AttemptNews): PageAttempt => ({
   ...attempt,
   state,
@@ -38,7 +41,7 @@ export function phaseOf({ state }: Pick<PageAttempt, 'state'>): Phase {
   return state.kind === 'expiring' || state.end === 'expired' ? 'overtime' : 'over';
 }
 
-/** What a timer runs on; null where there is no clock. */
+/** The inputs of a timer. An attempt without a clock has none. */
 export interface Timing {
   deadlineMs: number;
   /** Limit and granted minutes. */
@@ -52,6 +55,6 @@ export function timingOf(attempt: Pick<PageAttempt, 'deadlineAt' | 'limitSeconds
   return { deadlineMs: deadlineAt, wholeMs: limitSeconds * 1000 + granted * 60_000 };
 }
 
-/** Whether prompt, hints and older work are out of sight, and paste and drop are off. */
+/** Whether the prompt, hints and earlier work are hidden, and paste and drop are off. */
 export const isFromMemory = (attempt: Pick<PageAttempt, 'mode' | 'state'>): boolean =>
   attempt.mode === 'from-memory' && phaseOf(attempt) === 'open';

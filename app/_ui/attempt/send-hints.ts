@@ -1,11 +1,16 @@
-/** Sends the hints that wait. What is sent twice is noted once. */
+/** Sends queued hints. The server records a hint once, even if it arrives twice. */
 import { attemptsWithHints, dropHint, readHints } from './hint-queue.ts';
 import type { Shelf } from '../draft/left-behind.ts';
 
-/** Notes one on the server; `kind` is `signed-out` where that is in the way. Rejects where there is no way. */
+/**
+ * Records a hint on the server. `kind` is `signed-out` if the session has ended. Rejects if the server is unreachable.
+ */
 export type NoteHint = (opened: { attempt: string; hint: number; openedMsAgo: number }) => Promise<{ kind: string }>;
 
-/** Stops at the first that does not get through; what was answered, be it refused, waits no longer. */
+/**
+ * Stops at the first hint that doesn't get through. A hint that the server has answered leaves the queue, even if
+ * refused.
+ */
 export async function sendHints({ storage, account }: Shelf, wallNow: number, note: NoteHint): Promise<void> {
   for (const attempt of attemptsWithHints(storage, account))
     for (const { hint, openedAt } of readHints(storage, { account, attempt })) {

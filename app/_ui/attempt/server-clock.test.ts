@@ -3,7 +3,7 @@ import { createPageClock } from './server-clock.ts';
 
 const start = Date.UTC(2026, 10, 23, 18);
 
-/** A machine whose two clocks, and whose server, are set by hand. */
+/** A fake machine. The test sets its two clocks and the server's. */
 function machine() {
   const at = { monotonicMs: 5_000, wallMs: start - 3_600_000, serverMs: start, reachable: true };
   const clock = createPageClock(start, {
@@ -17,14 +17,14 @@ function machine() {
   };
   return { at, clock, pass };
 }
-/** A sleep during which performance.now() stands still, as it does on Linux and macOS. */
+/** A sleep during which performance.now() stops, as it does on Linux and macOS. */
 const sleep = (at: { wallMs: number; serverMs: number }, ms: number) => {
   at.wallMs += ms;
   at.serverMs += ms;
 };
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-test('counts on from what the server said, though this machine is an hour slow', () => {
+test('the clock follows the server even if this machine is an hour slow', () => {
   const { clock, pass } = machine();
   pass(90_000);
   expect(clock.now()).toBe(start + 90_000);
@@ -49,7 +49,7 @@ test('after a sleep in which the monotonic clock stood still, the server is aske
   expect(clock.now()).toBe(start + 601_000);
 });
 
-test('a time of day that somebody changes makes no difference', async () => {
+test('changing the time of day makes no difference', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   at.wallMs -= 86_400_000;
@@ -59,7 +59,7 @@ test('a time of day that somebody changes makes no difference', async () => {
   expect(clock.now()).toBe(start + 1_000);
 });
 
-test('without an answer it counts on, and asks once at a time', async () => {
+test('without an answer the clock keeps counting, and sends one request at a time', async () => {
   const { at, clock, pass } = machine();
   at.reachable = false;
   await Promise.all([clock.sync(), clock.sync()]);
@@ -71,7 +71,7 @@ test('without an answer it counts on, and asks once at a time', async () => {
   expect(clock.now()).toBe(start + 1_500);
 });
 
-test('offline, what was slept is gone from the time at the first look, by a time of day that is an hour wrong', async () => {
+test('offline, the first reading counts a sleep, even if the time of day is an hour wrong', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   at.reachable = false;
@@ -96,7 +96,7 @@ test('a machine whose monotonic clock runs on through its sleep loses nothing tw
   expect(clock.now()).toBe(start + 600_000);
 });
 
-test('whoever waits for a moment hears of a sleep, also without a connection', async () => {
+test('subscribers hear of a sleep, even offline', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   at.reachable = false;
@@ -124,7 +124,7 @@ test('a time of day put forward while offline only seems to take time, until it 
   expect(clock.now()).toBe(start);
 });
 
-test('woken with a connection, the server’s answer is not added to what was slept', async () => {
+test('after waking online, the sleep is not added to the server’s answer', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   pass(1_000);
@@ -133,7 +133,7 @@ test('woken with a connection, the server’s answer is not added to what was sl
   expect(clock.now()).toBe(start + 601_000);
 });
 
-test('an answer over which the machine slept is asked for again', async () => {
+test('a request is repeated if the machine slept during it', async () => {
   const at = { monotonicMs: 0, wallMs: 0, serverMs: start };
   let asked = 0;
   const clock = createPageClock(start, {
@@ -148,7 +148,7 @@ test('an answer over which the machine slept is asked for again', async () => {
   expect([asked, clock.now()]).toEqual([2, start + 600_000]);
 });
 
-test('until it is known to be right, the server is asked again without anything else happening', async () => {
+test('the clock keeps asking the server until it is confirmed', async () => {
   const { at, clock, pass } = machine();
   at.reachable = false;
   await clock.sync();

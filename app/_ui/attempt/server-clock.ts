@@ -1,28 +1,28 @@
 /**
- * The server's clock as a page keeps it: asked for at the start and whenever it may no longer be right, and counted on between. What a
- * machine sleeps is counted, too, by its time of day, until the server has answered.
+ * Tracks the server's clock in a page. It asks the server at the start and whenever it may have drifted, and counts
+ * elapsed time in between. After a sleep, it uses the time of day until the server answers.
  */
 import { betterClock, clockFrom, driftMs, serverNow, sleptAfter, type ServerClock, type Ticks } from './countdown.ts';
 
 export interface ClockPorts {
-  /** Asks the server what time it is, in ms since 1970; null where it cannot be reached. */
+  /** Asks the server for the time, in ms since 1970. Resolves to null if the server is unreachable. */
   ask(): Promise<number | null>;
   ticks(): Ticks;
 }
 
 export interface PageClock {
-  /** The server's time now, in ms since 1970. Looks whether the machine slept, and asks anew if it did. */
+  /** The server's current time, in ms since 1970. If the machine has slept, it also asks the server again. */
   now(): number;
   /** Asks the server. */
   sync(): Promise<void>;
-  /** Called whenever the clock was set, by an answer or by a sleep that was noticed. */
+  /** Calls the listener whenever a server response or a detected sleep sets the clock. */
   subscribe(listener: () => void): () => void;
 }
 
-/** While it is not known to be right, the server is asked this often: a connection may come back without any event. */
+/** How often to ask the server while the clock is unconfirmed. A connection can come back without any event. */
 const askAgainMs = 10_000;
 
-/** Starts from what the page said, which may be some seconds old, until the server has been asked. */
+/** Starts from the time in the page, which may be a few seconds old, until the server answers. */
 export function createPageClock(saidMs: number, ports: ClockPorts): PageClock {
   let seen = ports.ticks();
   let clock: ServerClock = { serverMs: saidMs, monotonicMs: seen.monotonicMs, uncertaintyMs: Infinity };
@@ -36,7 +36,7 @@ export function createPageClock(saidMs: number, ports: ClockPorts): PageClock {
     for (const listener of [...listeners]) listener();
   };
 
-  /** Looks at the machine's clocks, and counts what it slept since the last look. */
+  /** Reads the machine's clocks and adds any sleep since the last reading. */
   function look(): Ticks & { drifted: boolean } {
     const ticks = ports.ticks();
     const drift = driftMs(seen, ticks);
@@ -44,7 +44,7 @@ export function createPageClock(saidMs: number, ports: ClockPorts): PageClock {
     if (drift === 0) return { ...ticks, drifted: false };
     sleptMs = sleptAfter(sleptMs, drift);
     suspect = true;
-    // Not at once: whoever looks has not seen it yet.
+    // Deferred, because the caller hasn't seen the new time yet.
     queueMicrotask(tell);
     return { ...ticks, drifted: true };
   }
@@ -54,7 +54,7 @@ export function createPageClock(saidMs: number, ports: ClockPorts): PageClock {
     askedAt = asked.monotonicMs;
     const said = await ports.ask().catch(() => null);
     const answered = look();
-    // Nobody knows how old an answer is over which the machine slept.
+    // If the machine slept during the request, the response's age is unknown.
     if (driftMs(asked, answered) !== 0) return ask();
     if (said === null) return;
     const better = betterClock(clock, clockFrom(said, asked.monotonicMs, answered.monotonicMs), suspect);

@@ -1,5 +1,5 @@
 'use client';
-/** Another attempt, asked for while one is open or in overtime: what becomes of that is said first. */
+/** Starts another attempt while one is open or in overtime, after explaining what will happen to that one. */
 import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
@@ -8,7 +8,7 @@ import { RefusalNote } from './refusal-text.tsx';
 import type { Phase } from './page-attempt.ts';
 
 interface StartDialogProps extends StartProps {
-  /** `open`: in practice. */
+  /** `open` means an open practice attempt. */
   phase: Phase;
   refusal: string | null;
   onClose(): void;

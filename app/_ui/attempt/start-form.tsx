@@ -1,22 +1,22 @@
 'use client';
 /**
- * The button that begins an attempt. It is a form, so that a press also works on a page whose scripts are still on their way: the browser
- * posts it by itself then. Once they are there, `onStart` takes its place.
+ * The button that starts an attempt. It is a form so that the browser can post it before the page's scripts have
+ * loaded. After that, `onStart` handles it.
  */
 import type { ReactNode } from 'react';
 import type { Mode } from '../../../contract/attempt.ts';
 import { Button, type ButtonLook } from '../button.tsx';
 
-/** How a form reaches the server by itself. */
+/** How the form reaches the server without scripts. */
 export interface StartPost {
   action(data: FormData): void;
-  /** Of the kata: what the attempt is of. */
+  /** Hidden fields that name the attempt's subject, such as the kata. */
   fields: Readonly<Record<string, string>>;
 }
 
 interface StartFormProps extends Pick<ButtonLook, 'look'> {
   mode: Mode;
-  /** Null where the page is awake whenever this shows. */
+  /** Null if the form only ever appears after the page's scripts have loaded. */
   post: StartPost | null;
   disabled: boolean;
   onStart(): void;
@@ -41,14 +41,17 @@ export function StartForm({ mode, post, look, disabled, onStart, children }: Sta
 }
 
 interface AskFormProps extends Pick<ButtonLook, 'look'> {
-  /** What the address says after `?`. */
+  /** The query parameters. */
   fields: Readonly<Record<string, string>>;
   disabled?: boolean;
   onAsk(): void;
   children: ReactNode;
 }
 
-/** A button that something is asked or shown by, and that begins nothing: before the page wakes, its address asks for the same. */
+/**
+ * A button that opens a question or a view, and starts nothing. Before the scripts load, it requests the same thing
+ * through the URL.
+ */
 export function AskForm({ fields, look, disabled, onAsk, children }: AskFormProps) {
   return (
     <form

@@ -29,8 +29,8 @@ function Timed({ attempt, clock, timing, verdict }: TabTitleProps & { timing: Ti
 }
 
 /**
- * After a refresh or a change of address, Next reads the title aloud if it has changed, which would interrupt the verdict. So the prefix
- * comes off just before Next's effect looks, and returns a moment later.
+ * After a refresh or a change of address, Next reads the title aloud if it has changed, which would interrupt the
+ * verdict. So the prefix comes off just before Next's effect looks, and returns a moment later.
  */
 const Prefix = memo(function Prefix({ text, renderedAt }: { text: string; renderedAt: number }) {
   // A new array whenever the router renders. `memo` keeps the clock's ticks from making one.

@@ -1,4 +1,4 @@
-/** What a browser tab says about a running attempt, in front of the page's title. Pure. */
+/** The text that a running attempt puts before the tab's title. Pure. */
 import type { SubmissionState } from '../../../contract/progress.ts';
 import { outcomes } from '../status.tsx';
 import type { Followed } from '../verdict/job.ts';
@@ -8,7 +8,10 @@ import { minutesLeft, type Countdown } from './countdown.ts';
 export const tabClock = (countdown: Countdown): string =>
   countdown.kind === 'left' ? `${minutesLeft(countdown)} min left` : 'Overtime';
 
-/** Null for an earlier attempt's submission, and until the verdict is in: a hidden tab gets no news, so "Judging" would go stale. */
+/**
+ * Null for an earlier attempt's submission, and until the verdict is in: a hidden tab gets no news, so "Judging" would
+ * go stale.
+ */
 export function tabVerdict(followed: Followed<SubmissionState> | null, startedAt: number): string | null {
   if (followed?.state.kind !== 'done' || followed.subject.createdAt < startedAt) return null;
   return outcomes[followed.state.verdict.kind].word;

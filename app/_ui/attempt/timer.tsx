@@ -1,5 +1,5 @@
 'use client';
-/** The time that is left, as figures in the bar and as a rule across it. */
+/** The time left, as digits in the bar and as a rule across it. */
 import { useEffect, useRef, useState } from 'react';
 import { clockText, saidAfter, spokenText, timerText, type Countdown } from './countdown.ts';
 import type { PageClock } from './server-clock.ts';
@@ -13,11 +13,11 @@ interface RuleProps {
 }
 
 interface TimerProps extends RuleProps {
-  /** Whether there is a draft that the deadline can hand in. */
+  /** Whether there is a draft to submit at the deadline. */
   drafted: boolean;
 }
 
-/** Nothing in practice. */
+/** Renders nothing in practice mode. */
 export function Timer(props: TimerProps) {
   const timing = timingOf(props.attempt);
   return timing && <Figures timing={timing} {...props} />;
@@ -53,7 +53,7 @@ function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Tim
   );
 }
 
-/** Across the whole bar; empties towards the left. */
+/** Spans the whole bar and empties towards the left. */
 export function TimeRule({ attempt, clock }: RuleProps) {
   const timing = timingOf(attempt);
   return timing && <Rule timing={timing} attempt={attempt} clock={clock} />;
@@ -77,7 +77,7 @@ const spoken = (countdown: Countdown, { wholeMs }: Timing): string =>
     ? `${spokenText(countdown.leftMs)} left of ${spokenText(wholeMs)}`
     : `${spokenText(countdown.overMs)} over the time limit`;
 
-/** Says aloud what falls due, and keeps silent each other second. */
+/** Announces the time to screen readers at a few set points. */
 function Announcer({ countdown, drafted }: { countdown: Countdown; drafted: boolean }) {
   const before = useRef<Countdown | null>(null);
   const [said, setSaid] = useState('');

@@ -2,9 +2,9 @@
 import { useEffect, useRef, type RefObject } from 'react';
 
 /**
- * When another attempt, or none, takes the place of the one that was shown, what was pressed is gone, and the focus with it: it goes to where
- * one works next, as soon as that is `ready`. Likewise on a page to which a start has led that was posted before the scripts were there
- * (app/_server/attempt/start-form), and on no other that has just been opened. `arrivals` outlives what takes whose place.
+ * Calls `focus` once `ready`, if the page has switched to another attempt or to none. The switch removes the pressed
+ * button, and the focus with it. The same happens after a start that was posted before the scripts loaded
+ * (app/_server/attempt/start-form), but not on any other page load. `arrivals` must outlive the remount.
  */
 export function useArrivalFocus(arrivals: RefObject<number>, ready: boolean, focus: () => void): void {
   const isLater = useRef(false);
@@ -19,13 +19,16 @@ export function useArrivalFocus(arrivals: RefObject<number>, ready: boolean, foc
   useEffect(() => {
     if (!ready || !isLater.current) return;
     isLater.current = false;
-    // Loading the page again is no beginning.
+    // A reload must not count as a start.
     if (location.hash === '#begun') history.replaceState(history.state, '', location.pathname + location.search);
     if (document.activeElement === document.body) latest.current();
   }, [ready]);
 }
 
-/** Where work comes to its end under somebody's hands, what they pressed is gone before anything takes its place: from the main part Tab goes on. */
+/**
+ * Focuses the main element if work ends and removes the focused control before anything replaces it. Tab continues from
+ * there.
+ */
 export function useEndFocus(isWorking: boolean): void {
   const was = useRef(isWorking);
   useEffect(() => {
@@ -34,5 +37,5 @@ export function useEndFocus(isWorking: boolean): void {
   }, [isWorking]);
 }
 
-/** The page's main part, from which Tab goes on. */
+/** Focuses the page's main element, so that Tab continues from there. */
 export const focusMain = (): void => document.getElementById('main')?.focus();

@@ -1,10 +1,10 @@
 'use client';
-/** What the server tells of an open attempt: granted minutes, its end, what other editors saved. */
+/** Follows the server's news about an open attempt: granted minutes, its end, and saves from other editors. */
 import { useState } from 'react';
 import { attemptNewsSchema, type AttemptNews } from '../../../contract/attempt-events.ts';
 import { useEventStream } from '../use-event-stream.ts';
 
-/** The last piece of news of attempt `id`, null before the first. */
+/** Returns the latest news about attempt `id`, or null before the first. */
 export function useAttemptNews(id: string | null, onNews: (news: AttemptNews) => void): AttemptNews | null {
   const [news, setNews] = useState<{ id: string; told: AttemptNews } | null>(null);
   useEventStream(id && `/api/attempts/${id}/events`, (state) => {

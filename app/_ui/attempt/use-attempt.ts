@@ -1,5 +1,5 @@
 'use client';
-/** The attempt that the workbench shows, and what is done with it: begun, ended, told of. */
+/** Starts and ends a desk's attempt, and keeps it up to date with the server's news. */
 import { useRef, useState } from 'react';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { EndAs } from './end-dialog.tsx';
@@ -9,7 +9,7 @@ import { useServerClock } from './use-countdown.ts';
 import { useRefresh } from '../use-refresh.ts';
 
 type Answer = { kind: string; message?: string };
-/** The attempt that is open now: the one that was asked for, or another that was open already. */
+/** The attempt that is now open: the requested one, or another that was already open. */
 export type Begun = { id: string; mode: Mode };
 
 export interface AttemptActions {
@@ -19,9 +19,9 @@ export interface AttemptActions {
 
 export interface AttemptSettings {
   kata: string;
-  /** As the page was made; null where no attempt takes work. */
+  /** The attempt at render time. Null if no attempt accepts work. */
   given: PageAttempt | null;
-  /** How it stood when the editor opened, which may be long after that; null before. */
+  /** Its state when the editor opened, which may be much later. Null until then. */
   told: AttemptNews | null;
   actions: AttemptActions;
   onNews(news: AttemptNews): void;
@@ -38,7 +38,7 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
 
   const heard = useAttemptNews(given?.id ?? null, (told) => {
     onNews(told);
-    // An end changes what may be seen, and another attempt changes everything.
+    // An end changes what the learner may see, and another attempt changes everything.
     if (told.state.kind === 'ended' && given?.state.kind !== 'ended') refresh();
     if (told.current !== null && told.current !== given?.id) refresh();
   });
@@ -46,7 +46,7 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
   const attempt = given && news && given.state.kind !== 'ended' ? afterNews(given, news) : given;
   const clock = useServerClock(given?.id ?? null, given?.serverNow ?? 0);
 
-  /** Whether it has begun; else `refusal` says why not. `onBegun` comes before the page shows it. */
+  /** Resolves to whether it started; if not, `refusal` says why. Calls `onBegun` before the page shows the attempt. */
   const start = async (mode: Mode, onBegun?: (begun: Begun) => void): Promise<boolean> => {
     if (starting !== null) return false;
     setStarting(mode);
@@ -64,7 +64,7 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
     return answer.kind !== 'refused';
   };
 
-  /** Whether it has ended. What is unsaved is to be saved before. */
+  /** Resolves to whether it ended. The caller must save pending changes first. */
   const end = async (as: EndAs): Promise<boolean> => {
     if (attempt === null || ending !== null) return false;
     setEnding(as);
@@ -86,7 +86,7 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
     phase: attempt ? phaseOf(attempt) : null,
     clock,
     start,
-    /** The mode under way, also while the page that shows it is on its way. */
+    /** The mode being started, until the page that shows it has arrived. */
     starting: starting ?? (refreshing ? begun.current : null),
     end,
     ending,

@@ -1,5 +1,5 @@
 'use client';
-/** The page's clock and a countdown on it, joined to the browser. */
+/** Hooks that connect the page's clock and its countdown to the browser. */
 import { useEffect, useRef, useState } from 'react';
 import { serverTimeSchema } from '../../../contract/attempt-events.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
@@ -7,7 +7,7 @@ import { saveAtDeadline } from '../draft/deadline-saves.ts';
 import { createPageClock, type PageClock } from './server-clock.ts';
 import type { Timing } from './page-attempt.ts';
 
-/** A connection that died in a sleep never answers: it is given up, so that the next question has one of its own. */
+/** A connection that died during a sleep never answers. Timing out lets the next request open a new one. */
 const patienceMs = 8000;
 
 async function askServer(attempt: string): Promise<number | null> {
@@ -16,14 +16,17 @@ async function askServer(attempt: string): Promise<number | null> {
   return serverTimeSchema.safeParse(await response.json()).data?.serverNow ?? null;
 }
 
-/** What may have stopped or moved a clock. */
+/** Events after which a clock may have stopped or moved. */
 const wakes = [
   ['visibilitychange', () => document],
   ['online', () => window],
   ['pageshow', () => window],
 ] as const;
 
-/** By attempt, for as long as this document lives: a page that the browser's Back shows again says what time it was when it was made. */
+/**
+ * One clock per attempt for the life of the document, because a page restored by Back carries the time of its first
+ * render.
+ */
 const clocks = new Map<string, PageClock>();
 
 function clockOf(attempt: string, saidMs: number): PageClock {
@@ -37,7 +40,7 @@ function clockOf(attempt: string, saidMs: number): PageClock {
   return clock;
 }
 
-/** The server's clock by an open attempt; `saidMs` is what the page was made with. Null where there is no attempt. */
+/** The server's clock for an attempt, or null without one. `saidMs` is the server's time when it rendered the page. */
 export function useServerClock(attempt: string | null, saidMs: number): PageClock | null {
   const [clock, setClock] = useState(() => (attempt === null ? null : (clocks.get(attempt) ?? null)));
   useEffect(() => {
@@ -51,13 +54,13 @@ export function useServerClock(attempt: string | null, saidMs: number): PageCloc
       for (const [name, target] of wakes) target().removeEventListener(name, onWake);
       setClock(null);
     };
-    // `saidMs` is what the page began with: a later answer of the server's sets the clock by itself.
+    // `saidMs` is only the initial value. Later server responses set the clock directly.
     // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [attempt]);
   return clock;
 }
 
-/** What is left now, anew at every second that shows. Until the page is awake: what was left when it was made. */
+/** The time left, updated whenever the displayed second changes. Before hydration it is the time left at render. */
 export function useCountdown({ deadlineMs, wholeMs }: Timing, clock: PageClock | null, saidMs: number): Countdown {
   const [countdown, setCountdown] = useState(() => countdownAt(deadlineMs, wholeMs, clock?.now() ?? saidMs));
   useEffect(() => {
@@ -79,7 +82,7 @@ export function useCountdown({ deadlineMs, wholeMs }: Timing, clock: PageClock |
   return countdown;
 }
 
-/** Saves around the deadline, for each deadline that the attempt is given. */
+/** Saves around the deadline, and again if the deadline moves. */
 export function useDeadlineSaves(timing: Timing | null, clock: PageClock | null, save: () => void): void {
   const latest = useRef(save);
   useEffect(() => {

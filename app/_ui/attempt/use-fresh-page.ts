@@ -3,16 +3,16 @@ import { usePathname } from 'next/navigation';
 import { useEffect } from 'react';
 import { useRefresh } from '../use-refresh.ts';
 
-/** Where the browser's Back or Forward has led within this document, until the page there has been asked for anew. */
+/** The path that Back or Forward led to within this document, until that page has been refreshed. */
 let cameBackTo: string | null = null;
-// First of all that listen: Next shows the page right after that.
+// This must be the first listener, because Next shows the page straight afterwards.
 if (typeof window !== 'undefined')
   window.addEventListener('popstate', () => void (cameBackTo = location.pathname), { capture: true });
 
-/** The browser's Back and Forward show a page as the server made it the first time: it is asked for anew. */
+/** Refreshes a page reached by Back or Forward, which would otherwise show its first render. */
 export function useFreshPage(): void {
   const { refresh } = useRefresh();
-  // The page's own: the address may be the next page's already.
+  // This page's path. The URL may already be the next page's.
   const path = usePathname();
   useEffect(() => {
     if (cameBackTo !== path) return;

@@ -1,20 +1,20 @@
 'use client';
-/** Notes the hints that are opened: at once where the server can be reached, and else as soon as it can. */
+/** Records opened hints on the server, at once or as soon as it is reachable. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { queueHint, readHints } from './hint-queue.ts';
 import { sendHints, type NoteHint } from './send-hints.ts';
 import type { PageAttempt } from './page-attempt.ts';
 
 export interface HintNotes {
-  /** Numbers from 1: what the server has noted, and what waits in this browser. */
+  /** Hint numbers, from 1: those that the server has recorded and those queued in this browser. */
   opened: readonly number[];
   open(hint: number): void;
 }
 
-/** While a hint waits and nothing happens, it is tried again this often. */
+/** How often to retry queued hints if nothing else triggers it. */
 const retryMs = 15_000;
 
-/** `attempt`: the attempt that hints are noted with; null where none is open. What waits of earlier ones is sent all the same. */
+/** `attempt` is null if none is open. Hints queued by earlier attempts are sent either way. */
 export function useHintNotes(account: string, attempt: Pick<PageAttempt, 'id' | 'hintsOpened'> | null, note: NoteHint) {
   const [waiting, setWaiting] = useState<readonly number[]>([]);
   const latest = useRef(note);
@@ -45,7 +45,7 @@ export function useHintNotes(account: string, attempt: Pick<PageAttempt, 'id' | 
 
   if (attempt === null) return null;
   const notes: HintNotes = {
-    // What has been sent in the meantime was opened all the same: the page's own list is as old as the page.
+    // Includes hints sent since the page was rendered, which its own list lacks.
     opened: [...new Set([...attempt.hintsOpened, ...waiting])],
     open(hint) {
       const owner = { account, attempt: attempt.id };

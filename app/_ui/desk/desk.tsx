@@ -1,7 +1,8 @@
 'use client';
 /**
  * The frame of every page on which someone writes or judges: bars, panes side by side, and a footer for small windows.
- * A small window shows only the pane in front. CSS hides the others, which stay mounted so that no field loses its text.
+ * A small window shows only the pane in front. CSS hides the others, which stay mounted so that no field loses its
+ * text.
  */
 import { createContext, use, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';

@@ -1,5 +1,5 @@
 'use client';
-/** Tabs of a pane, as the ARIA practices describe them: arrows move, only the selected one is a tab stop. */
+/** A pane's tabs, following the ARIA pattern: arrow keys move, and only the selected tab is a tab stop. */
 import { useId, useRef, type KeyboardEvent, type ReactNode, type Ref } from 'react';
 
 export interface Tab<Name extends string> {

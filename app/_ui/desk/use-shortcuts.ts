@@ -1,12 +1,12 @@
 'use client';
-/** The workbench's keys. They work inside Monaco, too: what is caught on the way down never reaches it. */
+/** A desk's keyboard shortcuts. They work inside Monaco too, because the listener catches keys in the capture phase. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { shortcutOf } from '../shell/shortcut.ts';
 
 interface Shortcuts {
   submit(): void;
   run?(): void;
-  /** 0, 1, 2: prompt, editor, verdict. */
+  /** Panes count from 0, left to right. */
   focusPane?(index: number): void;
 }
 
@@ -24,7 +24,7 @@ export function useShortcuts({ submit, run, focusPane }: Shortcuts): void {
 /** Runs an action for each shortcut, named as in shortcut.ts, wherever the focus is. An open dialog keeps its keys. */
 export function useCaughtKeys(actions: Readonly<Record<string, () => void>>): void {
   const current = useRef(actions);
-  // At once: what is pressed as soon as the page shows that it can be is not lost.
+  // Before paint, so that a key pressed as soon as the page enables it isn't lost.
   useLayoutEffect(() => {
     current.current = actions;
   });

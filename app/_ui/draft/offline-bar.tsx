@@ -1,5 +1,8 @@
 'use client';
-/** Across the page while something cannot be saved: why, what is safe, and what goes on. Where the bar has no room for words, this has. */
+/**
+ * A banner shown while saving fails. It gives the reason, says what is safe and whether the clock still runs. The top
+ * bar may have no room for that.
+ */
 import { TriangleAlert, WifiOff } from 'lucide-react';
 import { smallIcon } from '../icon.ts';
 import type { Kept } from './draft-keeper.ts';
@@ -11,7 +14,7 @@ import { troubleOf } from './draft-sync.ts';
 
 interface OfflineBarProps {
   kept: Kept;
-  /** Where there is an attempt, which may have a deadline. */
+  /** The attempt, if there is one. It may have a deadline. */
   active?: { attempt: PageAttempt; clock: PageClock | null };
 }
 
@@ -31,7 +34,7 @@ export function OfflineBar({ kept, active }: OfflineBarProps) {
   );
 }
 
-/** What becomes of what is not saved, by the time that is left. */
+/** Says what happens to unsaved work, depending on the time left. */
 function ClockWords({ timing, attempt, clock }: { timing: Timing; attempt: PageAttempt; clock: PageClock | null }) {
   const { kind } = useCountdown(timing, clock, attempt.serverNow);
   return kind === 'left'

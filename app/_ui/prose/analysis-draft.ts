@@ -1,4 +1,7 @@
-/** An analysis as a draft holds it, and back. Pure. A draft may come from another version of the page, or from nowhere good. */
+/**
+ * Converts between an analysis and a draft's prose. Pure. A draft may be malformed or come from another version of the
+ * page.
+ */
 import { citedIn } from '../../../content/katas/outage-postmortem/citations.ts';
 import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
 import type { Prose } from '../../../contract/draft.ts';
@@ -10,7 +13,7 @@ export const emptyAnalysis = (incident: string): Analysis => ({
   concepts: [],
 });
 
-/** The analysis of this incident in a draft's prose. A draft about another incident is none of it. */
+/** Reads this incident's analysis from a draft's prose. A draft about another incident counts as empty. */
 export function analysisOf(prose: Prose | null, incident: string): Analysis {
   const empty = emptyAnalysis(incident);
   if (prose === null || prose['incident'] !== incident) return empty;
@@ -23,10 +26,10 @@ export function analysisOf(prose: Prose | null, incident: string): Analysis {
   });
 }
 
-/** With its list of concepts as the answers cite them: nobody keeps two lists. */
+/** Derives the list of concepts from the answers' citations, so that the two can't disagree. */
 export const withAnswers = (analysis: Analysis): Analysis => ({ ...analysis, concepts: citedIn(analysis.answers) });
 
-/** With one answer changed; `index` from 0. */
+/** Replaces one answer. `index` counts from 0. */
 export const withAnswer = (analysis: Analysis, index: number, text: string): Analysis =>
   withAnswers({ ...analysis, answers: analysis.answers.with(index, text) as Analysis['answers'] });
 

@@ -1,5 +1,5 @@
 'use client';
-/** The six questions, a field for each, and the line that is quoted. */
+/** The six questions, a field for each, and the quotation. */
 import { useId, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
 import { leastWordsPerAnswer } from '../../../content/katas/outage-postmortem/findings.ts';
 import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
@@ -13,7 +13,7 @@ import { RemarkNote, type Remark } from './remark-note.tsx';
 import { lineOfAnswer } from './writing-text.tsx';
 
 export interface AnalysisSheetHandle {
-  /** Cites a concept in the answer that was written in last; tells its question, from 1. */
+  /** Cites a concept in the last answer edited. Returns that question's number, from 1. */
   cite(number: number): number;
   focus(): void;
 }
@@ -22,7 +22,7 @@ interface AnalysisSheetProps {
   analysis: Analysis;
   onChange(next: (before: Analysis) => Analysis): void;
   readOnly: boolean;
-  /** What is known of the quotation. */
+  /** The result of the quotation check. */
   quotationState: ReactNode;
   remarks?: readonly Remark[];
   ref?: Ref<AnalysisSheetHandle>;
@@ -33,7 +33,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
   const fields = useRef<(AnswerFieldHandle | null)[]>([]);
   const last = useRef(0);
   const words = wordsPerAnswer(analysis);
-  // Open where somebody begins, and not opened or closed under the hand of whoever writes.
+  // Guidance starts open for empty answers, and never toggles while the learner types.
   const [begunEmpty] = useState(() => analysis.answers.map((answer) => answer === ''));
   useImperativeHandle(ref, () => ({
     cite: (number) => {

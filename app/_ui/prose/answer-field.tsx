@@ -1,7 +1,8 @@
 'use client';
 /**
- * A plain-text field in which `@` cites a concept. It is a textarea because an editable document (`contenteditable`) loses undo,
- * spell-check, input methods or the caret. A textarea cannot style its text, so an aligned copy painted behind it highlights citations.
+ * A plain-text field in which `@` cites a concept. It is a textarea because an editable document (`contenteditable`)
+ * loses undo, spell-check, input methods or the caret. A textarea cannot style its text, so an aligned copy painted
+ * behind it highlights citations.
  */
 import { useId, useImperativeHandle, useLayoutEffect, useRef, useState, type KeyboardEvent, type Ref } from 'react';
 import type { Concept } from '../../../content/concepts/concept.ts';
@@ -13,16 +14,16 @@ import { PaintedText } from './painted-text.tsx';
 import { askedAt, chipBefore, insertedChip, keptText, shownText, type Asked } from './shown-citations.ts';
 
 export interface AnswerFieldHandle {
-  /** Cites a concept where the caret is, or was last. */
+  /** Cites a concept at the caret's current or last position. */
   cite(number: number): void;
   focus(): void;
 }
 
 interface AnswerFieldProps {
-  /** Id of its heading. */
+  /** The id of its heading. */
   labelledBy: string;
   describedBy?: string;
-  /** As it is kept: citations by name. */
+  /** The stored form, which cites concepts by name. */
   value: string;
   onChange(value: string): void;
   onFocus?(): void;
@@ -35,7 +36,7 @@ export function AnswerField({ labelledBy, describedBy, value, onChange, ref, ...
   const menuId = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const shown = shownText(value);
-  /** Where the caret belongs after the next rendering, where what was typed is shown as something else. */
+  /** Where to put the caret after the next render, if the typed text is displayed differently. */
   const caret = useRef<number | null>(null);
   const [asked, setAsked] = useState<Asked | null>(null);
   const [picked, setPicked] = useState(0);
@@ -54,7 +55,7 @@ export function AnswerField({ labelledBy, describedBy, value, onChange, ref, ...
     if (next?.at !== asked?.at || next?.query !== asked?.query) setPicked(0);
     setAsked(next);
   };
-  /** As if it were typed, so that the browser's own undo takes it back. */
+  /** Inserts text as if typed, so that the browser's undo can remove it. */
   const type = (text: string, from: number, to: number) => {
     const element = field.current!;
     element.focus();

@@ -1,4 +1,4 @@
-/** What must hold before an analysis is handed in, one line each: how it stands, and its figure. */
+/** The checks that an analysis must pass before it is submitted, one per line with its status and figure. */
 import { Check, CircleDashed, Flag } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { totalWords, type Finding } from '../../../content/katas/outage-postmortem/findings.ts';
@@ -50,7 +50,7 @@ function figureOf(finding: Finding): ReactNode {
   }
 }
 
-/** As far as a hundred words beyond the most. */
+/** The meter extends a hundred words past the maximum. */
 const scale = totalWords.most + 100;
 const part = (words: number): string => `${Math.min(100, (100 * words) / scale).toFixed(1)}%`;
 

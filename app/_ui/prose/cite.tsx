@@ -1,4 +1,4 @@
-/** A cited concept as its number in the glossary; its name for whoever points at it or listens. */
+/** A citation, shown as the concept's glossary number. Hovering and screen readers give its name. */
 import type { ConceptId } from '../../../content/concepts/concept-ids.ts';
 import { conceptOf } from '../../../content/concepts/concepts.ts';
 import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';

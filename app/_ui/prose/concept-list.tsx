@@ -1,10 +1,10 @@
-/** The fifteen concepts with their numbers, and in which answers each is cited; a press cites one. */
+/** The fifteen concepts, with their numbers and the answers that cite them. Clicking one cites it. */
 import { concepts } from '../../../content/concepts/concepts.ts';
 import { citedIn, conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
 
 interface ConceptListProps {
   answers: readonly string[];
-  /** Null where nothing can be written. */
+  /** Null while the answers are read-only. */
   onCite: ((number: number) => void) | null;
 }
 

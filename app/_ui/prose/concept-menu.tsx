@@ -1,5 +1,5 @@
 'use client';
-/** The concepts that somebody may mean, below the `@` that they typed. The focus stays in the field. */
+/** Suggests concepts below a typed `@`. The focus stays in the field. */
 import { useLayoutEffect, useRef } from 'react';
 import type { Concept } from '../../../content/concepts/concept.ts';
 import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';

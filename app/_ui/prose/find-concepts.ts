@@ -1,8 +1,8 @@
-/** Concepts by what somebody types of them. Pure. */
+/** Searches the concepts as the learner types. Pure. */
 import type { Concept } from '../../../content/concepts/concept.ts';
 import { concepts } from '../../../content/concepts/concepts.ts';
 
-/** By number, or by the beginning of a word of the name; all of them for an empty query, in the order of the glossary. */
+/** Matches the number or the start of any word in the name. An empty query returns all concepts in glossary order. */
 export function findConcepts(query: string): readonly Concept[] {
   const wanted = query.toLowerCase();
   return concepts.filter(

@@ -1,16 +1,16 @@
 'use client';
-/** What has to be said above what is written outside an attempt: what was found again, and that it is over. */
+/** Notices above a leisure draft: that changes were restored, or that the draft is closed. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { buttonClass } from '../button.tsx';
 import type { LeisureInHand } from './use-leisure-draft.ts';
 
 interface LeisureNotesProps {
   work: LeisureInHand;
-  /** The page that knows how it stands. */
+  /** The page that shows the writing's status. */
   to: string;
-  /** Why it is over, where it is; left out where it was handed in. */
+  /** Why the draft is closed. The default says that it was submitted. */
   why?: string;
-  /** What of it is shown nowhere else, for when it is over. */
+  /** Parts of the draft that appear nowhere else, shown once it is closed. */
   children?: ReactNode;
 }
 
@@ -18,7 +18,7 @@ export function LeisureNotes({ work, to, why = 'This has already been submitted.
   const { sync } = work.draft.kept;
   const over = sync.kind === 'ended';
   const note = useRef<HTMLDivElement>(null);
-  // Whoever writes far below would write on for nothing.
+  // Someone typing further down would otherwise carry on in vain.
   useEffect(() => {
     if (over) note.current?.scrollIntoView({ block: 'nearest' });
   }, [over]);
@@ -30,7 +30,7 @@ export function LeisureNotes({ work, to, why = 'This has already been submitted.
             <b>{why}</b>{' '}
             {sync.unsaved && 'Your later changes weren’t included. They’re kept in this browser and shown below.'}
           </span>
-          {/* A page of its own making, not one from before. */}
+          {/* A plain link, so that the browser loads a fresh page rather than a cached one. */}
           <a className={buttonClass({ look: 'primary' })} href={to}>
             View status
           </a>

@@ -6,7 +6,7 @@ import { flagged, holds, liveFindings } from './live-findings.ts';
 
 const analysis = analysisSchema.parse(goodGithubAnalysis);
 
-it('lets a complete analysis be handed in, however its quotation stands', () => {
+it('a complete analysis can be submitted regardless of its quotation’s status', () => {
   for (const known of ['held', 'not-found', 'asking', 'later', 'not-checked'] as const)
     expect(holds(liveFindings(analysis, known)), known).toBe(true);
 });
@@ -21,7 +21,7 @@ it('flags a quotation that is not found, and says who looks at it and what helps
     expect(flagged(liveFindings(analysis, known)), known).toEqual([]);
 });
 
-it('says what is missing of an empty one, and nothing of a quotation that is not there', () => {
+it('an empty analysis lists what it lacks, with no check of the quotation’s wording', () => {
   const findings = liveFindings(emptyAnalysis('github-2018-10-21'), 'not-checked');
   expect(findings.map(({ check }) => check)).toEqual(['answers', 'words', 'quotation', 'concepts']);
   expect(holds(findings)).toBe(false);

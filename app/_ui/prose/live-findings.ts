@@ -1,9 +1,12 @@
-/** The checks of an analysis as the page knows them: form from the analysis itself, the quotation's wording from the server. Pure. */
+/**
+ * The checks that the page runs on an analysis. It checks the form itself, and the server checks the quotation's
+ * wording. Pure.
+ */
 import { verbatimFinding, type Finding } from '../../../content/katas/outage-postmortem/findings.ts';
 import { checkAnalysis, type Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
 import type { QuotationKnown } from './use-quotation-check.ts';
 
-/** Without the incident, which is the page's own. How the quotation stands is in nobody's way. */
+/** Omits the incident check, because the page sets the incident. The quotation's status never blocks submitting. */
 export function liveFindings(analysis: Analysis, quotation: QuotationKnown): Finding[] {
   return checkAnalysis(analysis)
     .filter(({ check }) => check !== 'incident')
@@ -26,6 +29,6 @@ function verbatim(known: QuotationKnown): Finding {
 
 export const holds = (findings: readonly Finding[]): boolean => findings.every(({ blocks }) => !blocks);
 
-/** What blocks nothing, and is shown to the reviewer. */
+/** Findings that block nothing but are shown to the reviewer. */
 export const flagged = (findings: readonly Finding[]): Finding[] =>
   findings.filter(({ state }) => state === 'not-found');

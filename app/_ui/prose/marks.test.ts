@@ -8,7 +8,7 @@ const rubric: Rubric = {
   traps: [],
 };
 
-it('goes on to the next line without a mark, round the end', () => {
+it('moves to the next unmarked line, wrapping around', () => {
   expect(nextLine(rubric, { a: 'met' }, 'a')).toBe('b');
   expect(nextLine(rubric, { a: 'met', b: 'partly' }, 'a')).toBe('c');
   expect(nextLine(rubric, { b: 'met', c: 'met' }, 'c')).toBe('a');
@@ -20,6 +20,6 @@ it('goes down line by line once all are marked, and stays at the last', () => {
   expect(nextLine(rubric, all, 'c')).toBe('c');
 });
 
-it('counts marks of the rubric’s own lines alone', () => {
+it('counts only marks on the rubric’s own lines', () => {
   expect(markedCount(rubric, { a: 'met', stranger: 'met' })).toBe(1);
 });

@@ -1,4 +1,4 @@
-/** The three marks of a rubric's line, and which line comes next. Pure. */
+/** The three marks for a rubric line, and the order in which lines are marked. Pure. */
 import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
 
 /** In the order of the keys 1, 2 and 3. */
@@ -8,7 +8,10 @@ export const markNames: Readonly<Record<Mark, string>> = { met: 'Met', partly: '
 export const markedCount = ({ lines }: Rubric, marks: Marks): number =>
   lines.filter(({ id }) => marks[id] !== undefined).length;
 
-/** The line after `line` that has no mark yet, round the end; where all are marked the next one, and the last one stays. */
+/**
+ * The next unmarked line after `line`, wrapping around. If all are marked, it is the following line, stopping at the
+ * last.
+ */
 export function nextLine({ lines }: Rubric, marks: Marks, line: string): string {
   const at = lines.findIndex(({ id }) => id === line);
   const after = [...lines.slice(at + 1), ...lines.slice(0, Math.max(0, at))];

@@ -13,7 +13,7 @@ it('finds what differs, text by text', () => {
   expect(differences(mine, mine)).toEqual([]);
 });
 
-it('keeps what is here unless another choice was made, and what is there where nothing is here', () => {
+it('keeps this tab’s text by default, or the other text if this one is empty', () => {
   expect(merge(theirs, mine, { 3: 'mine' })).toEqual(mine);
   expect(merge(theirs, mine, {})).toEqual(['The network.', 'Mine.', 'Raft.', 'their line']);
 });

@@ -1,4 +1,4 @@
-/** One list of texts out of two, text by text. Pure. */
+/** Merges two lists of texts, field by field. Pure. */
 
 export const choices = ['theirs', 'mine', 'both'] as const;
 export type Choice = (typeof choices)[number];
@@ -17,11 +17,11 @@ export const differences = (theirs: readonly string[], mine: readonly string[]):
     .map((right, field) => ({ field, left: theirs[field] ?? '', right }))
     .filter((difference) => difference.left !== difference.right);
 
-/** What is kept where nobody has chosen: what is here, unless there is nothing. */
+/** The choice for a field. It defaults to this tab's text, unless that is empty. */
 export const choiceOf = ({ field, right }: Difference, chosen: Readonly<Record<Field, Choice>>): Choice =>
   chosen[field] ?? (right === '' ? 'theirs' : 'mine');
 
-/** What nobody chose for is kept as it is here, unless it is empty. `both`: theirs, and below it this one. */
+/** A field without a choice keeps this tab's text, unless that is empty. `both` puts this tab's text below theirs. */
 export function merge(
   theirs: readonly string[],
   mine: readonly string[],

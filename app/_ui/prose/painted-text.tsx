@@ -1,7 +1,7 @@
-/** What a field holds, painted behind it: the same letters at the same places, with citations as chips. Nobody reads it but the eye. */
+/** A copy of a field's text, painted behind it letter for letter, with citations as chips. Screen readers skip it. */
 import { shownPieces } from './shown-citations.ts';
 
-/** `markAt`: the place that a menu hangs from. */
+/** `markAt` is the position that the menu is anchored to. */
 export function PaintedText({ shown, markAt }: { shown: string; markAt: number | null }) {
   return (
     <div className="answer-paint" aria-hidden="true" translate="no">
@@ -22,7 +22,7 @@ export function PaintedText({ shown, markAt }: { shown: string; markAt: number |
           </span>
         ),
       )}
-      {/* A last line that is empty has a height, too. */}
+      {/* Gives an empty last line its height. */}
       {'\u200B'}
     </div>
   );

@@ -1,5 +1,5 @@
 'use client';
-/** Two editors have changed one text: what is kept is chosen field by field. */
+/** Resolves a conflict between two editors of one text, field by field. */
 import { useId, useState } from 'react';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Kept } from '../draft/draft-keeper.ts';
@@ -50,7 +50,7 @@ function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedPr
     setTaking(false);
   };
   return (
-    // There is no way past it: until it is settled, nothing of this editor is saved.
+    // It can't be dismissed, because this editor saves nothing until the conflict is resolved.
     <Modal label={{ id }} onClose={() => {}} className="w-[min(64rem,96vw)]">
       <div className="flex max-h-[88dvh] flex-col p-5">
         <h2 id={id}>This {what} was changed elsewhere</h2>

@@ -15,7 +15,7 @@ it('an analysis is seven texts, and the concepts that it cites follow from them'
   expect(shape.write(['[[consensus]]'].concat(texts.slice(1)))['concepts']).toEqual(['consensus', 'quorums']);
 });
 
-it('an analysis of another incident is none of it, nor is what has no shape', () => {
+it('malformed prose and an analysis of another incident read as empty', () => {
   const shape = analysisShape(incident);
   const others: (Prose | null)[] = [
     null,

@@ -1,21 +1,21 @@
-/** The texts that a draft's prose is made of: what an editor shows, and what is chosen from where two have changed it. Pure. */
+/** Splits a draft's prose into the texts that an editor shows and the conflict dialog compares. Pure. */
 import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
 import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
 import type { Prose } from '../../../contract/draft.ts';
 import { analysisOf, emptyAnalysis, proseOf, withAnswers } from './analysis-draft.ts';
 
 export interface ProseShape {
-  /** Of each text, for its reader. */
+  /** A label for each text. */
   names: readonly string[];
-  /** As many as there are names, also of prose that comes from nowhere good. */
+  /** Returns one text per name, even for malformed prose. */
   read(prose: Prose | null): readonly string[];
-  /** Prose of these texts. */
+  /** The inverse of `read`. */
   write(texts: readonly string[]): Prose;
-  /** Of which one alone can be kept, as it is one of few words. Left out where there is none. */
+  /** Whether a field is a mark, so that its two versions can't be combined. Omitted if the shape has no marks. */
   isMark?(index: number): boolean;
 }
 
-/** Six answers, and the line that is quoted. */
+/** Six answers and the quotation. */
 export const analysisShape = (incident: string): ProseShape => ({
   names: [...questions.map(({ question }) => question), 'Quotation'],
   read(prose) {
@@ -28,7 +28,7 @@ export const analysisShape = (incident: string): ProseShape => ({
   },
 });
 
-/** One text alone, in the field that its kind keeps it in. */
+/** A single text, stored in the field for its kind. */
 export const textShape = (field: 'argument' | 'sentence', name: string): ProseShape => ({
   names: [name],
   read(prose) {

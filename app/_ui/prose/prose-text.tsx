@@ -1,6 +1,7 @@
 /**
- * Markdown that a learner or an instructor wrote, as elements. It is hostile until read: markup is text, pictures are left out, links are
- * spelt out and lead nowhere, headings do not enter the page's outline, and what turns or hides text is made visible.
+ * Renders Markdown written by a learner or an instructor, and treats it as hostile. HTML appears as text, images are
+ * dropped, links are spelt out and inactive, headings stay out of the page's outline, and characters that reorder or
+ * hide text are made visible.
  */
 import type { ReactNode } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
@@ -11,7 +12,7 @@ import { visibleText } from '../verdict/visible-text.ts';
 import { Cite } from './cite.tsx';
 import { untranslated } from './untranslated.tsx';
 
-/** What we need of a node of the Markdown tree. */
+/** The parts of a Markdown tree node that are used here. */
 interface Node {
   type: string;
   value?: string;
@@ -19,7 +20,7 @@ interface Node {
   data?: { hName: string; hProperties: Record<string, string> };
 }
 
-/** Citations of concepts, wherever there is text and not code, become elements of their own. */
+/** Turns citations into elements, in text but not in code. */
 function splitCitations(node: Node): Node[] {
   if (node.type === 'text' && node.value !== undefined)
     return piecesOf(node.value).map((piece): Node =>

@@ -11,7 +11,7 @@ it('leads to the line in the report, without the marks that its writer put aroun
   expect(quotationLink(`${report}#cause`, 'The cause')).toBe(`${report}#cause:~:text=The%20cause`);
 });
 
-it('stays a link to the report whatever is quoted', () => {
+it('no quotation can make the link leave the report', () => {
   for (const quotation of ['&text=x#y"><script>', 'half a \uD800 pair', '…', 'javascript:alert(1)']) {
     const { origin, pathname, search } = new URL(quotationLink(report, quotation));
     expect({ origin, pathname, search }).toEqual({ origin: 'https://example.org', pathname: '/report', search: '' });

@@ -1,8 +1,8 @@
 import { bareQuotation } from '../../../content/katas/outage-postmortem/quotation.ts';
 
 /**
- * A link to a report that scrolls to a quotation and marks it, where the page has it: a text fragment (WICG, Scroll to Text Fragment). Browsers
- * that know none open the page at its top.
+ * Links to a quotation in a report with a text fragment (WICG, Scroll to Text Fragment), so that the browser scrolls to
+ * it and highlights it if it is there. Browsers without support open the page at the top.
  */
 export function quotationLink(report: string, quotation: string): string {
   const line = bareQuotation(quotation).replaceAll('`', '').replaceAll(/\s+/g, ' ');

@@ -1,4 +1,4 @@
-/** Whether a quoted line stands in the publisher's text, in a glyph and words. */
+/** Shows whether a quotation occurs in the publisher's text, with an icon and words. */
 import { CircleDashed, ExternalLink, Flag, Quote } from 'lucide-react';
 import type { Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 import { smallIcon } from '../icon.ts';
@@ -28,10 +28,10 @@ export function QuotationState({ state }: { state: Verbatim }) {
   }
 }
 
-/** How a quotation that was handed in stands today, as app/_server/publication has it. `report`: its address. */
+/** A submitted quotation's current status, as app/_server/publication returns it. `report` is the report's URL. */
 export type Quoted = { state: Verbatim; report: string | null };
 
-/** What somebody needs who judges a quotation that was not found. */
+/** Helps a reviewer judge a quotation that wasn't found. */
 export function QuotationFlag({ quotation, report }: { quotation: string; report: string | null }) {
   return (
     <p className="note note-ochre mt-3" data-flag="quotation">

@@ -1,11 +1,11 @@
-/** A reviewer's remark, in the margin of what it is about or below the whole. */
+/** A reviewer's remark, in the margin beside its subject or below the whole text. */
 import { visibleText } from '../verdict/visible-text.ts';
 
 export interface Remark {
-  /** A line of the rubric; '' for the whole. */
+  /** A rubric line's id, or '' for the whole text. */
   line: string;
   text: string;
-  /** Who wrote it; left out where there is nobody to name. */
+  /** The author, if there is one to name. */
   by?: string;
 }
 

@@ -18,7 +18,7 @@ test('a draft holds a whole review, and gives it back', () => {
   expect(reviewOf(null)).toEqual({ marks: {}, remarks: {}, reasons: '' });
 });
 
-test('a remark that was begun and says nothing is still begun, and is not sent', () => {
+test('an empty remark stays in the draft but is not sent', () => {
   const begun = reviewOf(proseOfReview({ ...draft, remarks: { q1: ' \n', '': 'Good.' } }));
   expect(begun.remarks).toEqual({ q1: ' \n', '': 'Good.' });
   expect(remarksOf(begun)).toEqual([{ line: '', text: 'Good.' }]);
@@ -41,7 +41,7 @@ test('a name that means something to JavaScript is a line like any other', () =>
   expect(Object.getPrototypeOf(marks)).toBe(Object.prototype);
 });
 
-test('where two have changed a review, each mark and each remark is chosen for itself', () => {
+test('a conflict in a review is resolved per mark and per remark', () => {
   const shape = reviewShape(rubric);
   const theirs = proseOfReview({ marks: { q1: 'missing', q2: 'met' }, remarks: { q2: 'Theirs.' }, reasons: '' });
   const [left, right] = [shape.read(theirs), shape.read(proseOfReview(draft))];
@@ -62,7 +62,7 @@ test('where two have changed a review, each mark and each remark is chosen for i
   });
 });
 
-test('of two marks one is kept: there is no both', () => {
+test('two conflicting marks cannot both be kept', () => {
   const { names, isMark } = reviewShape(rubric);
   expect(names.filter((_name, field) => isMark?.(field))).toEqual(['Mark for line 1', 'Mark for line 2']);
 });

@@ -1,4 +1,7 @@
-/** A review, or a self-assessment, as a draft holds it, and back. Pure. A draft may come from another version of the page, or from nowhere good. */
+/**
+ * Converts between a review or self-assessment and a draft's prose. Pure. A draft may be malformed or come from another
+ * version of the page.
+ */
 import { markSchema, type Mark, type Marks, type Rubric } from '../../../content/prose/rubric.ts';
 import type { Prose } from '../../../contract/draft.ts';
 import { markNames, markOrder } from './marks.ts';
@@ -6,17 +9,17 @@ import type { ProseShape } from './prose-shape.ts';
 
 export interface ReviewDraft {
   marks: Marks;
-  /** By the rubric's line; '' for the whole. One that was begun and says nothing yet is there, too. */
+  /** Keyed by rubric line, with '' for the whole text. Includes remarks that were started but are still empty. */
   remarks: Readonly<Record<string, string>>;
   reasons: string;
 }
 
-/** Fields of a draft are named so, each followed by the id of its line. */
+/** A draft's field names are these prefixes followed by a line's id. */
 const [mark, remark] = ['mark ', 'remark '] as const;
 
 export function reviewOf(prose: Prose | null): ReviewDraft {
   const given = Object.entries(prose ?? {});
-  /** Of the fields that are named so, by line, what `read` makes of them. */
+  /** Applies `read` to the fields with the prefix `name`, and keys the results by line. */
   const byLine = <Value>(name: string, read: (value: Prose[string]) => Value | undefined) =>
     Object.fromEntries(
       given.flatMap(([field, text]) => {
@@ -41,11 +44,11 @@ export const proseOfReview = ({ marks, remarks, reasons }: ReviewDraft): Prose =
 const named = (name: string, byLine: Readonly<Record<string, string>>): Prose =>
   Object.fromEntries(Object.entries(byLine).map(([line, value]) => [name + line, value]));
 
-/** As the server takes them: those that say something. */
+/** The non-empty remarks, in the server's format. */
 export const remarksOf = ({ remarks }: Pick<ReviewDraft, 'remarks'>): { line: string; text: string }[] =>
   Object.entries(remarks).flatMap(([line, text]) => (text.trim() === '' ? [] : [{ line, text }]));
 
-/** Reasons, then line by line its mark and its remark, then the remark on the whole. */
+/** The reasons, then each line's mark and remark, then the overall remark. */
 export const reviewShape = ({ lines }: Rubric): ProseShape =>
   shapeOf([
     { field: 'reasons', name: 'Reasons' },
@@ -56,7 +59,7 @@ export const reviewShape = ({ lines }: Rubric): ProseShape =>
     { field: remark, name: 'Overall remark' },
   ]);
 
-/** Line by line its mark. */
+/** One mark per line. */
 export const assessmentShape = ({ lines }: Rubric): ProseShape =>
   shapeOf(lines.map(({ id }, index) => markField(id, index)));
 

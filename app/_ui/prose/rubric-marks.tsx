@@ -1,5 +1,5 @@
 'use client';
-/** A key line by line with its marks: set by whoever judges (`onMark`), or read. */
+/** A key's lines with their marks. They are editable if `onMark` is given. */
 import { Check, CircleDashed, Circle } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
@@ -10,14 +10,14 @@ import { ProseText } from './prose-text.tsx';
 export interface RubricMarksProps {
   rubric: Rubric;
   marks: Marks;
-  /** Left out where marks are read and not set. */
+  /** Omit it to make the marks read-only. */
   onMark?(line: string, mark: Mark): void;
-  /** Marks cannot be kept at present: the page is not there yet, or it is over. */
+  /** Marks can't be saved at the moment: the page is still loading, or the draft is closed. */
   disabled?: boolean;
-  /** The line that the keys mark. */
+  /** The line that the keyboard shortcuts mark. */
   current?: string | null;
   onCurrent?(line: string): void;
-  /** What else belongs below a line. */
+  /** Extra content below a line. */
   below?(line: string): ReactNode;
 }
 

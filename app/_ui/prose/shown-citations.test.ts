@@ -12,7 +12,7 @@ describe('citations in a field', () => {
     expect(keptText(shownText(kept))).toBe(kept);
   });
 
-  it('leave alone what is none: other brackets, other numbers', () => {
+  it('leave other brackets and unknown numbers alone', () => {
     for (const text of ['⟦0⟧ ⟦16⟧ ⟦99⟧ [7] [[blockchain]] ⟦⟧ ⟦1', '⟦100⟧'])
       expect([keptText(text), shownText(text)]).toEqual([text, text]);
   });
@@ -24,12 +24,12 @@ describe('citations in a field', () => {
     expect(shownPieces(shown).filter(({ kind }) => kind === 'chip')).toHaveLength(1);
   });
 
-  it('are taken away as a whole from behind', () => {
+  it('are deleted whole by Backspace', () => {
     expect(chipBefore('far ⟦12⟧', 8)).toBe(4);
     expect(chipBefore('far ⟦12⟧', 7)).toBeNull();
   });
 
-  it('stand apart from words, and close to punctuation', () => {
+  it('are spaced from words but not from punctuation', () => {
     expect(insertedChip(7, 'far', 'But')).toBe(' ⟦7⟧ ');
     expect(insertedChip(7, 'far ', '. But')).toBe('⟦7⟧');
     expect(insertedChip(7, '', '')).toBe('⟦7⟧ ');
@@ -61,7 +61,7 @@ describe('an analysis in a draft', () => {
     expect(analysisOf(proseOf(analysis), incident)).toEqual(analysis);
   });
 
-  it('is empty where a draft is of another incident, or of no shape', () => {
+  it('is empty if the draft is malformed or about another incident', () => {
     const other = proseOf(withAnswer(emptyAnalysis('stripe-2019-07-10'), 0, 'x'));
     expect(analysisOf(other, incident)).toEqual(emptyAnalysis(incident));
     expect(analysisOf(null, incident)).toEqual(emptyAnalysis(incident));

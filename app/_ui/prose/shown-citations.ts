@@ -1,6 +1,6 @@
 /**
- * Citations inside a field of plain text: `[[failure-detectors]]` is shown as `⟦7⟧`, which the field paints as a numbered chip. Nobody's
- * keyboard has those brackets. Pure; positions are in UTF-16 code units.
+ * Citations in a plain-text field. `[[failure-detectors]]` is shown as `⟦7⟧`, which the field paints as a numbered
+ * chip. No keyboard has those brackets. Pure; positions are in UTF-16 code units.
  */
 import { conceptIds } from '../../../content/concepts/concept-ids.ts';
 import { citationOf, conceptNumber, piecesOf } from '../../../content/katas/outage-postmortem/citations.ts';
@@ -13,7 +13,7 @@ export const shownText = (text: string): string =>
     .map((piece) => (piece.kind === 'text' ? piece.text : chipOf(conceptNumber(piece.concept))))
     .join('');
 
-/** The text as it is kept. A number that no concept has stays as it is. */
+/** The text in its stored form. A number that matches no concept is left as it is. */
 export const keptText = (shown: string): string =>
   shown.replaceAll(chip, (found, number: string) => {
     const id = conceptIds[Number(number) - 1];
@@ -24,7 +24,7 @@ export const chipOf = (number: number): string => `⟦${number}⟧`;
 
 export type ShownPiece = { kind: 'text'; text: string } | { kind: 'chip'; number: number };
 
-/** What the field paints, in order; together exactly `shown`. */
+/** The pieces that the field paints, in order. Joined, they equal `shown`. */
 export function shownPieces(shown: string): ShownPiece[] {
   const pieces: ShownPiece[] = [];
   let from = 0;
@@ -39,24 +39,24 @@ export function shownPieces(shown: string): ShownPiece[] {
   return pieces;
 }
 
-/** Where the chip begins that ends at the caret; null where none does. */
+/** The start of the chip that ends at the caret, or null if none does. */
 export function chipBefore(shown: string, caret: number): number | null {
   const found = /⟦\d{1,2}⟧$/.exec(shown.slice(0, caret));
   return found && found.index;
 }
 
-/** What is put in for a citation at a place between `before` and `after`: with a space wherever words would touch. */
+/** The text to insert for a citation between `before` and `after`, with spaces so that it doesn't touch a word. */
 export const insertedChip = (number: number, before: string, after: string): string =>
   `${before === '' || /\s$/.test(before) ? '' : ' '}${chipOf(number)}${/^[\s.,;:!?)]/.test(after) ? '' : ' '}`;
 
 export interface Asked {
-  /** Where the `@` stands. */
+  /** The position of the `@`. */
   at: number;
-  /** What was typed behind it. */
+  /** The text typed after it. */
   query: string;
 }
 
-/** Whether somebody is asking for a concept: an `@` that begins a word, and up to the caret what they look for. */
+/** Detects a search for a concept: an `@` at the start of a word, followed by the query up to the caret. */
 export function askedAt(shown: string, caret: number): Asked | null {
   const found = /(?:^|[\s(“"‘'—–⟧])@([\p{L}\p{N}-]{0,24})$/u.exec(shown.slice(0, caret));
   return found && { at: caret - found[1]!.length - 1, query: found[1]! };

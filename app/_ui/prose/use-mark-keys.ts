@@ -1,5 +1,5 @@
 'use client';
-/** 1, 2 and 3 mark the line that is looked at and go on to the next. Not while something is typed. */
+/** The keys 1, 2 and 3 mark the current line and move to the next, except while the user types in a field. */
 import { useLayoutEffect, useRef } from 'react';
 import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { isShortcut } from '../shell/shortcut.ts';
@@ -36,7 +36,7 @@ export function useMarkKeys(marking: Marking | null): void {
   }, []);
 }
 
-/** Whether a key belongs to a text: radios have no use for letters. */
+/** Whether a key press goes to a text field. Radio buttons don't count, because they ignore letters. */
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   (target.matches('textarea, select, [contenteditable], input:not([type=radio])') ||

@@ -1,5 +1,8 @@
 'use client';
-/** Asks after each pause whether a quotation stands in the publisher's text, which is on the server and stays there. */
+/**
+ * Asks the server, after each pause in typing, whether a quotation occurs in the publisher's text. That text never
+ * leaves the server.
+ */
 import { useEffect, useState } from 'react';
 import type { Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 
@@ -12,7 +15,7 @@ const pauseMs = 600;
 
 export type QuotationKnown = Verbatim | 'asking' | 'later';
 
-/** What is known of `quotation`; `not-checked` where the text is not `stored`. Empty ones are not asked about. */
+/** The status of `quotation`, or `not-checked` if the text isn't `stored`. An empty quotation makes no request. */
 export function useQuotationCheck(
   { incident, quotation, stored }: { incident: string; quotation: string; stored: boolean },
   check: QuotationCheck,

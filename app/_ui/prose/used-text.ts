@@ -1,4 +1,4 @@
-/** How long a attempt took of what it might, in a few words. */
+/** Describes how much of its time limit an attempt used. */
 import { clockText } from '../attempt/countdown.ts';
 
 /** "58:47 of 60:00", "in practice mode" */

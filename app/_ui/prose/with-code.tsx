@@ -1,4 +1,4 @@
-/** Plain words in which code stands in backticks. */
+/** Renders plain text, with code between backticks. */
 export const WithCode = ({ children }: { children: string }) =>
   children.split('`').map((part, index) =>
     index % 2 === 1 ? (

@@ -1,4 +1,4 @@
-/** What each kind of writing is called. */
+/** The name of each kind of writing. */
 import { findKata } from '../../../content/catalogue.ts';
 import type { WrittenText } from './writing-text.tsx';
 import { incidentName } from './incident-name.ts';

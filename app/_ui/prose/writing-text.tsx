@@ -1,4 +1,4 @@
-/** What was handed in, of any kind, to be read: with its citations, its quotation, and the remarks beside what they are about. */
+/** Displays a submitted writing of any kind, with its citations, its quotation, and remarks beside their subjects. */
 import type { ReactNode } from 'react';
 import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
 import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
@@ -9,7 +9,7 @@ import { ProseText } from './prose-text.tsx';
 import { QuotationFlag, QuotationState, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';
 
-/** As app/_server/review has it. */
+/** Matches the type in app/_server/review. */
 export type WrittenText =
   | { kind: 'analysis'; analysis: Analysis }
   | { kind: 'argument'; argument: string }
@@ -17,13 +17,13 @@ export type WrittenText =
 
 export interface WritingTextProps {
   text: WrittenText;
-  /** Of an analysis alone. */
+  /** Only an analysis has one. */
   quoted?: Quoted;
-  /** Those of an analysis stand beside their answer, all others below the text. */
+  /** Remarks on an analysis appear beside their answer, and all others below the text. */
   remarks?: readonly Remark[];
-  /** The line of the rubric that is looked at: `q1` to `q6` for answers. */
+  /** The current rubric line: `q1` to `q6` for answers. */
   current?: string | null;
-  /** What else belongs beside an answer (`q1` to `q6`) or below the whole (`''`): a remark that is being written, say. */
+  /** Extra content beside an answer (`q1` to `q6`) or below the whole text (`''`), such as a remark's field. */
   beside?(line: string): ReactNode;
 }
 
@@ -39,7 +39,7 @@ export function WritingText(props: WritingTextProps) {
   }
 }
 
-/** The rubric's name for the answer to a question; `index` from 0. */
+/** The rubric line's id for an answer. `index` counts from 0. */
 export const lineOfAnswer = (index: number): string => `q${index + 1}`;
 
 function AnalysisText({ analysis, quoted, remarks = [], current, beside }: WritingTextProps & { analysis: Analysis }) {

@@ -1,19 +1,18 @@
-/** What an address asks a kata's page for, after `?`. None of it begins anything by itself. */
-import { type Mode, modes } from '../../../../contract/attempt.ts';
+/** The query string of a kata's page. No parameter starts an attempt by itself. */
 import { type Language } from '../../../../contract/languages.ts';
 
 export interface Asked {
-  /** The way to begin that is offered first; null where none is asked for. */
+  /** The mode to offer first, if the URL names one. */
   mode: Mode | null;
-  /** That the editor opens in, where nothing is written yet. */
+  /** The language that the editor opens in if there is no draft yet. */
   language: Language | null;
-  /** To go on with an attempt that has run out. */
+  /** Whether to continue an expired attempt. */
   overtime: boolean;
 }
 
 type Query = Record<'start' | 'language', string | string[] | undefined>;
 
-/** `languages`: of the kata. What is not known is passed over. */
+/** `languages` are the kata's. Unknown values are ignored. */
 export const readAsked = ({ start, language }: Partial<Query>, languages: readonly Language[]): Asked => ({
   mode: modes.find((mode) => mode === start) ?? null,
   language: languages.find((one) => one === language) ?? null,

@@ -1,5 +1,5 @@
 'use client';
-/** What the workbench asks around an attempt: how it ends, what begins next, which of two drafts is kept. */
+/** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/prose/argument.ts';
 import { isGivenUp } from '../../../../content/standing/evidence.ts';
@@ -76,9 +76,9 @@ export function AttemptDialogs({ asking, onAsk, kata, extraMinutes, bench }: Att
 /** Ends or starts an attempt, after saving the current draft. */
 function useSaveFirst(kata: Kata, { controls, solution: { draft }, row }: BenchState, onDone: () => void) {
   const router = useRouter();
-  /** What waits for the last save: said at once, as that may take its time. */
+  /** The step that is waiting for the last save. The dialog shows it at once, because saving can be slow. */
   const [savingFor, setSavingFor] = useState<EndAs | Mode | null>(null);
-  /** Saves what is left to save; answers with why that could not be done, or null. */
+  /** Saves pending changes. Resolves to the reason if that fails, and to null otherwise. */
   const saveFor = async (step: EndAs | Mode): Promise<string | null> => {
     controls.clearRefusal();
     setSavingFor(step);
@@ -87,7 +87,8 @@ function useSaveFirst(kata: Kata, { controls, solution: { draft }, row }: BenchS
     return sync ? unsavedWords(sync) : null;
   };
   const end = async (as: EndAs) => {
-    // What is handed in is what the server has: all of it, first. And what is given up stays in the history, if it can.
+    // The server submits its own copy, so everything must be saved first. Abandoned work stays in the history if it can
+    // be saved.
     const unsaved = await saveFor(as);
     if (as === 'handed-in' && unsaved !== null) return controls.refuse(unsaved);
     if (!(await controls.end(as))) return;
@@ -95,7 +96,7 @@ function useSaveFirst(kata: Kata, { controls, solution: { draft }, row }: BenchS
     if (row?.passed && !isGivenUp({ mode: row.mode, end: as })) router.push(`/katas/${kata.slug}/passed`);
   };
   const start = async (mode: Mode) => {
-    // The practice that this ends keeps all of it, too.
+    // Starting ends the open practice attempt, which must keep all its work too.
     const unsaved = await saveFor(mode);
     if (unsaved !== null && draft.keeper?.current().sync.kind !== 'ended') return controls.refuse(unsaved);
     if (await controls.start(mode)) onDone();

@@ -1,5 +1,8 @@
 'use client';
-/** Under the editor: where the caret is, how long the counted function is, vim's mode, what the language service says, and where Tab goes. */
+/**
+ * The editor's status line: caret position, length of the counted function, vim mode, language service state and what
+ * Tab does.
+ */
 import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { LineCount } from '../../../../content/source/line-count.ts';
@@ -42,7 +45,7 @@ export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
   );
 }
 
-/** "27 of 30 lines", as the judge counts them: fewer than the limit are in order. */
+/** "27 of 30 lines", counted as the judge does. The count must stay below the limit. */
 function Lines({ limit, count }: { limit: LineLimit; count: LineCount | null }) {
   const over = count?.kind === 'counted' && count.lines >= limit.under;
   const words =

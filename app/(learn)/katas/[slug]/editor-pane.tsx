@@ -1,5 +1,5 @@
 'use client';
-/** The editor with its language, its reset, its menu, what is written beside the code, and a foot that says what was counted and where Tab goes. */
+/** The editor, with its language choice, reset button, menu, argument and status line. */
 import { ChevronDown, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
@@ -19,7 +19,7 @@ import { argumentOf, type Solution } from './use-solution.ts';
 interface EditorPaneProps {
   solution: Solution;
   kata: Kata;
-  /** In the language that is shown. */
+  /** The starter for the current language. */
   starter: string;
 }
 
@@ -70,7 +70,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
           </>
         )}
       </div>
-      {/* Never unmounted: Monaco keeps its place, its undo and its language service. */}
+      {/* Never unmounted, so Monaco keeps its position, undo history and language service. */}
       <div className={inCode ? 'flex min-h-0 flex-1 flex-col' : 'hidden'}>
         <CodeEditor options={() => solution.editorOptions(settings)} onReady={solution.onReady} />
         <TypesLine solution={solution} vimFailed={vim.failed} />

@@ -1,5 +1,5 @@
 'use client';
-/** One job's place on the page: nothing yet, on its way, refused, or its outcome. All four in the same spot. */
+/** Shows a job in one of four states, all in the same place: none yet, in progress, refused or finished. */
 import type { ReactNode } from 'react';
 import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
 import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';

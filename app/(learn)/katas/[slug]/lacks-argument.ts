@@ -3,6 +3,6 @@ import type { Kata } from '../../../../content/kata.ts';
 import type { Prose } from '../../../../contract/draft.ts';
 import { argumentOf } from './use-solution.ts';
 
-/** The kata asks for an argument, and it is not ready: ending the attempt now would waste a pass. */
+/** Whether the kata requires an argument that isn't ready. Ending the attempt then would waste a pass. */
 export const lacksArgument = (kata: Kata, prose: Prose | null): boolean =>
   kata.prose === 'argument' && checkArgument({ argument: argumentOf(prose) }).kind !== 'ready';

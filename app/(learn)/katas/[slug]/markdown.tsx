@@ -1,4 +1,7 @@
-/** Our own prose (prompts, hints, contracts) as elements, on the server: no raw HTML, code coloured by classes, headings below the page's own. */
+/**
+ * Renders our own Markdown (prompts, hints, contracts) on the server. It allows no raw HTML, colours code with classes,
+ * and puts headings below the page's own.
+ */
 import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
 import rehypeHighlight from 'rehype-highlight';
@@ -25,7 +28,10 @@ interface MarkdownProps {
   withContents?: boolean;
 }
 
-/** Parsing and colouring a kata's texts costs more than the rest of its page. They are ours and few, so each is done once. */
+/**
+ * Parsing and colouring a kata's texts costs more than the rest of its page. They are ours and few, so each is done
+ * once.
+ */
 const rendered = new Map<string, ReactElement>();
 
 export function Markdown({ text, withContents = false }: MarkdownProps): ReactElement {

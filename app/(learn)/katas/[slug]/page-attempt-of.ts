@@ -1,4 +1,4 @@
-/** An attempt as the server knows it, as what its page is given. */
+/** Converts the server's record of an attempt to the props of its page. */
 import type { Kata } from '../../../../content/kata.ts';
 import { type Language } from '../../../../contract/languages.ts';
 import type { Work } from '../../../../contract/newest-draft.ts';

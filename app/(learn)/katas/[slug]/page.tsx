@@ -1,4 +1,4 @@
-/** Where a learner spends the time: a kata's prompt, an editor, and what the judge says. */
+/** The page where learners work: a kata's prompt, the editor and the verdict. */
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound } from 'next/navigation';

@@ -4,13 +4,13 @@ import { defaultLayout, layoutCookieText, readLayout, withSizes } from './pane-l
 const cookieValue = (text: string) => text.slice(text.indexOf('=') + 1, text.indexOf(';'));
 
 describe('the layout of the panes', () => {
-  it('comes back from its cookie as it was kept', () => {
+  it('survives a round trip through its cookie', () => {
     const layout = withSizes(defaultLayout, { prompt: 20, code: 40, verdict: 40 }, {});
     expect(readLayout(cookieValue(layoutCookieText(layout)))).toEqual(layout);
     expect(layout.right.columns.verdict).toBe(40);
   });
 
-  it('is the default where the cookie is none of ours', () => {
+  it('is the default if the cookie is invalid', () => {
     for (const cookie of [undefined, '', '%', '{}', encodeURIComponent('{"dock":"left"}'), 'null'])
       expect(readLayout(cookie)).toEqual(defaultLayout);
   });

@@ -1,4 +1,7 @@
-/** How the panes are laid out: where the verdict is docked and how large each is. Kept in a cookie, so that the server's first bytes have it. */
+/**
+ * The panes' sizes and the verdict's dock. A cookie stores them, so that the server renders the right layout from the
+ * start.
+ */
 import { z } from 'zod';
 
 export const layoutCookie = 'workbench-panes';
@@ -22,7 +25,7 @@ export const defaultLayout: PaneLayout = {
   below: { columns: { prompt: 27, code: 73 }, rows: { code: 60, verdict: 40 } },
 };
 
-/** A cookie is input: anything that is no layout means the default. */
+/** The cookie is untrusted input. An invalid one gives the default layout. */
 export function readLayout(cookie: string | undefined): PaneLayout {
   if (cookie === undefined) return defaultLayout;
   try {
@@ -39,7 +42,7 @@ const yearSeconds = 365 * 24 * 3600;
 export const layoutCookieText = (layout: PaneLayout): string =>
   `${layoutCookie}=${encodeURIComponent(JSON.stringify(layout))}; path=/katas; max-age=${yearSeconds}; samesite=lax`;
 
-/** The layout with the sizes that the panes have now; sizes of the other docking stay. */
+/** Records the panes' current sizes, and keeps those of the other dock. */
 export function withSizes(
   layout: PaneLayout,
   columns: Record<string, number>,

@@ -1,5 +1,8 @@
 'use client';
-/** Three panes side by side, resizable by pointer and keyboard; on a tablet two of them, on a phone one. None is ever unmounted. */
+/**
+ * Three panes side by side, resizable by pointer and keyboard. A tablet shows two and a phone one, but all stay
+ * mounted.
+ */
 import { useState, type ReactNode } from 'react';
 import { Cell, Grid, Gridline } from 'react-resizable-panels';
 import { layoutCookieText, withSizes, type Dock, type PaneLayout } from './pane-layout.ts';
@@ -9,7 +12,7 @@ export type PaneName = 'prompt' | 'code' | 'verdict';
 interface PanesProps {
   layout: PaneLayout;
   dock: Dock;
-  /** Which pane is shown where there is room for one. */
+  /** The pane that a phone shows. */
   front: PaneName;
   /** The pane beside the code on a tablet. */
   side: PaneName;
@@ -37,7 +40,7 @@ const rowsOf = {
   ],
 };
 
-/** On a tablet the code is always visible. Beside it stands the prompt or the verdict, whichever was in front last. */
+/** A tablet always shows the code, beside the prompt or the verdict, whichever was in front last. */
 export function useSidePane(front: PaneName): PaneName {
   const [side, setSide] = useState<PaneName>('prompt');
   if (front !== 'code' && front !== side) setSide(front);

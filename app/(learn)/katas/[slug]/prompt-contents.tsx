@@ -1,5 +1,8 @@
 'use client';
-/** A prompt's table of contents. Its links scroll and move focus without adding a history entry, so Back still leaves the page. */
+/**
+ * A prompt's table of contents. Its links scroll and move focus without adding a history entry, so Back still leaves
+ * the page.
+ */
 import type { MouseEvent, ReactNode } from 'react';
 
 function jumpToSection(event: MouseEvent) {

@@ -1,5 +1,5 @@
 'use client';
-/** What is asked, in which shape, and what helps: hints are opened one by one. */
+/** The prompt, the contract and the hints, which open one by one. */
 import Link from 'next/link';
 import { useState, type ReactNode, type Ref } from 'react';
 import { HiddenPrompt } from '../../../_ui/attempt/hidden-prompt.tsx';
@@ -8,10 +8,10 @@ import { Hints } from '../../../_ui/attempt/hints.tsx';
 import { Tabs } from '../../../_ui/desk/tabs.tsx';
 
 interface PromptPaneProps {
-  /** Null while they are hidden: then the server has not sent them. */
+  /** Null while they are hidden, in which case the server doesn't send them. */
   shown: { prompt: ReactNode; contract: ReactNode; hints: readonly ReactNode[] } | null;
   contentChanged: boolean;
-  /** Notes that a hint was opened; null where no attempt is open. */
+  /** Records opened hints. Null if no attempt is open. */
   note: HintNotes | null;
   source: string;
   limitMinutes: number;
@@ -24,7 +24,7 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
     <p className="pane-foot">
       <span className="grow truncate">{source}</span>
       <span className="whitespace-nowrap">{limitMinutes} min when timed</span>
-      {/* Beside the attempt, not instead of it; and not while it is from memory. */}
+      {/* Opens in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
       {shown !== null && (
         <Link href="/concepts" target="_blank">
           Glossary

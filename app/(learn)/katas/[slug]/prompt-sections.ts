@@ -17,8 +17,8 @@ const element = (tagName: string, children: TreeNode[], properties = {}): TreeNo
 });
 
 /**
- * A rehype plugin that makes every `##` heading a focus target and inserts a `nav` of links before the first one, so the task still
- * comes first. A prompt with fewer than two sections gets no table of contents.
+ * A rehype plugin that makes every `##` heading a focus target and inserts a `nav` of links before the first one, so
+ * the task still comes first. A prompt with fewer than two sections gets no table of contents.
  */
 export const rehypeContents =
   () =>

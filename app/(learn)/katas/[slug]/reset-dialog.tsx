@@ -1,12 +1,12 @@
 'use client';
-/** Asked before a draft is replaced by the starter. The way back is Ctrl Z, and a button that says so. */
+/** Asks before the starter replaces a draft. Ctrl+Z or the undo button reverses it. */
 import { useId } from 'react';
 import { Button } from '../../../_ui/button.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
 
 interface ResetDialogProps {
   file: string;
-  /** Back to what. */
+  /** The text that replaces the draft. */
   beginning: 'starter' | 'signatures';
   onReset(): void;
   onClose(): void;

@@ -1,5 +1,5 @@
 'use client';
-/** Above the verdict: what the attempt has come to, once it has passed, and what is still to do. */
+/** Appears above the verdict once the attempt has passed, with its result and the remaining steps. */
 import Link from 'next/link';
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/prose/argument.ts';
@@ -14,7 +14,7 @@ import type { Onward } from './select-onward.ts';
 import { argumentOf } from './use-solution.ts';
 
 interface ResultLineProps {
-  /** The attempt's own; null while none is open. */
+  /** The open attempt's row, if there is one. */
   row: AttemptRow | null;
   kata: Kata;
   attempts: readonly AttemptRow[];

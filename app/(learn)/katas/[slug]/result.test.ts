@@ -40,7 +40,7 @@ test('a pass in time says how long it took, and how that compares', () => {
   expect(passedSentence(row('a'), [row('a'), quicker])).toContain('Your best is 9:00.');
 });
 
-test('overtime and practice are kept, and said not to count', () => {
+test('passes in overtime and practice are kept, with a note that they don’t count', () => {
   expect(passedSentence(row('a', passedAfter(23, false)), [])).toMatch(/^Passed in overtime, 3:00 after the deadline/);
   expect(passedSentence(row('a', { mode: 'practice', deadlineAt: null }), [])).toMatch(/^Passed in practice/);
   expect(passedSentence(row('a', { passed: null }), [])).toBeNull();
@@ -89,7 +89,7 @@ test('an end says what became of the work', () => {
   const ended = (end: End, submissions: number, draftHandedIn = false) =>
     endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftHandedIn }));
   expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was submitted; 1 submission judged.');
-  // Handed in by hand before, and nothing written since; or in overtime.
+  // Submitted manually and unchanged since, or submitted in overtime.
   expect(ended('expired', 1)).toBe('Time ran out; 1 submission judged.');
   expect(ended('expired', 0)).toBe('Time ran out, and nothing was submitted.');
   expect(ended('handed-in', 0)).toBe('Ended without a submission.');
@@ -97,11 +97,11 @@ test('an end says what became of the work', () => {
   expect(ended('abandoned', 0)).toContain('You gave up');
 });
 
-test('an attempt that this asks about is over, also where the page has older news', () => {
+test('an attempt is described as ended even if the page’s data is stale', () => {
   expect(endSentence(row('a'))).toBe('The attempt has just ended.');
 });
 
-test('an argument that was handed in without code is no nothing', () => {
+test('an argument submitted without code still counts as submitted work', () => {
   const ended = (changes: Partial<AttemptRow> & { end: 'handed-in' | 'expired' }) =>
     endSentence(row('a', { submissions: 0, ...changes, state: { kind: 'ended', end: changes.end, endedAt: at(20) } }));
   expect(ended({ end: 'expired', argument: 'complete' })).toBe(

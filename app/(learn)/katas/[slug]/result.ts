@@ -1,4 +1,4 @@
-/** What an attempt has come to, in a sentence. Pure. */
+/** Sentences that sum up an attempt. Pure. */
 import { isGivenUp } from '../../../../content/standing/evidence.ts';
 import type { RequirementStanding, WhyNot } from '../../../../content/standing/standing.ts';
 import { counted } from '../../../../contract/text/counted.ts';
@@ -12,7 +12,10 @@ export const attemptsMax = 200;
 const wasGivenUp = ({ mode, state }: AttemptRow): boolean =>
   isGivenUp({ mode, end: state.kind === 'ended' ? state.end : null });
 
-/** Attempts that count: with a clock, passed within its limit, and not given up. Milliseconds of the quickest; null where there is none. */
+/**
+ * The fastest time in milliseconds among attempts that count: timed, passed within the limit and not given up. Null if
+ * there are none.
+ */
 export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
   const times = attempts.flatMap((one) =>
     one.mode !== 'practice' && one.passed?.inTime && !wasGivenUp(one) ? [one.passed.usedMs] : [],
@@ -20,7 +23,7 @@ export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
   return times.length === 0 ? null : Math.min(...times);
 }
 
-/** "Passed in 12:41 of 20:00. New best time. Your previous best was 14:02. 2 hints used." Null where nothing is passed yet. */
+/** "Passed in 12:41 of 20:00. New best time. Your previous best was 14:02. 2 hints used." Null before a pass. */
 export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRow[]): string | null {
   const { passed, mode, startedAt, deadlineAt } = attempt;
   if (passed === null) return null;
@@ -78,10 +81,10 @@ const argumentFaults: readonly WhyNot[] = ['no-argument', 'argument-too-short', 
 export const hintsSentence = (hints: number): string =>
   hints === 0 ? 'No hints used.' : `${counted(hints, 'hint')} used.`;
 
-/** How an attempt that is over ended, for the page that asks what to do next. */
+/** Says how an attempt ended, for the start panel. */
 export function endSentence(attempt: AttemptRow): string {
   const { state, submissions, argument } = attempt;
-  // The page has been told, and what it has become is on its way.
+  // The page has heard of the end, but the details haven't arrived yet.
   if (state.kind !== 'ended') return 'The attempt has just ended.';
   const tries = submissions === 0 ? 'nothing was submitted' : `${counted(submissions, 'submission')} judged`;
   switch (state.end) {

@@ -1,4 +1,4 @@
-/** Which submission the workbench shows: the one its address names, else the newest. Server only. */
+/** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
 import type { Actor } from '../../../_server/account/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '../../../_server/submission/queries.ts';
 import type { SubmissionState } from '../../../../contract/progress.ts';
@@ -6,12 +6,14 @@ import type { Followed } from '../../../_ui/verdict/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;
 export type Shown =
-  /** `named`: by the address. */
+  /** `named` is true if the URL names it. */
   | { kind: 'known'; shown: ShownSubmission | null; named: boolean; submissions: SubmissionRow[] }
-  /** Named, and not this actor's, not of this kata, or not there at all: the page tells none of these apart. */
+  /**
+   * The named submission is someone else's, belongs to another kata or doesn't exist. The page treats all three alike.
+   */
   | { kind: 'unknown' };
 
-/** Of a learner's submissions to one kata, those that the list holds. */
+/** How many submissions the list shows per learner and kata. */
 const listedMax = 100;
 
 export async function selectShown(actor: Actor, kata: string, named: string | string[] | undefined): Promise<Shown> {
@@ -20,7 +22,7 @@ export async function selectShown(actor: Actor, kata: string, named: string | st
   const id = named ?? submissions[0]?.id;
   if (id === undefined) return { kind: 'known', shown: null, named: false, submissions };
   const found = await selectOptionalSubmission(actor, id);
-  // The workbench is for one's own work alone: a learner's submission has a page of its own.
+  // The workbench shows only the actor's own work. Other learners' submissions have their own page.
   if (found === null || found.owner !== actor.id || found.kata !== kata) return { kind: 'unknown' };
   const { language, source, createdAt, state } = found;
   const subject = { id, language, source, createdAt: createdAt.getTime() };

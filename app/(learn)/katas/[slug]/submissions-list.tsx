@@ -62,7 +62,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
   );
 }
 
-/** As the verdict itself is headed: what ran out is said, not only that something did. */
+/** Uses the verdict's own heading, which names the limit that was exceeded. */
 function Outcome({ outcome, state, headline }: Pick<SubmissionRow, 'outcome' | 'state' | 'headline'>) {
   const { tone, glyph, word } = outcomes[outcome ?? (state === 'running' ? 'running' : 'queued')];
   const resource = resourceSchema.safeParse(outcome === 'exhausted' ? headline : null);

@@ -1,5 +1,7 @@
 'use client';
-/** A line of constant height under the editor: how formatting went, what is in the way of the work, or what the exports lack. */
+/**
+ * A fixed-height line under the editor. It reports formatting results, problems that block work, and missing exports.
+ */
 import { Info } from 'lucide-react';
 import { sourceLimitBytes } from '../../../../contract/request.ts';
 import { byteLength } from '../../../../contract/text/codec.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** What follows from the submission in view, outside its own pane: the address, the list, and remarks in the editor. */
+/** Connects the shown submission to the URL, the list of submissions and the editor's markers. */
 import { useEffect, useRef } from 'react';
 import type { SubmissionState } from '../../../../contract/progress.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
@@ -8,7 +8,7 @@ import { explainEnding, headingOf, lineOf } from '../../../_ui/verdict/words.ts'
 import type { ShownSubmission } from './select-shown.ts';
 import type { Solution } from './use-solution.ts';
 
-/** Follows the address: every answer of the server says what it leads to. */
+/** Follows the URL: each server response says which submission to show. */
 export function useShownSubmission(
   { shown, named }: { shown: ShownSubmission | null; named: boolean },
   show: (followed: ShownSubmission, named: boolean) => void,
@@ -18,7 +18,7 @@ export function useShownSubmission(
   }, [shown, named, show]);
 }
 
-/** Asks for the list of submissions anew once one more of them was judged. */
+/** Refreshes the list of submissions whenever another one has been judged. */
 export function useListRefresh(followed: Followed<SubmissionState> | null, refresh: () => void): void {
   const judged = followed?.state.kind === 'done' ? followed.subject.id : null;
   const before = useRef(judged);
@@ -29,7 +29,7 @@ export function useListRefresh(followed: Followed<SubmissionState> | null, refre
   }, [judged, refresh]);
 }
 
-/** Remarks on the line a verdict points to, as long as that line stands. From there on Monaco moves it with the text. */
+/** Marks the line that a verdict points to, if that line still exists. Monaco then moves the marker with the text. */
 export function useRemarks({ editor, ready }: Solution, followed: Followed<SubmissionState> | null): void {
   const done = followed?.state.kind === 'done' ? followed : null;
   useEffect(() => {

@@ -1,5 +1,5 @@
 'use client';
-/** What is sent to the judge from the workbench, and followed: the submission in view and the last run. */
+/** Sends the workbench's jobs to the judge and follows them: the shown submission and the last run. */
 import { runStateSchema, submissionStateSchema } from '../../../../contract/progress.ts';
 import { isUnderWay } from '../../../_ui/verdict/job.ts';
 import { useRefresh } from '../../../_ui/use-refresh.ts';
@@ -14,7 +14,7 @@ export interface JobActions {
 
 interface JobSettings {
   shown: ShownSubmission | null;
-  /** Whether the address names it. */
+  /** Whether the URL names the shown submission. */
   named: boolean;
   actions: JobActions;
 }

@@ -1,5 +1,5 @@
 'use client';
-/** What the judge said: the verdict, the last run, and every submission before. */
+/** The judge's results: the verdict, the last run and all earlier submissions. */
 import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
 import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
@@ -22,10 +22,10 @@ interface VerdictPaneProps {
   onTab(tab: VerdictTab): void;
   submission: Job<SubmissionState>;
   run: Job<RunState>;
-  /** What the attempt has come to. */
+  /** The attempt's result so far. */
   result: ReactNode;
   submissions: readonly SubmissionRow[];
-  /** How many a submission is judged on. */
+  /** How many schedules a submission is judged on. */
   schedules: number;
   linksOf: LinksOf;
   onSubmitAgain(): void;
@@ -122,7 +122,7 @@ function DockButton({ dock, onDock }: { dock: Dock; onDock(dock: Dock): void }) 
   );
 }
 
-/** What the verdict rests on: enough to ask for the same one again. */
+/** The inputs behind the verdict, enough to reproduce it. */
 function Provenance({ submission: { followed } }: { submission: Job<SubmissionState> }) {
   const verdict = followed?.state.kind === 'done' ? followed.state.verdict : null;
   return (

@@ -1,4 +1,4 @@
-/** The fourth kata's front page: which outage to analyse, and what is asked of an analysis. */
+/** The fourth kata's front page: the outages to choose from, and the requirements for an analysis. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';

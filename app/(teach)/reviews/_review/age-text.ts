@@ -1,4 +1,4 @@
-/** How long something has waited, in the largest unit that is whole. */
+/** Formats a waiting time in its largest whole unit. */
 const units = [
   [24 * 60 * 60_000, 'd'],
   [60 * 60_000, 'h'],

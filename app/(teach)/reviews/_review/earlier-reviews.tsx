@@ -1,4 +1,4 @@
-/** What others said before: of this version, and of those that it answers to. */
+/** Earlier reviews of this version and of the versions it revises. */
 import { Check, RotateCcw } from 'lucide-react';
 import type { Marks, Rubric } from '../../../../content/prose/rubric.ts';
 import { counted } from '../../../../contract/text/counted.ts';
@@ -8,14 +8,14 @@ import { Status } from '../../../_ui/status.tsx';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 export type EarlierReview = ReviewDetail & {
-  /** Of which version: this one, or one before. */
+  /** The version that was reviewed. */
   of: 'this' | 'earlier';
 };
 
 interface EarlierReviewsProps {
   reviews: readonly EarlierReview[];
   rubric: Rubric;
-  /** Those that are being set now. */
+  /** The marks of the review in progress. */
   marks: Marks;
 }
 

@@ -1,5 +1,5 @@
 'use client';
-/** The key with the marks, and what others said before. */
+/** The key with its marks, and earlier reviews. */
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '../../../../content/prose/rubric.ts';
@@ -43,7 +43,7 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
   );
 }
 
-/** Where there is nothing to decide, why. */
+/** Explains why the reviewer can't decide on this writing. */
 function WhyNot({ writing: { followedBy, state, may } }: { writing: WritingDetail }) {
   if (may.review) return null;
   return (

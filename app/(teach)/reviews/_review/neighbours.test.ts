@@ -3,16 +3,16 @@ import { neighboursOf } from './neighbours.ts';
 
 const queue = ['a', 'b', 'c'].map((id) => ({ id }));
 
-test('goes on to the next and back to the one before, round the ends', () => {
+test('next and previous wrap around the queue', () => {
   expect(neighboursOf(queue, 'b')).toEqual({ next: 'c', previous: 'a' });
   expect(neighboursOf(queue, 'c')).toEqual({ next: 'a', previous: 'b' });
 });
 
-test('begins at the oldest from what is not in the queue', () => {
+test('a writing outside the queue leads to the oldest entry', () => {
   expect(neighboursOf(queue, 'z')).toEqual({ next: 'a', previous: 'a' });
 });
 
-test('stays where there is nothing else', () => {
+test('the only entry has no neighbours', () => {
   expect(neighboursOf([{ id: 'a' }], 'a')).toEqual({ next: null, previous: null });
   expect(neighboursOf([], 'a')).toEqual({ next: null, previous: null });
 });

@@ -1,6 +1,9 @@
-/** Where one goes from something in the queue. Pure. */
+/** Navigation through the review queue. Pure. */
 
-/** The ones before and after `id`, round the ends; both the first where it is not in the queue (any more). Null where there is no other. */
+/**
+ * The entries before and after `id`, wrapping around. Both are the first entry if `id` isn't in the queue, and null if
+ * there is no other entry.
+ */
 export function neighboursOf(
   queue: readonly { id: string }[],
   id: string,

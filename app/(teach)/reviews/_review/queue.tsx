@@ -1,11 +1,11 @@
-/** What waits, oldest first. */
+/** The writings that await review, oldest first. */
 import Link from 'next/link';
 import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 export interface QueueEntry {
   id: string;
   writer: string;
-  /** What it is, and of what. */
+  /** The writing's kind and subject. */
   name: string;
   age: string;
   again: boolean;

@@ -1,22 +1,22 @@
 'use client';
-/** A remark that is being written beside what it is about; until then the way to begin one. */
+/** The field for a remark, beside its subject, or the button that starts one. */
 import { useEffect, useRef } from 'react';
 import { Button } from '../../../_ui/button.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
 
 interface RemarkFieldProps {
-  /** Of the rubric; '' for the whole. */
+  /** A rubric line's id, or '' for the whole text. */
   line: string;
-  /** What it is about, for those who hear it: "answer 2", "the whole". */
+  /** The subject, for screen readers: "answer 2", "the whole text". */
   about: string;
-  /** Undefined where none has been begun. */
+  /** Undefined until the remark is started. */
   text: string | undefined;
-  /** The keys are on this line. */
+  /** Whether the keyboard shortcuts apply to this line. */
   current: boolean;
   readOnly: boolean;
   onBegin(): void;
   onChange(text: string): void;
-  /** Nothing was written, and the field was left. */
+  /** Called when the field loses focus while empty. */
   onDrop(): void;
 }
 
@@ -24,13 +24,13 @@ export function RemarkField({ line, about, text, current, readOnly, onBegin, onC
   const field = useRef<HTMLTextAreaElement>(null);
   const begun = useRef(text !== undefined);
   useEffect(() => {
-    // What was kept from before is no reason to take the focus; what was just begun is.
+    // Focus a new remark, but not one restored from a draft.
     if (text === '' && !begun.current) field.current?.focus();
     begun.current = text !== undefined;
   }, [text]);
   if (text === undefined)
     return (
-      // Where there is nothing to write, it leaves its place empty.
+      // A button that can't be used leaves an empty space.
       <Button
         look="ghost"
         className={`remark-add ${readOnly ? 'invisible' : ''}`}

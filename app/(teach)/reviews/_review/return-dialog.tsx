@@ -1,5 +1,5 @@
 'use client';
-/** Asks for the reasons before something is returned. What is typed is part of the draft, and survives closing it. */
+/** Asks for reasons before a writing is returned. They are part of the draft, so they survive closing the dialog. */
 import { useId, type KeyboardEvent } from 'react';
 import { counted } from '../../../../contract/text/counted.ts';
 import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
@@ -9,7 +9,7 @@ import { isShortcut } from '../../../_ui/shell/shortcut.ts';
 
 interface ReturnDialogProps {
   reasons: string;
-  /** How many remarks go with it. */
+  /** How many remarks will be sent with the reasons. */
   remarks: number;
   sending: boolean;
   refusal: string | null;

@@ -1,4 +1,4 @@
-/** A review on its way to the server. */
+/** Sends a review to the server. */
 import { submitReview } from '../../../_server/review/actions.ts';
 import type { ReviewGiven } from '../../../_server/review/record-review.ts';
 import { remarksOf, type ReviewDraft } from '../../../_ui/prose/review-prose.ts';
@@ -9,11 +9,11 @@ export interface ReviewToSend {
   draft: ReviewDraft;
   /** The latest review that the page shows. */
   seen: string | null;
-  /** Of the draft that is sent. */
+  /** The revision of the draft being sent. */
   revision: number;
 }
 
-/** Why it was not taken; null where it was recorded. */
+/** Resolves to the reason for a refusal, or to null once the review is recorded. */
 export async function sendReview({ draft, ...review }: ReviewToSend): Promise<string | null> {
   const { marks, reasons } = draft;
   const given: ReviewGiven = { ...review, marks, remarks: remarksOf(draft), reasons };

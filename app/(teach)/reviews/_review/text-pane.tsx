@@ -1,5 +1,5 @@
 'use client';
-/** What was handed in, or what changed in it since the version before. */
+/** The submitted text, or its changes since the previous version. */
 import { useState, type ReactNode } from 'react';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** The marks and remarks of a review that is being written, and the field of each remark for the pane that it belongs to. */
+/** Edits a review's marks and remarks, and renders each remark's field for the right pane. */
 import type { ReactNode } from 'react';
 import type { Mark, Rubric } from '../../../../content/prose/rubric.ts';
 import type { ReviewDraft } from '../../../_ui/prose/review-prose.ts';
@@ -8,7 +8,7 @@ import { RemarkField } from './remark-field.tsx';
 interface RemarksOptions {
   rubric: Rubric;
   draft: ReviewDraft;
-  /** It cannot be written in now. */
+  /** Whether editing is blocked at the moment. */
   readOnly: boolean;
   write(change: (before: ReviewDraft) => ReviewDraft): void;
   current: string | null;
@@ -46,9 +46,9 @@ export function useRemarks({ rubric, draft, readOnly, write, current, onCurrent 
   return {
     begin,
     mark: (line: string, mark: Mark) => write((before) => ({ ...before, marks: { ...before.marks, [line]: mark } })),
-    /** Beside an answer, or below the whole. */
+    /** Beside an answer, or below the whole text. */
     beside: (line: string) => fieldOf(line, line === '' ? 'the whole text' : `answer ${numberOf(line)}`),
-    /** Below a line of the key, where the text has no answers to stand beside. */
+    /** Below a line of the key, for a text that has no separate answers. */
     below: (line: string) => fieldOf(line, `line ${numberOf(line)}`),
   };
 }

@@ -1,12 +1,12 @@
-/** What changed between two versions of a text, word by word. Pure. */
+/** Compares two versions of a text word by word. Pure. */
 import { diffWordsWithSpace } from 'diff';
 
 export type Piece = { kind: 'kept' | 'added' | 'removed'; text: string };
 
-/** Texts that have nothing in common would take long, and their difference would tell nothing. */
+/** Unrelated texts take long to compare, and their diff is useless. */
 const timeoutMs = 300;
 
-/** The pieces in reading order; what was removed stands before what came in its place. */
+/** Returns the pieces in reading order, each removal before its replacement. */
 export function wordDiff(before: string, after: string): Piece[] {
   const changes = diffWordsWithSpace(before, after, { timeout: timeoutMs }) ?? [
     { value: before, removed: true, added: false },

@@ -1,4 +1,4 @@
-/** What was handed in before, newest first, with what was said of it. */
+/** Earlier submissions and their reviews, newest first. */
 import Link from 'next/link';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../_ui/button.tsx';

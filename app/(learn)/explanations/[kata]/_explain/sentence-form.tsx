@@ -1,5 +1,7 @@
 'use client';
-/** One field for one sentence, counted as it will be counted and saved until it is handed in. */
+/**
+ * The field for a one-sentence explanation. It counts as the server does, and saves a draft until the learner submits.
+ */
 import { Check, CircleDashed } from 'lucide-react';
 import { useId } from 'react';
 import { checkSentence, explanationWords } from '../../../../../content/prose/explanations.ts';
@@ -27,7 +29,7 @@ interface SentenceFormProps {
   draft: ServerDraft | null;
 }
 
-/** Counting a megabyte at every keystroke would stall the page; so much is refused anyhow. */
+/** Counting a megabyte on every keystroke would stall the page, and the server refuses that much anyway. */
 const countedLimit = 20_000;
 
 const shape = textShape('sentence', 'Your sentence');
@@ -91,7 +93,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
           <span className="grow" />
           <SavedState kept={draft.kept} leisure="submitted" />
         </p>
-        {/* Below, where its coming moves nothing that is read or written. */}
+        {/* At the bottom, so that nothing moves when it appears. */}
         <div className="mt-4">
           <OfflineBar kept={draft.kept} />
         </div>

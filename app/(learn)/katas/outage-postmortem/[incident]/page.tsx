@@ -1,4 +1,4 @@
-/** One incident: what happened, and, once an attempt is open, the six questions. */
+/** One incident: its facts and, once an attempt is open, the six questions. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../content/catalogue.ts';
@@ -19,7 +19,7 @@ import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts } from './_write/incident-facts.tsx';
 
 const slug = 'outage-postmortem';
-/** Of all incidents together: more than anybody sits down to. */
+/** Across all incidents. No learner makes this many. */
 const attemptsMax = 200;
 
 interface AnalysisPageProps {

@@ -12,30 +12,30 @@ const writing = (id: string, state: Parameters<typeof howFar>[1][number]['state'
   createdAt: at(minute),
 });
 
-it('is none where nothing of this incident was written', () => {
+it('an incident without writings has no progress', () => {
   expect(howFar('a', [], null)).toEqual({ kind: 'none' });
   expect(howFar('a', [writing('1', accepted, 1, 'b')], 'b')).toEqual({ kind: 'none' });
 });
 
-it('is open while an attempt of it is', () => {
+it('an incident is open while it has an open attempt', () => {
   expect(howFar('a', [writing('1', accepted, 1)], 'a')).toEqual({ kind: 'open' });
 });
 
-it('is what the newest came to, in whatever order they are', () => {
+it('the newest writing decides, regardless of the list’s order', () => {
   const both = [writing('1', returned, 1), writing('2', { kind: 'waiting' }, 2)];
   expect(howFar('a', both, null)).toEqual({ kind: 'waiting', id: '2' });
   expect(howFar('a', both.toReversed(), null)).toEqual({ kind: 'waiting', id: '2' });
   expect(howFar('a', [writing('3', { kind: 'incomplete' }, 3)], null)).toEqual({ kind: 'incomplete', id: '3' });
 });
 
-it('stays accepted, whatever came later', () => {
+it('an accepted incident stays accepted after later writings', () => {
   expect(howFar('a', [writing('1', accepted, 1), writing('2', returned, 2)], null)).toEqual({
     kind: 'accepted',
     id: '1',
   });
 });
 
-it('counts already once one is accepted or waits to be', () => {
+it('an incident already counts once an analysis is accepted or awaits review', () => {
   const counts = (state: Parameters<typeof writing>[1]) => countsAlready(howFar('a', [writing('1', state, 1)], null));
   expect(counts(accepted)).toBe(true);
   expect(counts({ kind: 'waiting' })).toBe(true);

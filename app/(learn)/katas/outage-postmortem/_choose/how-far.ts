@@ -1,16 +1,18 @@
-/** How far somebody's analyses of one incident are. Pure. */
+/** A learner's progress on one incident. Pure. */
 import type { WritingRow } from '../../../../_server/review/queries.ts';
 
 export type HowFar =
   | { kind: 'none' }
-  /** An attempt of it is open. */
+  /** The incident has an open attempt. */
   | { kind: 'open' }
-  /** `id`: of the writing that says so. */
+  /** `id` is the writing in that state. */
   | { kind: 'accepted' | 'waiting' | 'returned' | 'incomplete'; id: string };
 
 type Written = Pick<WritingRow, 'id' | 'incident' | 'state' | 'createdAt'>;
 
-/** What is open comes first, then what was accepted once and stays so; else the newest one. `open`: the incident of an open attempt. */
+/**
+ * An open attempt takes precedence, then any accepted analysis, then the newest. `open` is the open attempt's incident.
+ */
 export function howFar(incident: string, writings: readonly Written[], open: string | null): HowFar {
   if (open === incident) return { kind: 'open' };
   const own = writings
@@ -20,5 +22,5 @@ export function howFar(incident: string, writings: readonly Written[], open: str
   return shown === undefined ? { kind: 'none' } : { kind: shown.state.kind, id: shown.id };
 }
 
-/** Whether another analysis of it would be one too many for the standard: one is accepted, or may be. */
+/** Whether another analysis would add nothing to the standard, because one is accepted or awaits review. */
 export const countsAlready = ({ kind }: HowFar): boolean => kind === 'accepted' || kind === 'waiting';

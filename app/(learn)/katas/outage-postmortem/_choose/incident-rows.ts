@@ -1,4 +1,4 @@
-/** What the list says about an incident, and how it is filtered. It holds nothing that hints at a cause or a concept. Pure. */
+/** An incident's row in the list, and the list's filter. A row must not hint at a cause or a concept. Pure. */
 import type { Incident } from '../../../../../content/katas/outage-postmortem/incident.ts';
 import type { HowFar } from './how-far.ts';
 
@@ -13,7 +13,7 @@ export interface IncidentRow extends Pick<Incident, 'slug' | 'title' | 'publishe
 
 const wordsPerMinute = 200;
 
-/** `words`: in the imported report. */
+/** `words` is the length of the imported report. */
 export const incidentRow = (
   { slug, title, publisher, duration }: Incident,
   day: string,

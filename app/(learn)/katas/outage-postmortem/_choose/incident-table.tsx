@@ -1,4 +1,4 @@
-/** Incidents to choose from: whose, when, how long, and how far one's own analyses of each are. */
+/** The incidents to choose from, with publisher, date, duration and the learner's progress. */
 import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import { useId } from 'react';

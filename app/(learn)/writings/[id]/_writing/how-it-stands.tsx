@@ -1,4 +1,4 @@
-/** Where prose stands: waiting for whom, accepted by whom, returned with which reasons; and what can be done about it. */
+/** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
@@ -8,7 +8,7 @@ import { Moment } from '../../../../_ui/moment.tsx';
 import { Status } from '../../../../_ui/status.tsx';
 import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 
-/** `bare`: without what can be done about it, where the page itself is that. */
+/** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {
   return (
     <div className="stands" data-state={writing.state.kind}>

@@ -1,4 +1,7 @@
-/** Syntax colours, line by line. It runs in the browser only: a crafted source can make the highlighter's regular expressions slow. */
+/**
+ * Syntax colours, line by line. It runs in the browser only: a crafted source can make the highlighter's regular
+ * expressions slow.
+ */
 import typescript from 'highlight.js/lib/languages/typescript';
 import { createLowlight, type LanguageFn } from 'lowlight';
 import { languageRecords, type Language, type LanguageRecord } from '../../../../../../contract/languages.ts';

@@ -12,7 +12,7 @@ test('it stays within the file, and starts at the top if nothing is marked', () 
   expect(excerptOf(100, [], 10)).toEqual({ first: 1, last: 10 });
 });
 
-test('only code is marked, whatever the line endings', () => {
+test('only code is marked, with any line endings', () => {
   const lines = linesOf('import { save } from "x";\r\n  // save first\r/** save */\n  save();\n\n');
   expect(lines).toHaveLength(4);
   expect(linesWith(lines, ['save'])).toEqual([4]);

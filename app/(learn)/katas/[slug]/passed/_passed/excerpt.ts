@@ -10,7 +10,7 @@ const lead = 2;
 
 export const linesOf = (source: string): string[] => source.trimEnd().split(/\r\n|\r|\n/);
 
-/** The lines that contain one of `words`, comments and imports apart. */
+/** The lines that contain one of `words`, except comments and imports. */
 export const linesWith = (lines: readonly string[], words: readonly string[]): number[] =>
   lines.flatMap((line, at) =>
     !/^(\/[/*]|\*|import\b)/.test(line.trimStart()) && words.some((word) => line.includes(word)) ? [at + 1] : [],

@@ -1,4 +1,4 @@
-/** What the page after a pass shows. Server only. */
+/** Loads the data for the page after a pass. Server only. */
 import type { Kata } from '../../../../../../content/kata.ts';
 import type { SubmissionRecord } from '../../../../../../content/standing/standing-record.ts';
 import { type Language } from '../../../../../../contract/languages.ts';
@@ -16,7 +16,7 @@ export interface Passed {
   pass: SubmissionRecord;
   verdict: Verdict & { kind: 'passed' };
   own: { source: string; language: Language };
-  /** Of this kata, newest first. */
+  /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
   solutions: readonly KataSolution[];
   progress: Progress;

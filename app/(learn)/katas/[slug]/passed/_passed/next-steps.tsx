@@ -1,4 +1,4 @@
-/** What the standard still asks, best step first. The first button is the page's only filled one. */
+/** The steps that the standard still requires, best first. The first button is the page's only filled one. */
 import Link from 'next/link';
 import { nextBestStep, nextSteps } from '../../../../../../content/standing/next-best-step.ts';
 import type { Progress } from '../../../../../_server/standing/progress.ts';

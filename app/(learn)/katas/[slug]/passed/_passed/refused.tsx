@@ -1,4 +1,4 @@
-/** In place of the solutions, while the learner may not see them. */
+/** Replaces the solutions while the learner may not see them. */
 import Link from 'next/link';
 import type { Kata } from '../../../../../../content/kata.ts';
 import type { RefusedSolutions } from '../../../../../_server/solution/queries.ts';

@@ -1,5 +1,5 @@
 'use client';
-/** The solutions to choose from. Each is a request of its own, so the server checks the policy every time. */
+/** The solutions to choose from. Each choice makes a request, so the server checks the policy every time. */
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { startTransition, useEffect, useOptimistic, useRef } from 'react';
@@ -13,7 +13,7 @@ interface SolutionListProps {
 export function SolutionList({ items, current: shown }: SolutionListProps) {
   const router = useRouter();
   const list = useRef<HTMLUListElement>(null);
-  // The list follows at once, also on a slow network.
+  // The list updates at once, even on a slow network.
   const [current, setCurrent] = useOptimistic(shown);
   const go = (to: number) =>
     startTransition(() => {

@@ -118,7 +118,8 @@ interface AnalysisPanesProps {
 function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
   const { attempt, handedIn } = page;
   const { work, controls, active, isWriting } = state;
-  // The deadline ends an attempt and submits its draft together, so an end without a writing means nothing was submitted.
+  // The deadline ends an attempt and submits its draft together, so an end without a writing means nothing was
+  // submitted.
   const drafts = attempt?.state.kind === 'ended' && handedIn === null ? `/attempts/${attempt.id}` : null;
   return (
     <>

@@ -1,5 +1,5 @@
 'use client';
-/** What must hold before handing in, and the fifteen concepts with where they are cited. */
+/** The checklist for submitting, and the fifteen concepts with the answers that cite them. */
 import type { Ref } from 'react';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import { Pane } from '../../../../../_ui/desk/desk.tsx';
@@ -8,11 +8,11 @@ import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
 
 interface ChecksPaneProps {
   bodyRef: Ref<HTMLDivElement>;
-  /** Null while nothing is written. */
+  /** Null before an attempt starts. */
   findings: readonly Finding[] | null;
   answers: readonly string[];
   onCite: ((number: number) => void) | null;
-  /** What was done last, for whoever listens. */
+  /** Announces the last action to screen readers. */
   said: string;
 }
 

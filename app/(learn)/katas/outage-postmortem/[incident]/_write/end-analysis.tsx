@@ -1,5 +1,5 @@
 'use client';
-/** Asked before an attempt ends: hand in, give up, or go on. */
+/** Asks before an attempt ends: submit, give up or keep working. */
 import { useId } from 'react';
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
@@ -11,7 +11,7 @@ import { Modal } from '../../../../../_ui/shell/modal.tsx';
 
 interface EndAnalysisProps {
   findings: readonly Finding[];
-  /** Under way. */
+  /** The request in progress. */
   ending: EndAs | null;
   refusal: string | null;
   onEnd(as: EndAs): void;

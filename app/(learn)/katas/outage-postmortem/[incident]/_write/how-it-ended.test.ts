@@ -9,7 +9,7 @@ const ended = (end: Extract<AttemptState, { kind: 'ended' }>['end']) => ({
 });
 const review = { id: 'r', outcome: 'returned', selfAssessed: false, by: 'I', reasons: '', at: new Date(0) } as const;
 
-it('leads to the drafts where the deadline found nothing that could be handed in', () => {
+it('links to the drafts if nothing could be submitted at the deadline', () => {
   const { sentence, see } = howItEnded(ended('expired'), null);
   expect(sentence).toBe(
     'Time ran out. Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.',
@@ -17,7 +17,7 @@ it('leads to the drafts where the deadline found nothing that could be handed in
   expect(see).toBe('/attempts/a1');
 });
 
-it('leads to the drafts of what was given up', () => {
+it('links to the drafts of an abandoned attempt', () => {
   expect(howItEnded(ended('abandoned'), null)).toMatchObject({ see: '/attempts/a1' });
 });
 

@@ -1,9 +1,9 @@
-/** How the last attempt of an incident ended, in a sentence, and where what was written in it stands. Pure. */
+/** Says how an incident's last attempt ended and where to find its text. Pure. */
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import type { WritingState } from '../../../../../_server/review/state.ts';
 
-/** `see`: the path of what was handed in, or of the attempt with its drafts where nothing was. */
+/** `see` is the path of the submitted analysis or, if there is none, of the attempt with its drafts. */
 export function howItEnded(
   { id, state }: Pick<AttemptRow, 'id' | 'state'>,
   handedIn: Pick<WritingRow, 'id' | 'state'> | null,

@@ -1,4 +1,4 @@
-/** What a page may say of an incident before an analysis is handed in: the facts, and where they were read. */
+/** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
 import { ExternalLink } from 'lucide-react';
 import type { Incident } from '../../../../../../content/katas/outage-postmortem/incident.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';

@@ -1,5 +1,5 @@
 'use client';
-/** What is analysed, what is asked, and what helps. */
+/** The incident, the task and the hints. */
 import Link from 'next/link';
 import { useState, type ReactNode, type Ref } from 'react';
 import { buttonClass } from '../../../../../_ui/button.tsx';
@@ -13,7 +13,7 @@ interface IncidentPaneProps {
   facts: ReactNode;
   prompt: ReactNode;
   hints: readonly ReactNode[];
-  /** Null where no attempt is open. */
+  /** Null if no attempt is open. */
   note: HintNotes | null;
   contentChanged: boolean;
 }

@@ -1,5 +1,5 @@
 'use client';
-/** The sheet of answers; above it, whatever has to be said about them. */
+/** The answers, with any notices above them. */
 import Link from 'next/link';
 import type { Ref } from 'react';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
@@ -17,8 +17,8 @@ interface WritePaneProps {
   writing: boolean;
   quotation: QuotationKnown;
   /**
-   * The attempt has ended under somebody's hands; `handedIn`: what it handed in, once the page knows; `drafts`: where what was written is,
-   * once the page knows that nothing could be handed in.
+   * Set if the attempt ended while the page was open. Once the page knows the outcome, `handedIn` is the submitted
+   * analysis, or `drafts` is the path of the drafts if nothing could be submitted.
    */
   over: { expired: boolean; handedIn: Pick<WritingRow, 'id' | 'state'> | null; drafts: string | null } | null;
 }

@@ -1,5 +1,5 @@
 'use client';
-/** An argument, written anew; counted as it will be counted. */
+/** The field for a revised argument. It counts words as the server does. */
 import { Check, CircleDashed } from 'lucide-react';
 import { checkArgument } from '../../../../../../content/prose/argument.ts';
 import type { Prose } from '../../../../../../contract/draft.ts';
