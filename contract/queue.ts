@@ -62,7 +62,7 @@ export const queues = [
   {
     name: judgingQueue,
     /**
-     * pg-boss's own workers do not take these jobs. worker/judging-slots.ts does, and it listens on `judgingChannel`.
+     * pg-boss's own workers do not take these jobs. worker/job-slots.ts does, and it listens on `judgingChannel`.
      */
     notify: false,
     retentionSeconds,

@@ -3,7 +3,7 @@
  * so they are checked outside the sandbox without running anything. A kata's `suite/static/index.ts` default-exports
  * them.
  */
-import { type Language } from './languages.ts';
+import type { Language } from './languages.ts';
 import type { TraceEvent } from './trace.ts';
 
 export interface Submitted {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { paidTwice, paidTwiceCited } from '../app/_ui/story/testing/paid-twice.ts';
-import { twoLeaders, twoLeadersCited } from '../app/_ui/story/testing/two-leaders.ts';
+import { paidTwice, paidTwiceCited } from '../content/katas/idempotent-payments/words/testing/paid-twice.ts';
+import { twoLeaders, twoLeadersCited } from '../content/katas/raft-election/words/testing/two-leaders.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { brokenRule, failedVerdict, verdictShowing } from './harness/failed-verdict.ts';

@@ -7,7 +7,7 @@ import { type NpmCommand, runNpm } from './harness/npm-command.ts';
 import { expect, test } from './harness/test.ts';
 
 const started = 'Ctrl-C stops everything.';
-const sandboxed = expect.arrayContaining([expect.stringContaining('grader/sandbox/child.ts')]);
+const sandboxed = expect.arrayContaining([expect.stringContaining('grader/sandbox/child/child.ts')]);
 
 /** This asserts no speed: a stopping site waits for open requests, and a worker for its current jobs. */
 const expectNothingLeft = (command: NpmCommand) =>

@@ -9,18 +9,18 @@ import { runReportSchema, type RunReport } from '../contract/run-report.ts';
 import type { StaticRule } from '../contract/static-checks.ts';
 import { printable, wellFormedJson } from '../contract/text/sanitise.ts';
 import { verdictSchema, type Verdict } from '../contract/verdict.ts';
-import { admit } from './sandbox/admit.ts';
+import { admit } from './sandbox/admission/admit.ts';
 import { bundleJudge, type JudgeScript } from './sandbox/bundle.ts';
-import type { Job } from './sandbox/child-protocol.ts';
+import type { Job } from './sandbox/processes/child-protocol.ts';
 import { endingOf, type Ending, type Provenance } from './sandbox/endings.ts';
 import type { Limits } from './sandbox/limits.ts';
 import type { Broken } from './sandbox/outcome.ts';
-import type { Parser } from './sandbox/parser.ts';
-import type { Pool } from './sandbox/pool.ts';
+import type { Parser } from './sandbox/admission/parser.ts';
+import type { Pool } from './sandbox/processes/pool.ts';
 import type { SuiteDescription } from './sandbox/realm-protocol.ts';
-import type { OnProgress } from './sandbox/sandbox-process.ts';
-import type { StaticChecker } from './sandbox/static-checker.ts';
-import { withStaticFindings, withStaticRules } from './sandbox/static-findings.ts';
+import type { OnProgress } from './sandbox/processes/sandbox-process.ts';
+import type { StaticChecker } from './sandbox/static-checks/static-checker.ts';
+import { withStaticFindings, withStaticRules } from './sandbox/static-checks/static-findings.ts';
 
 /** The parts of a judge that all its jobs share. */
 export interface JobContext {

@@ -3,7 +3,7 @@
  * submission does. It combines admission, the hidden suite and the sandbox, and knows nothing of databases, queues or
  * pages.
  */
-import { type JudgedKata } from '../contract/judged-kata.ts';
+import type { JudgedKata } from '../contract/judged-kata.ts';
 import type { GradeRequest, RunRequest } from '../contract/request.ts';
 import type { RunReport } from '../contract/run-report.ts';
 import type { Verdict } from '../contract/verdict.ts';
@@ -11,16 +11,16 @@ import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
 import { bundleJudge, hashModule, stopBundling } from './sandbox/bundle.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { memoise } from './sandbox/memoise.ts';
-import { createParser, type Parser } from './sandbox/parser.ts';
-import { createPool } from './sandbox/pool.ts';
-import type { OnProgress, SandboxProcess } from './sandbox/sandbox-process.ts';
-import { createStaticChecker, type StaticChecker } from './sandbox/static-checker.ts';
+import { createParser, type Parser } from './sandbox/admission/parser.ts';
+import { createPool } from './sandbox/processes/pool.ts';
+import type { OnProgress, SandboxProcess } from './sandbox/processes/sandbox-process.ts';
+import { createStaticChecker, type StaticChecker } from './sandbox/static-checks/static-checker.ts';
 import { withTargets } from './sandbox/trials/targets.ts';
 import { tryWalls } from './sandbox/trials/try-walls.ts';
-import { describeWalls, type Wall } from './sandbox/walls.ts';
+import { describeWalls, type Wall } from './sandbox/trials/walls.ts';
 
-export { billed } from './sandbox/processor-time.ts';
-export type { Wall } from './sandbox/walls.ts';
+export { billed } from './sandbox/processes/processor-time.ts';
+export type { Wall } from './sandbox/trials/walls.ts';
 
 export interface Judge {
   /**

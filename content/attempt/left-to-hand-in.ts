@@ -3,7 +3,7 @@
  * the attempt, and a worker when time runs out.
  */
 import type { Prose } from '../../contract/draft.ts';
-import { type Language } from '../../contract/languages.ts';
+import type { Language } from '../../contract/languages.ts';
 import type { Kata } from '../kata.ts';
 
 export interface SavedWork {

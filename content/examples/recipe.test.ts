@@ -38,6 +38,7 @@ test.skipIf(alreadyFollowed)(
     expect(described(copy)).toEqual({
       explanation: kata.explanation,
       rubric: rubrics.explanation,
+      laneNoun: 'Replica',
       concepts: kata.concepts,
       requirements: [],
       nextStep: '/katas/logical-clocks?start=timed',

@@ -1,6 +1,6 @@
 /** The inputs to a standing: a learner's submitted work and its outcomes, as plain values. */
 import type { End, Mode } from '../../contract/attempt.ts';
-import { type Language } from '../../contract/languages.ts';
+import type { Language } from '../../contract/languages.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
 /** One attempt of a kata. */

@@ -166,7 +166,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
         expect(idsOf(verdict, 'not-reached')).toEqual([]);
         expect(idsOf(verdict, 'held')).toHaveLength(verdict.invariants);
         if (verdict.kind !== 'passed') continue;
-        expect(troubleSeeingSample(verdict.sample)).toEqual([]);
+        expect(troubleSeeingSample(verdict.kata, verdict.sample)).toEqual([]);
         expectTypical?.(verdict.sample);
       }
     },
@@ -186,7 +186,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
         if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
         const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
         expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
-        expect(verdict.violations.flatMap(troubleSeeing)).toEqual([]);
+        expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
         const shown = verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant);
         expect(idsOf(verdict, 'broken')).toEqual(expect.arrayContaining(shown));
       }

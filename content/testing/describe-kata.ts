@@ -4,6 +4,7 @@ import { conceptIds } from '../concepts/concept-ids.ts';
 import { katasDrilling } from '../concepts/concepts.ts';
 import { findExplanationTask } from '../prose/explanations.ts';
 import { standingOf } from '../standing/standard.ts';
+import { wordsOfKata } from '../words/lookup.ts';
 import { attempt, submission } from './standing-records.ts';
 
 const kata = process.argv[2]!;
@@ -12,6 +13,7 @@ const afterOnePass = standingOf([submission(attempt(kata, 'timed'))]);
 const description = {
   explanation: findExplanationTask(kata),
   rubric: rubricOf({ kind: 'explanation', kata, incident: null }),
+  laneNoun: wordsOfKata(kata).laneNoun,
   concepts: conceptIds.filter((id) => katasDrilling(id).some(({ slug }) => slug === kata)),
   requirements: afterOnePass.requirements
     .filter(({ requirement }) => requirement.katas.includes(kata))

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { transform } from 'esbuild';
 import type { Mode } from '../../contract/attempt.ts';
-import { type Language } from '../../contract/languages.ts';
+import type { Language } from '../../contract/languages.ts';
 import type { RunReport } from '../../contract/run-report.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The shortest counterexample per mutant that a thorough search has ever found, kept as data in each kata's mutants folder. Verdicts
- * are measured against it.
+ * The shortest counterexample per mutant that a thorough search has ever found, kept as data in each kata's mutants
+ * folder. Verdicts are measured against it.
  *
  * `npm run bench -- --shortest` searches again and keeps any shorter ones. If a change makes counterexamples longer for
  * a good reason, such as a trace with more detail, delete the file first.

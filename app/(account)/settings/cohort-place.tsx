@@ -2,6 +2,7 @@
  * One of the user's cohorts in the settings: its instructors, what they see and since when, and the available actions.
  */
 import Link from 'next/link';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { leaveCohortByForm } from '../../_server/cohort/actions.ts';
 import type { Place } from '../../_server/cohort/agreement.ts';
 import { AskFirst } from '../../_ui/ask-first.tsx';
@@ -14,7 +15,6 @@ import {
   seenOfEveryLearner,
   seenOfSharedWork,
 } from '../../_ui/sharing/what-instructors-see.ts';
-import { visibleText } from '../../_ui/verdict/visible-text.ts';
 
 interface CohortPlaceProps {
   place: Place;

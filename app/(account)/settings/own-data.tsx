@@ -1,10 +1,10 @@
 /** How to download your data, and how to leave. */
 import { Download } from 'lucide-react';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { Actor } from '../../_server/account/actor.ts';
 import { listOperatorNames, whyNoDownload } from '../../_server/account/own-data.ts';
 import { buttonClass } from '../../_ui/button.tsx';
 import { smallIcon } from '../../_ui/icon.ts';
-import { visibleText } from '../../_ui/verdict/visible-text.ts';
 
 const anyOf = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 

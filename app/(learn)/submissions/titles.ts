@@ -3,9 +3,9 @@
  * start.
  */
 import { findKata } from '../../../content/catalogue.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { SubmissionName } from '../../_server/submission/name.ts';
 import { outcomes } from '../../_ui/status.tsx';
-import { visibleText } from '../../_ui/verdict/visible-text.ts';
 
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;
 

@@ -1,8 +1,9 @@
 /** A page of the log: when, who, what, and about whom. */
 import Link from 'next/link';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { ChangePage } from '../../_server/change/queries.ts';
+import { LedgerHead } from '../../_ui/ledger-head.tsx';
 import { Moment } from '../../_ui/moment.tsx';
-import { visibleText } from '../../_ui/verdict/visible-text.ts';
 import { changeWords } from './change-words.ts';
 
 interface ChangeListProps extends ChangePage {
@@ -17,18 +18,7 @@ export function ChangeList({ changes, next, path, withCohort }: ChangeListProps)
   return (
     <>
       <table className="ledger mt-5">
-        <thead>
-          <tr>
-            <th scope="col">Who</th>
-            <th scope="col">What</th>
-            <th scope="col" className="max-wide:hidden">
-              Affects
-            </th>
-            <th scope="col" className="num">
-              When
-            </th>
-          </tr>
-        </thead>
+        <LedgerHead columns={['Who', 'What', ['Affects', 'max-wide:hidden'], ['When', 'num']]} />
         <tbody>
           {changes.map(({ id, at, by, about, cohort, ...change }) => (
             <tr key={id}>

@@ -1,13 +1,14 @@
 /** The cohorts that the user instructs. An operator sees them all. */
 import type { Metadata } from 'next';
 import Link from 'next/link';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { showJoinCode } from '../../../records/cohort/join-code.ts';
 import { mayMakeCohort } from '../../_server/cohort/policy.ts';
 import { listCohorts } from '../../_server/cohort/queries.ts';
 import { requireTeacher } from '../../_server/review/teaching.ts';
 import { EmptyRing } from '../../_ui/empty-ring.tsx';
+import { LedgerHead } from '../../_ui/ledger-head.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
-import { visibleText } from '../../_ui/verdict/visible-text.ts';
 import { MakeCohort } from './_cohort/make-cohort.tsx';
 
 export const metadata: Metadata = { title: 'Cohorts' };
@@ -29,18 +30,7 @@ export default async function CohortsPage() {
           </p>
         ) : (
           <table className="ledger mt-5">
-            <thead>
-              <tr>
-                <th scope="col">Cohort</th>
-                <th scope="col" className="max-wide:hidden">
-                  Your role
-                </th>
-                <th scope="col">Join code</th>
-                <th scope="col" className="num">
-                  Learners
-                </th>
-              </tr>
-            </thead>
+            <LedgerHead columns={['Cohort', ['Your role', 'max-wide:hidden'], 'Join code', ['Learners', 'num']]} />
             <tbody>
               {cohorts.map(({ id, name, role, learners, archived, joinCode }) => (
                 <tr key={id} className={archived ? 'text-ink-3' : undefined}>

@@ -3,6 +3,7 @@ import type { Metadata } from 'next';
 import { incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { requireOperator } from '../../_server/account/session.ts';
 import { listPublications } from '../../_server/publication/queries.ts';
+import { LedgerHead } from '../../_ui/ledger-head.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 import { PublicationLine } from './publication-line.tsx';
 
@@ -23,17 +24,7 @@ export default async function PublicationsPage() {
           HTML, a single-file page, Markdown or plain text. Only operators can read the stored text.
         </p>
         <table className="ledger incidents mt-5 table-fixed">
-          <thead>
-            <tr>
-              <th scope="col">Report</th>
-              <th scope="col" className="w-64 max-wide:hidden">
-                Stored
-              </th>
-              <th scope="col" className="w-96 max-wide:w-40">
-                File
-              </th>
-            </tr>
-          </thead>
+          <LedgerHead columns={['Report', ['Stored', 'w-64 max-wide:hidden'], ['File', 'w-96 max-wide:w-40']]} />
           <tbody>
             {incidents.map((incident, index) => (
               <PublicationLine key={incident.slug} incident={incident} row={rows[index]!} />

@@ -2,11 +2,11 @@
 import { Check, Circle } from 'lucide-react';
 import Link from 'next/link';
 import type { Incident } from '../../../content/katas/outage-postmortem/incident.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { PublicationRow } from '../../_server/publication/queries.ts';
 import { inWords } from '../../../records/publication/reading/report.ts';
 import { Moment } from '../../_ui/moment.tsx';
 import { Status } from '../../_ui/status.tsx';
-import { visibleText } from '../../_ui/verdict/visible-text.ts';
 import { PublicationControls } from './publication-controls.tsx';
 
 export function PublicationLine({ incident, row }: { incident: Incident; row: PublicationRow }) {

@@ -4,7 +4,7 @@ import type { Actor } from '../account/actor.ts';
 import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
-import { type SaveOutcome } from '../draft/store.ts';
+import type { SaveOutcome } from '../draft/store.ts';
 import { handInExplanation } from '../review/hand-in-again.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

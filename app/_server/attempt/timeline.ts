@@ -2,7 +2,7 @@
 import { findKata } from '../../../content/catalogue.ts';
 import { countWords } from '../../../content/prose/prose.ts';
 import type { End, Mode } from '../../../contract/attempt.ts';
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';

@@ -2,7 +2,7 @@
 import type { Kata } from '../../../content/kata.ts';
 import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { Mode } from '../../../contract/attempt.ts';
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';

@@ -40,7 +40,6 @@ export const handInRevision = (actor: Actor | null, given: unknown): Promise<Wri
     {
       schema: againSchema,
       invalid: missing.writing,
-      signedOut: refused(missing.writing),
       find: { subject: (actor, { writing }) => selectOptionalAbout(actor, writing), orSay: missing.writing },
       limit: 'writings',
       act: (actor, { prose, revision }, about) => handInLater(actor, about, prose, revision, 'after-return'),

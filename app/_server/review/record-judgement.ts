@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import type { Rubric } from '../../../content/prose/rubric.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { now } from '../../../records/clock.ts';
-import { type Decision } from '../../../records/decision.ts';
+import type { Decision } from '../../../records/decision.ts';
 import { rubricOf } from '../../../records/writing/rubric-of.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -1,4 +1,5 @@
 /** The names and descriptions of the three modes, as learners see them. */
+import type { Mode } from '../../../contract/attempt.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { PageAttempt } from './page-attempt.ts';
 

@@ -2,8 +2,9 @@
 /** Starts and ends a desk's attempt, and keeps it up to date with the server's news. */
 import { useRef, useState } from 'react';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
+import type { Mode } from '../../../contract/attempt.ts';
 import type { EndAs } from './end-dialog.tsx';
-import { afterNews, phaseOf, type Mode, type PageAttempt } from './page-attempt.ts';
+import { afterNews, phaseOf, type PageAttempt } from './page-attempt.ts';
 import { useAttemptNews } from './use-attempt-news.ts';
 import { useServerClock } from './use-countdown.ts';
 import { useRefresh } from '../use-refresh.ts';

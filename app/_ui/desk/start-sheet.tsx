@@ -1,8 +1,8 @@
 'use client';
 /** The contents of the pane that offers to start an attempt. */
 import { useActionState, type ReactNode } from 'react';
+import type { Mode } from '../../../contract/attempt.ts';
 import { RefusalNote } from '../attempt/refusal-text.tsx';
-import type { Mode } from '../attempt/page-attempt.ts';
 import type { AttemptControls } from '../attempt/use-attempt.ts';
 import { LeftList } from '../draft/left-list.tsx';
 import { useLeftBehind, type CompareCopy } from '../draft/use-left-behind.ts';

@@ -1,6 +1,6 @@
 /** Sends one save to the server, and interprets the answer for the editor. */
 import { draftAnswerSchema, leisureName, sourceTooLarge, type DraftSave } from '../../../contract/draft.ts';
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
 import { byteLength } from '../../../contract/text/codec.ts';
 import type { DraftContent, ServerDraft, Trouble } from './draft-sync.ts';

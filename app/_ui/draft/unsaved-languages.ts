@@ -2,7 +2,7 @@
  * Tracks text in several languages, although a draft holds only one. A learner who switches language before a save has
  * unsaved text in both. Pure.
  */
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
 import { byteLength } from '../../../contract/text/codec.ts';

@@ -3,7 +3,7 @@
  * lazily by code-editor.tsx.
  */
 import { TabFocus } from 'monaco-editor/editor/browser/config/tabFocus.js';
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { solutionPath } from './contract.ts';
 import type { FormatReport } from './format-report.ts';
 import { provideFormatter } from './formatter.ts';

@@ -3,7 +3,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { type Language } from '../../../contract/languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { Button } from '../button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DiffHandle } from '../editor/mount-diff.ts';

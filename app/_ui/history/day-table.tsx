@@ -4,6 +4,7 @@
  * and have no times.
  */
 import { type ReactNode, useSyncExternalStore } from 'react';
+import { LedgerHead } from '../ledger-head.tsx';
 import { byDay, timeOfDay } from './days.ts';
 
 export interface DayRow {
@@ -34,18 +35,9 @@ export function DayTable({ caption, heads, rows, now }: DayTableProps) {
   return (
     <table className="ledger history">
       <caption className="sr-only">{caption}</caption>
-      <thead>
-        <tr>
-          {heads.map(({ name, figures }) => (
-            <th key={name} scope="col" className={figures ? 'num' : undefined}>
-              {name}
-            </th>
-          ))}
-          <th scope="col" className="num">
-            When
-          </th>
-        </tr>
-      </thead>
+      <LedgerHead
+        columns={[...heads.map(({ name, figures }) => (figures ? ([name, 'num'] as const) : name)), ['When', 'num']]}
+      />
       {byDay(rows, now, timeZone ?? 'UTC').map(({ name, things }) => (
         <tbody key={things[0]!.id}>
           <tr className="history-day">

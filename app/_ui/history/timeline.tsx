@@ -2,10 +2,10 @@
 /** An attempt from start to end along a vertical axis. The mouse or the C key marks versions to compare. */
 import Link from 'next/link';
 import { useEffect, useRef, useState } from 'react';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { isWriting } from '../shell/keys.ts';
 import { shortcutOf } from '../shell/shortcut.ts';
 import { outcomes, toneClass } from '../status.tsx';
-import { visibleText } from '../verdict/visible-text.ts';
 import { CompareForm } from './compare-form.tsx';
 import { suggestedPair } from './suggested-pair.ts';
 import { spanText, pauseText } from './time-words.ts';

@@ -1,14 +1,14 @@
 'use client';
 /** Resolves a conflict between two editors of one text, field by field. */
 import { useId, useState } from 'react';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Kept } from '../draft/draft-keeper.ts';
-import type { DraftContent, OtherDraft } from '../draft/draft-sync.ts';
+import type { DraftContent, ServerDraft } from '../draft/draft-sync.ts';
 import { RefusalNote } from '../attempt/refusal-text.tsx';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
-import { visibleText } from '../verdict/visible-text.ts';
 import { choiceOf, choices, differences, merge, type Choice } from './merge-texts.ts';
 import type { ProseShape } from './prose-shape.ts';
 
@@ -35,7 +35,7 @@ export function ProseDiverged(props: ProseDivergedProps) {
   return sync.kind === 'diverged' && <MergeDialog {...props} theirs={sync.theirs} />;
 }
 
-function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedProps & { theirs: OtherDraft }) {
+function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedProps & { theirs: ServerDraft }) {
   const mine = draft.read();
   const id = useId();
   const nameOf = (field: number): string => shape.names[field]!;

@@ -3,6 +3,7 @@ import Link from 'next/link';
 import { conceptOf } from '../../../content/concepts/concepts.ts';
 import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
 import type { ConceptAccuracy } from '../../../content/concepts/accuracy.ts';
+import { LedgerHead } from '../ledger-head.tsx';
 
 interface AccuracyTableProps {
   accuracy: readonly ConceptAccuracy[];
@@ -14,20 +15,7 @@ export function AccuracyTable({ accuracy, linked }: AccuracyTableProps) {
   return (
     <table className="ledger ledger-dense">
       <caption className="sr-only">Accuracy by concept in the spotting drill</caption>
-      <thead>
-        <tr>
-          <th scope="col">Concept</th>
-          <th scope="col" className="num">
-            Asked
-          </th>
-          <th scope="col" className="num">
-            Correct
-          </th>
-          <th scope="col" className="num">
-            Last ten
-          </th>
-        </tr>
-      </thead>
+      <LedgerHead columns={['Concept', ['Asked', 'num'], ['Correct', 'num'], ['Last ten', 'num']]} />
       <tbody>
         {accuracy.map(({ concept, asked, right, lastTenRight }) => (
           <tr key={concept}>

@@ -2,25 +2,15 @@
 import Link from 'next/link';
 import { conceptOf } from '../../../content/concepts/concepts.ts';
 import type { MissedConcept } from '../../../content/concepts/missed.ts';
+import { LedgerHead } from '../ledger-head.tsx';
 
 export function MissedTable({ missed }: { missed: readonly MissedConcept[] }) {
   return (
     <table className="ledger">
       <caption className="sr-only">Concepts missed in the spotting drill</caption>
-      <thead>
-        <tr>
-          <th scope="col">Concept</th>
-          <th scope="col" className="num">
-            Missed
-          </th>
-          <th scope="col" className="num">
-            By
-          </th>
-          <th scope="col" className="max-wide:hidden">
-            Most often mistaken for
-          </th>
-        </tr>
-      </thead>
+      <LedgerHead
+        columns={['Concept', ['Missed', 'num'], ['By', 'num'], ['Most often mistaken for', 'max-wide:hidden']]}
+      />
       <tbody>
         {missed.map(({ concept, answers, missed, learners, takenFor }) => (
           <tr key={concept}>

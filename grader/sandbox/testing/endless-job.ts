@@ -1,10 +1,10 @@
 /** A standalone program: judges a payment that loops for ever after an await, and prints the sandbox process's id. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { admit } from '../admit.ts';
+import { admit } from '../admission/admit.ts';
 import { bundleJudge } from '../bundle.ts';
 import { defaultLimits } from '../limits.ts';
-import { openSandboxProcess } from '../sandbox-process.ts';
+import { openSandboxProcess } from '../processes/sandbox-process.ts';
 
 const kata = join(import.meta.dirname, '../../../content/katas/idempotent-payments');
 const solution = readFileSync(join(kata, 'solutions/plain.js'), 'utf8');

@@ -3,7 +3,7 @@ import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
 import type { GradeRequest } from '../../../contract/request.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import { createJudge, type JudgeOptions } from '../../judge.ts';
-import { type Exchange, openSandboxProcess, type SandboxProcess } from '../sandbox-process.ts';
+import { type Exchange, openSandboxProcess, type SandboxProcess } from '../processes/sandbox-process.ts';
 
 interface Routed {
   /** Without its duration, so that two can be compared. */

@@ -7,9 +7,9 @@
  * nothing was thrown on the way.
  */
 import type ivm from 'isolated-vm';
-import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
-import { type Ask, converse } from '../conversation.ts';
-import { compileGuest, enter, type Entry, type LoadedScript } from '../isolate.ts';
+import type { ChildReply, WarmReply, WarmRequest } from '../processes/child-protocol.ts';
+import { type Ask, converse } from '../child/conversation.ts';
+import { compileGuest, enter, type Entry, type LoadedScript } from '../child/isolate.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
 import { protectorsHold, roomyIsolate } from './engine.ts';

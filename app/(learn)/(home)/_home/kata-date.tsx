@@ -2,11 +2,11 @@
 /** A kata's opening or due date in the reader's time zone, and in the cohort's if that differs. */
 import { CalendarClock, Clock } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { DateAt, NextDate } from '../../../_server/assignment/next-date.ts';
 import { ownWall } from '../../../../records/cohort/wall-time.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { Status } from '../../../_ui/status.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { dateWords } from './date-words.ts';
 
 const never = () => () => undefined;

@@ -10,7 +10,7 @@ import {
 import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
 import type { AnalysisEvidence, AttemptEvidence } from '../../../../content/standing/standing.ts';
 import { arrivedInTime } from '../../../../contract/attempt.ts';
-import { type Language } from '../../../../contract/languages.ts';
+import type { Language } from '../../../../contract/languages.ts';
 import type { ChartAttempt } from '../../../_ui/standing/chart-layout.ts';
 
 export interface KataSummary {

@@ -4,11 +4,11 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { findKata } from '../../../../content/catalogue.ts';
 import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing/standing-record.ts';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { EmptyRing } from '../../../_ui/empty-ring.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { OutcomeStatus, outcomes, Status } from '../../../_ui/status.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
 export function Recent({ records }: { records: readonly StandingRecord[] }) {

@@ -2,7 +2,7 @@
  * Loads the version that a comparison's URL names: `d12` is this attempt's draft 12, `ID.d12` is a draft of another
  * attempt at the same kata, and anything else is a submission's id. Server only.
  */
-import { type Language } from '../../../../contract/languages.ts';
+import type { Language } from '../../../../contract/languages.ts';
 import type { Actor } from '../../../_server/account/session.ts';
 import { selectOptionalDraft } from '../../../_server/attempt/history.ts';
 import { sightOfAttempt } from '../../../_server/attempt/history-sight.ts';

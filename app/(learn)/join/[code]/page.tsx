@@ -2,13 +2,13 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { cache } from 'react';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { lookUpJoinCode } from '../../../_server/cohort/join-code-lookup.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { WhatJoiningMeans } from '../../../_ui/sharing/what-joining-means.tsx';
 import { titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { JoinForm } from '../_join/join-form.tsx';
 import { Joined } from '../_join/joined.tsx';
 

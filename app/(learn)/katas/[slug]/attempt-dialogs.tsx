@@ -12,7 +12,6 @@ import { DivergedDialog } from '../../../_ui/draft/diverged-dialog.tsx';
 import { EndDialog, type EndAs } from '../../../_ui/attempt/end-dialog.tsx';
 import { StartDialog } from '../../../_ui/attempt/start-dialog.tsx';
 import { unsavedWords } from '../../../_ui/draft/unsaved-words.ts';
-import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
 import type { BenchState } from './use-bench.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
 

@@ -1,6 +1,6 @@
 /** Converts the server's record of an attempt to the props of its page. */
 import type { Kata } from '../../../../content/kata.ts';
-import { type Language } from '../../../../contract/languages.ts';
+import type { Language } from '../../../../contract/languages.ts';
 import type { Work } from '../../../../contract/newest-draft.ts';
 import type { AttemptDetail } from '../../../_server/attempt/queries.ts';
 import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';

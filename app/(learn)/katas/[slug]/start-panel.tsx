@@ -8,7 +8,6 @@ import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { attemptName, extraText, modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
-import type { Mode } from '../../../_ui/attempt/page-attempt.ts';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
 import type { AttemptControls } from '../../../_ui/attempt/use-attempt.ts';
 import { clockTerms, StartSheet, useStart } from '../../../_ui/desk/start-sheet.tsx';

@@ -3,13 +3,13 @@
 import { runStateSchema, submissionStateSchema } from '../../../../contract/progress.ts';
 import { isUnderWay } from '../../../_ui/verdict/job.ts';
 import { useRefresh } from '../../../_ui/use-refresh.ts';
-import { useJob, type Answer, type Work } from '../../../_ui/verdict/use-job.ts';
+import { useJob, type Answer, type JobRequest } from '../../../_ui/verdict/use-job.ts';
 import type { ShownSubmission } from './select-shown.ts';
 import { useListRefresh, useShownSubmission } from './use-followed-submission.ts';
 
 export interface JobActions {
-  submit(work: Work): Promise<Answer>;
-  run(work: Work): Promise<Answer>;
+  submit(work: JobRequest): Promise<Answer>;
+  run(work: JobRequest): Promise<Answer>;
 }
 
 interface JobSettings {
@@ -40,12 +40,12 @@ export function useJobs({ shown, named, actions }: JobSettings) {
   return {
     submission: submission.job,
     isSubmitting: isUnderWay(submission.job),
-    submit: (work: Work) => {
+    submit: (work: JobRequest) => {
       window.history.replaceState(null, '', window.location.pathname);
       void submission.send(work);
     },
     runJob: run.job,
     isRunning: isUnderWay(run.job),
-    run: (work: Work) => void run.send(work),
+    run: (work: JobRequest) => void run.send(work),
   };
 }

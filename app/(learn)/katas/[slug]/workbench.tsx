@@ -3,6 +3,7 @@
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { Language } from '../../../../contract/languages.ts';
+import type { Work } from '../../../../contract/newest-draft.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
@@ -14,7 +15,6 @@ import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
 import { Desk, useFront } from '../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../_ui/desk/pane-switch.tsx';
 import type { StartActions } from '../../../_ui/desk/start-sheet.tsx';
-import type { Work } from '../../../_ui/draft/open-draft.ts';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
 import type { Asked } from './asked.ts';
 import { AttemptDialogs, type Asking } from './attempt-dialogs.tsx';

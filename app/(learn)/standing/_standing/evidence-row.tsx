@@ -14,12 +14,12 @@ import {
   type ExplanationEvidence,
 } from '../../../../content/standing/standing.ts';
 import type { WritingRecord } from '../../../../content/standing/standing-record.ts';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
 import { OutcomeStatus, Status } from '../../../_ui/status.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 export function EvidenceRow({ evidence }: { evidence: Evidence }) {
   switch (evidence.kind) {

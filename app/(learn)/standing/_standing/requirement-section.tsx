@@ -1,6 +1,7 @@
 /** One requirement: its sentence, the work still missing, and its evidence. */
 import Link from 'next/link';
 import type { Evidence, RequirementStanding } from '../../../../content/standing/standing.ts';
+import { LedgerHead } from '../../../_ui/ledger-head.tsx';
 import { RequirementStatus } from '../../../_ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
 
@@ -34,15 +35,7 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
               <col className="w-[4.5rem]" />
               <col className="w-[16.5rem]" />
             </colgroup>
-            <thead className="sr-only">
-              <tr>
-                <th scope="col">Outcome</th>
-                <th scope="col">Evidence</th>
-                <th scope="col">Details</th>
-                <th scope="col">Time used</th>
-                <th scope="col">Proof</th>
-              </tr>
-            </thead>
+            <LedgerHead className="sr-only" columns={['Outcome', 'Evidence', 'Details', 'Time used', 'Proof']} />
             <tbody>
               {shown.map((one) => (
                 <EvidenceRow key={keyOf(one)} evidence={one} />

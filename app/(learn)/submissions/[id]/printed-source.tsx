@@ -1,6 +1,6 @@
 /** The source on paper. The editor draws only the lines in view, so it would print a fragment. */
 import { useMemo } from 'react';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 
 export function PrintedSource({ source, leftOut }: { source: string; leftOut: number }) {
   const text = useMemo(() => numbered(source), [source]);

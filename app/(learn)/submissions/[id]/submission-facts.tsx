@@ -1,5 +1,6 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
 import Link from 'next/link';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import type { Surroundings } from '../../../_server/submission/history.ts';
 import type { SubmissionDetail } from '../../../_server/submission/queries.ts';
@@ -9,7 +10,6 @@ import { Fact } from '../../../_ui/history/fact.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
 import { Moment } from '../../../_ui/moment.tsx';
 import { outcomes } from '../../../_ui/status.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 interface SubmissionFactsProps {
   submission: SubmissionDetail;

@@ -3,12 +3,12 @@ import { headers } from 'next/headers';
 import { notFound } from 'next/navigation';
 import { cache } from 'react';
 import { countInWords } from '../../../../content/standing/count-in-words.ts';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { addressOf } from '../../../_server/limit/address.ts';
 import { inWords } from '../../../_server/limit/in-words.ts';
 import { linkToken } from '../../../_server/link-token.ts';
 import { selectSharedRecord } from '../../../_server/record/queries.ts';
 import { StatePage } from '../../../_ui/state-page.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { RecordSheet } from './_record/record-sheet.tsx';
 
 interface Params {

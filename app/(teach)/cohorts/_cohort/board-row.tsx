@@ -1,11 +1,11 @@
 /** A learner's row on the board. On a phone it is a line with their ring. */
 import Link from 'next/link';
 import { memo } from 'react';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { BoardCell, BoardRow as Row } from '../../../_server/cohort/board.ts';
 import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
 import { Tip } from '../../../_ui/tip.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { requirementColumns } from './board-view.ts';
 import { agoText, cellWords } from './cell-words.ts';
 

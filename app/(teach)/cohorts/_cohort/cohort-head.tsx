@@ -1,10 +1,10 @@
 /** A cohort's name, its number of learners, and the instructor's next actions. */
 import Link from 'next/link';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { ExportMenu } from './export-menu.tsx';
 
 /** `waiting`: how many texts await this instructor's review. */

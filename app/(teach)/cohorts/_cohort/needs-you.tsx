@@ -1,7 +1,7 @@
 /** Says in a sentence each who is stuck and on what, which is an instructor's first question. */
 import Link from 'next/link';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 /** As many as one instructor can attend to. The table has the rest. */
 const shownLearners = 6;

@@ -2,6 +2,7 @@
 import { counted } from '../../../../contract/text/counted.ts';
 import type { Figures } from '../../../_server/installation/figures.ts';
 import { recentMinutes, type KataWork } from '../../../_server/installation/queue-figures.ts';
+import { LedgerHead } from '../../../_ui/ledger-head.tsx';
 import { percent, spanWords } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';
 
@@ -56,16 +57,12 @@ function KataTable({ katas }: { katas: KataWork[] }) {
   const total = katas.reduce((sum, { seconds }) => sum + seconds, 0);
   return (
     <table className="ledger installation-katas w-full">
-      <thead>
-        <tr>
-          <th scope="col">Kata</th>
-          {['Jobs', 'Over a limit', 'Retried', 'Mean', 'Share'].map((name) => (
-            <th key={name} scope="col" className="num">
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <LedgerHead
+        columns={[
+          'Kata',
+          ...['Jobs', 'Over a limit', 'Retried', 'Mean', 'Share'].map((name) => [name, 'num'] as const),
+        ]}
+      />
       <tbody>
         {katas.map(({ kata, jobs, overLimit, retried, seconds }) => (
           <tr key={kata}>

@@ -1,6 +1,7 @@
 /** The sandbox's walls, as each worker found them when it started. */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { Figures } from '../../../_server/installation/figures.ts';
+import { LedgerHead } from '../../../_ui/ledger-head.tsx';
 import { Status } from '../../../_ui/status.tsx';
 import { Section } from './section.tsx';
 
@@ -28,16 +29,7 @@ export function Walls({ workers }: Pick<Figures, 'workers'>) {
 function WallTable({ names, workers, first }: Pick<Figures, 'workers'> & { names: string[]; first: number }) {
   return (
     <table className="ledger ledger-dense w-full">
-      <thead>
-        <tr>
-          <th scope="col">Wall</th>
-          {workers.map(({ id }, index) => (
-            <th key={id} scope="col" className="w-24">
-              Worker {first + index + 1}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <LedgerHead columns={['Wall', ...workers.map((_, index) => [`Worker ${first + index + 1}`, 'w-24'] as const)]} />
       <tbody>
         {names.map((name) => (
           <tr key={name}>

@@ -1,9 +1,9 @@
 'use client';
 /** One row of the people table, followed by the password link once there is one. */
 import { useState } from 'react';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { ManageAccount } from './manage-account.tsx';
 import { MadeLink, PasswordLinkButton, usePasswordLink } from './password-link.tsx';
 

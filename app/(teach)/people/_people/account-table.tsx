@@ -1,30 +1,21 @@
 /** The accounts that were found, one line each. */
 import type { PersonRow } from '../../../_server/account/people.ts';
+import { LedgerHead } from '../../../_ui/ledger-head.tsx';
 import { AccountLine } from './account-line.tsx';
 
 export function AccountTable({ rows, own }: { rows: readonly PersonRow[]; own: string }) {
   return (
     <table className="ledger mt-3">
-      <thead>
-        <tr>
-          <th scope="col">Name</th>
-          <th scope="col" className="max-wide:hidden">
-            Email
-          </th>
-          <th scope="col" className="max-wide:hidden">
-            Role
-          </th>
-          <th scope="col" className="num max-wide:hidden">
-            Submissions
-          </th>
-          <th scope="col" className="num max-wide:hidden">
-            Joined
-          </th>
-          <th scope="col">
-            <span className="sr-only">Password and account</span>
-          </th>
-        </tr>
-      </thead>
+      <LedgerHead
+        columns={[
+          'Name',
+          ['Email', 'max-wide:hidden'],
+          ['Role', 'max-wide:hidden'],
+          ['Submissions', 'num max-wide:hidden'],
+          ['Joined', 'num max-wide:hidden'],
+          [<span className="sr-only">Password and account</span>],
+        ]}
+      />
       <tbody>
         {rows.map(({ createdAt, removedAt, passwordAskedAt, linkMadeAt, ...row }) => (
           <AccountLine

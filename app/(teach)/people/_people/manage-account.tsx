@@ -5,6 +5,7 @@
  */
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { type FormState, idle } from '../../../../contract/form-state.ts';
 import {
   dismissOperatorByForm,
@@ -15,7 +16,6 @@ import {
 import { Button } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import type { ListedAccount } from './account-line.tsx';
 
 const deeds = {

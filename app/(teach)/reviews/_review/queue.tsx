@@ -1,6 +1,6 @@
 /** The writings that await review, oldest first. */
 import Link from 'next/link';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 
 export interface QueueEntry {
   id: string;

@@ -2,16 +2,16 @@
 /** The reviewer's desk: the queue, the text with remarks in its margin, and the key with its marks. */
 import type { ReactNode } from 'react';
 import type { Rubric } from '../../../../content/prose/rubric.ts';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { LeisureText } from '../../../../contract/draft.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
 import { Desk, Pane, useFront } from '../../../_ui/desk/desk.tsx';
 import { MarkingHead } from '../../../_ui/desk/marking-head.tsx';
-import type { ServerDraft } from '../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import { markedCount } from '../../../_ui/prose/marks.ts';
 import { ProseDiverged } from '../../../_ui/prose/prose-diverged.tsx';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import { remarksOf, reviewShape } from '../../../_ui/prose/review-prose.ts';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 import { ActionBar, Decision } from './decision.tsx';
 import type { EarlierReview } from './earlier-reviews.tsx';
 import { KeyPane } from './key-pane.tsx';

@@ -1,6 +1,7 @@
 'use client';
 /** The submitted text, or its changes since the previous version. */
 import { useState, type ReactNode } from 'react';
+import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
 import { Pane } from '../../../_ui/desk/desk.tsx';
@@ -8,7 +9,6 @@ import { Moment } from '../../../_ui/moment.tsx';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import { usedText } from '../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../_ui/prose/writing-text.tsx';
-import { visibleText } from '../../../_ui/verdict/visible-text.ts';
 
 interface TextPaneProps {
   writing: WritingDetail;

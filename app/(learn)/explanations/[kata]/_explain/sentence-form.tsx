@@ -10,7 +10,7 @@ import type { LeisureText } from '../../../../../contract/draft.ts';
 import { counted } from '../../../../../contract/text/counted.ts';
 import { submitExplanation } from '../../../../_server/review/actions.ts';
 import { RefusalNote } from '../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
 import { OfflineBar } from '../../../../_ui/draft/offline-bar.tsx';
 import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';

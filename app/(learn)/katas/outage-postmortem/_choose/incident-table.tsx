@@ -2,6 +2,7 @@
 import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import { useId } from 'react';
+import { LedgerHead } from '../../../../_ui/ledger-head.tsx';
 import { Status } from '../../../../_ui/status.tsx';
 import type { HowFar } from './how-far.ts';
 import type { IncidentRow } from './incident-rows.ts';
@@ -19,17 +20,7 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
         {title}
       </h2>
       <table className="ledger incidents table-fixed">
-        <thead>
-          <tr>
-            <th scope="col">Report</th>
-            <th scope="col" className="w-48 max-wide:hidden">
-              Duration
-            </th>
-            <th scope="col" className="w-28">
-              Status
-            </th>
-          </tr>
-        </thead>
+        <LedgerHead columns={['Report', ['Duration', 'w-48 max-wide:hidden'], ['Status', 'w-28']]} />
         <tbody>
           {rows.map((row) => (
             <Row key={row.slug} {...row} />

@@ -2,11 +2,11 @@
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../_ui/button.tsx';
 import { Moment } from '../../../../_ui/moment.tsx';
 import { Status } from '../../../../_ui/status.tsx';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {

@@ -6,7 +6,7 @@ import type { Reviewed, SelfAssessmentGiven } from '../../../../_server/review/r
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';
 import { Desk, Pane, useFront } from '../../../../_ui/desk/desk.tsx';
 import { MarkingHead } from '../../../../_ui/desk/marking-head.tsx';
-import type { ServerDraft } from '../../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
 import { Moment } from '../../../../_ui/moment.tsx';
 import { ProseDiverged } from '../../../../_ui/prose/prose-diverged.tsx';
 import type { Quoted } from '../../../../_ui/prose/quotation-state.tsx';

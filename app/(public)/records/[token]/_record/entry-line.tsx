@@ -1,10 +1,10 @@
 /** One piece of evidence in two lines: a description, then its proof. */
 import { isPasted } from '../../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../../content/catalogue.ts';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '../../../../_server/record/queries.ts';
 import { clockText } from '../../../../_ui/attempt/countdown.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { modeWords } from './mode-words.ts';
 
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });

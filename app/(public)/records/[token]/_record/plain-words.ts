@@ -1,8 +1,8 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
 import type { Requirement } from '../../../../../content/standing/requirement.ts';
 import { standard } from '../../../../../content/standing/standard.ts';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { RecordEntry } from '../../../../_server/record/queries.ts';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 
 /** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */
 export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>

@@ -1,11 +1,11 @@
 /** A record of completion as a document: a page of paper, black on white when printed. */
 import { CircleCheck, Info } from 'lucide-react';
 import { countInWords } from '../../../../../content/standing/count-in-words.ts';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { CheckedRecord } from '../../../../_server/record/queries.ts';
 import { smallIcon } from '../../../../_ui/icon.ts';
 import { Brand } from '../../../../_ui/shell/brand.tsx';
 import { Seal } from '../../../../_ui/standing/seal.tsx';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { EntryLine } from './entry-line.tsx';
 import { whatWasAsked, whoAssessed } from './plain-words.ts';
 import { PrintButton } from '../../../../_ui/print-button.tsx';

@@ -2,10 +2,10 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { selectOptionalCohortChanges } from '../../../../_server/change/queries.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { ChangeList } from '../../../_changes/change-list.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 

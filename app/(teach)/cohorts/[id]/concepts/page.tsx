@@ -2,13 +2,13 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { listMissedConcepts } from '../../../../_server/cohort/concepts.ts';
 import { listSharing, selectManagedCohort } from '../../../../_server/cohort/managed.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { EmptyRing } from '../../../../_ui/empty-ring.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { MissedTable } from '../../../../_ui/spotting/missed-table.tsx';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {

@@ -2,12 +2,12 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { plannedKatas } from '../../../../_server/assignment/plan-form.ts';
 import { clockOf, selectOptionalPlan } from '../../../../_server/assignment/select-plan.ts';
 import { findZone } from '../../../../_server/assignment/zones.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { DatesForm } from './_dates/dates-form.tsx';
 

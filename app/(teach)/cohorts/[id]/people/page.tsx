@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
+import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { showJoinCode } from '../../../../../records/cohort/join-code.ts';
 import { selectOptionalPulse } from '../../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../../_server/cohort/queries.ts';
@@ -9,7 +10,6 @@ import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { listPeople } from '../../../../_server/roster/queries.ts';
 import { signUpSetting } from '../../../../_server/settings.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
-import { visibleText } from '../../../../_ui/verdict/visible-text.ts';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';

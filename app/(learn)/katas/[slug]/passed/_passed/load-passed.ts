@@ -1,7 +1,7 @@
 /** Loads the data for the page after a pass. Server only. */
 import type { Kata } from '../../../../../../content/kata.ts';
 import type { SubmissionRecord } from '../../../../../../content/standing/standing-record.ts';
-import { type Language } from '../../../../../../contract/languages.ts';
+import type { Language } from '../../../../../../contract/languages.ts';
 import type { Verdict } from '../../../../../../contract/verdict.ts';
 import type { Actor } from '../../../../../_server/account/actor.ts';
 import { listAttempts, type AttemptRow } from '../../../../../_server/attempt/history.ts';

@@ -1,10 +1,10 @@
 /** One of the kata's solutions beside the learner's own, under the sentence that sets it apart. */
 import Link from 'next/link';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../../../contract/languages.ts';
 import { counted } from '../../../../../../contract/text/counted.ts';
 import type { KataSolution } from '../../../../../_server/solution/queries.ts';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
-import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import { Listing } from './listing.tsx';
 import type { Passed } from './load-passed.ts';

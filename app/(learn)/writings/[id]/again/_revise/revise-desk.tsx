@@ -4,7 +4,7 @@ import type { WritingDetail } from '../../../../../_server/review/queries.ts';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
 import { Desk, Pane } from '../../../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../../../_ui/desk/pane-switch.tsx';
-import type { ServerDraft } from '../../../../../_ui/draft/local-copy.ts';
+import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
 import { OfflineBar } from '../../../../../_ui/draft/offline-bar.tsx';
 import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
 import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';

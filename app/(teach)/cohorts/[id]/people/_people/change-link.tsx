@@ -1,6 +1,7 @@
 'use client';
 /** Asks before changing an invitation, because its link may already have been sent. */
 import { type ReactNode, useState } from 'react';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import type { FormState } from '../../../../../../contract/form-state.ts';
 import {
   correctInvitationByForm,
@@ -9,7 +10,6 @@ import {
 } from '../../../../../_server/roster/actions.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
 import { Question } from '../../../../../_ui/ask-first.tsx';
-import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
 
 export type LinkChange = 'correct' | 'replace' | 'remove';
 

@@ -4,7 +4,7 @@
  * anyone.
  */
 import { useId } from 'react';
-import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import type { Review } from './sheet.ts';
 
 const shownNames = 12;

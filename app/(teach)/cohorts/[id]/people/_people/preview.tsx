@@ -2,12 +2,12 @@
 /** Previews a roster before anyone is invited: what to fix, who is new, and who is missing. */
 import { ChevronDown, FileText } from 'lucide-react';
 import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import { legacyEncodings } from '../../../../../_server/roster/row.ts';
 import type { LegacyEncoding } from '../../../../../_server/roster/row.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { icon, smallIcon } from '../../../../../_ui/icon.ts';
 import { isShortcut } from '../../../../../_ui/shell/shortcut.ts';
-import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
 import { MendList } from './mend-list.tsx';
 import { MissingPeople } from './missing-people.tsx';
 import { MovedPeople } from './moved-people.tsx';

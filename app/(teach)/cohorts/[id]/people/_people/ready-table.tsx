@@ -1,10 +1,11 @@
 'use client';
 /** Who will be imported, and what that changes. */
 import { useState } from 'react';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import type { RowState } from '../../../../../_server/roster/compare.ts';
 import { nameFromAddress } from '../../../../../_server/roster/name-from-address.ts';
 import { Button } from '../../../../../_ui/button.tsx';
-import { visibleText } from '../../../../../_ui/verdict/visible-text.ts';
+import { LedgerHead } from '../../../../../_ui/ledger-head.tsx';
 import type { Review } from './sheet.ts';
 
 const shownAtFirst = 15;
@@ -24,20 +25,14 @@ export function ReadyTable({ states }: Pick<Review, 'states'>) {
   return (
     <>
       <table className="ledger ledger-dense table-fixed">
-        <thead>
-          <tr>
-            <th scope="col" className="num w-12 max-wide:w-9">
-              Row
-            </th>
-            <th scope="col">Name</th>
-            <th scope="col" className="max-wide:hidden">
-              Email
-            </th>
-            <th scope="col" className="num w-44 max-wide:w-24">
-              Status
-            </th>
-          </tr>
-        </thead>
+        <LedgerHead
+          columns={[
+            ['Row', 'num w-12 max-wide:w-9'],
+            'Name',
+            ['Email', 'max-wide:hidden'],
+            ['Status', 'num w-44 max-wide:w-24'],
+          ]}
+        />
         <tbody>
           {shown.map(({ row: { row, name, email }, state, person }) => (
             <tr key={row}>

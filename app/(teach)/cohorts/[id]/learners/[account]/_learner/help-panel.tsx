@@ -1,9 +1,9 @@
 /** The help that a learner had: opened hints and granted minutes. */
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 
 interface HelpPanelProps {
   /** Newest first. */

@@ -2,11 +2,11 @@
 import { Eye } from 'lucide-react';
 import Link from 'next/link';
 import type { StuckWords } from '../../../../../../../content/trouble/stuck-words.ts';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
 import { extraWords } from '../../../../../../_server/extra-time/extra-time.ts';
 import { smallIcon } from '../../../../../../_ui/icon.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 
 interface LearnerHeadProps {
   place: LearnerPlace;

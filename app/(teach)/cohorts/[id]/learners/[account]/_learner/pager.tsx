@@ -3,10 +3,10 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
 import { smallIcon } from '../../../../../../_ui/icon.ts';
 import { useKeys } from '../../../../../../_ui/shell/use-keys.ts';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 
 export interface Neighbour {
   name: string;

@@ -2,13 +2,13 @@
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing/standing.ts';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
 import { reasonWords } from '../../../../../../_ui/standing/counting-words.ts';
 import { RequirementGlyph, requirementWord } from '../../../../../../_ui/standing/requirement-state.tsx';
 import { StandingRing } from '../../../../../../_ui/standing/ring.tsx';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 
 /** Evidence that does not count also appears in the list of attempts. */
 const shownMax = 6;

@@ -1,10 +1,10 @@
 /** What the learner wrote, and who reviewed it. */
 import Link from 'next/link';
 import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { writingName } from '../../../../../../_ui/prose/writing-names.ts';
 import { Status } from '../../../../../../_ui/status.tsx';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 import { reviewStatus } from './row-outcome.tsx';
 
 /** Older texts are folded away. */

@@ -2,9 +2,10 @@
 import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import { stuckThresholds } from '../../../../../../../content/trouble/stuck.ts';
+import { ofKata } from '../../../../../../../content/words/lookup.ts';
+import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { Trouble } from '../../../../../../_server/cohort/trouble.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
-import { visibleText } from '../../../../../../_ui/verdict/visible-text.ts';
 import { excerptOf, type ExcerptLine } from './excerpt.ts';
 import { TroubleFigure } from './trouble-figure.tsx';
 
@@ -54,7 +55,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
         {counterexample ? (
           <TroubleFigure
             message={shown.kind === 'violation' ? shown.violation.message : null}
-            counterexample={counterexample}
+            counterexample={ofKata(kata, counterexample)}
             name={rule ? `Counterexample for ${rule}` : 'Execution up to the failure'}
             rule={rule ?? undefined}
           >

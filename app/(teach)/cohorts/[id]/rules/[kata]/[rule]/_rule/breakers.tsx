@@ -2,6 +2,7 @@
 import Link from 'next/link';
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import type { Breaker } from '../../../../../../../_server/cohort/rule.ts';
+import { LedgerHead } from '../../../../../../../_ui/ledger-head.tsx';
 import { Moment } from '../../../../../../../_ui/moment.tsx';
 
 export function Breakers({ breakers, cohort }: { breakers: readonly Breaker[]; cohort: string }) {
@@ -11,17 +12,7 @@ export function Breakers({ breakers, cohort }: { breakers: readonly Breaker[]; c
   return (
     <div className="scroll-area">
       <table className="ledger">
-        <thead>
-          <tr>
-            <th scope="col">Learner</th>
-            <th scope="col" className="num">
-              Tries that broke it
-            </th>
-            <th scope="col" className="num">
-              Last try
-            </th>
-          </tr>
-        </thead>
+        <LedgerHead columns={['Learner', ['Tries that broke it', 'num'], ['Last try', 'num']]} />
         <tbody>
           {still.map(({ learner, tries, judged, lastAt }) => (
             <tr key={learner.id}>

@@ -1,0 +1,69 @@
+/**
+ * The sandbox process: reads judge scripts and submissions from stdin, and answers on stdout. It has no credentials, no
+ * network and nowhere to write. The parent enforces its time and memory limits by killing it.
+ */
+import { createInterface } from 'node:readline';
+import { Worker } from 'node:worker_threads';
+import type { ChildReply, ChildRequest } from '../processes/child-protocol.ts';
+import { closeNativeCode } from './close-native-code.ts';
+import { findEndless } from './find-endless.ts';
+import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
+import { probeRealm } from './probe-realm.ts';
+import { tryPermissions } from '../trials/try-permissions.ts';
+import { createWarmJudge, type WarmJudge } from '../warm/warm-judge.ts';
+
+type Script = LoadedScript & { judgeWarm: WarmJudge };
+const scripts = new Map<string, Script>();
+
+const reply = (message: ChildReply): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
+
+async function handle(request: ChildRequest): Promise<ChildReply> {
+  switch (request.kind) {
+    case 'load': {
+      const { script, description } = await loadScript(request.code);
+      scripts.set(request.hash, { ...script, judgeWarm: createWarmJudge(script, request.ownRealm) });
+      return { kind: 'loaded', description };
+    }
+    case 'judge':
+      return { kind: 'judged', outcome: await judgeInIsolate(scriptOf(request.hash), request, reply) };
+    case 'judge-warm':
+      return scriptOf(request.hash).judgeWarm(request, reply);
+    case 'find-endless':
+      return { kind: 'found', endless: await findEndless(scriptOf(request.hash), { ...request, kind: 'judge' }) };
+    case 'probe':
+      return {
+        kind: 'probed',
+        facts: {
+          environment: Object.keys(process.env),
+          ...tryPermissions(request.folder),
+          realmHoles: await probeRealm(scriptOf(request.hash)),
+        },
+      };
+  }
+}
+
+function scriptOf(hash: string): Script {
+  const script = scripts.get(hash);
+  if (!script) throw new Error(`The judge script ${hash} was never loaded`);
+  return script;
+}
+
+closeNativeCode();
+// Threads are allowed only if the kernel will not end this process with its parent.
+if (process.permission?.has('worker') ?? true) new Worker(new URL('./watch-parent.ts', import.meta.url));
+
+const lines = createInterface({ input: process.stdin, crlfDelay: Infinity });
+lines.on('line', (line) => {
+  void handle(JSON.parse(line) as ChildRequest)
+    .catch((error: unknown): ChildReply => ({
+      kind: 'failed',
+      note: error instanceof Error ? String(error.stack) : String(error),
+    }))
+    .then(reply);
+});
+// An isolate in an endless loop would block a normal exit.
+lines.on('close', () => {
+  process.kill(process.pid, 'SIGKILL');
+  // The first process in a PID namespace ignores its own signals.
+  process.exit();
+});

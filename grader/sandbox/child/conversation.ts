@@ -1,0 +1,76 @@
+/** The commands that judge one submission, in order. Fresh and warm isolates get the same ones. */
+import type ivm from 'isolated-vm';
+import type { ChildReply, Job, JudgeRequest } from '../processes/child-protocol.ts';
+import type { Outcome } from '../outcome.ts';
+import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
+import { describeThrownOut } from './thrown-out.ts';
+
+/** Sends the realm a command, with the submission if the command is `open`. */
+export type Ask = (command: RealmCommand, submission?: ivm.Reference) => Promise<RealmReply>;
+
+/** Milliseconds between two progress reports. */
+const progressPauseMs = 50;
+/** Calls into the realm per job: enough to show progress, and the same number on any machine. */
+const slices = 40;
+
+/** Takes one submission from `open` to its outcome. Throws if the isolate is gone. */
+export async function converse(
+  isolate: ivm.Isolate,
+  ask: Ask,
+  module: ivm.Reference,
+  { seed, limits, job }: JudgeRequest,
+  report: (progress: ChildReply) => void,
+): Promise<Outcome> {
+  const progress = { schedules: 0 };
+  const consoleUnits = job.kind === 'run' ? limits.consoleKib * 1024 : 0;
+  const play = () => (job.kind === 'run' ? ask({ kind: 'run', seed }) : grade(ask, seed, job, progress, report));
+  const output = async () => (job.kind === 'run' ? { console: await printed(ask) } : {});
+  try {
+    const opened = await ask({ kind: 'open', seed, consoleUnits, memoryMib: limits.memoryMib }, module);
+    const last = opened.kind === 'opened' ? await play() : opened;
+    if (JSON.stringify(last).length > limits.answerKib * 1024)
+      return { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
+    const outcome = asOutcome(last);
+    // Only a session that concluded has a whole tally.
+    if ('traceHash' in outcome && opened.kind === 'opened') return { ...outcome, texts: opened.texts };
+    if (outcome.kind === 'crashed') return { ...outcome, ...progress, ...(await output()) };
+    return outcome.kind === 'ran' ? { ...outcome, ...(await output()) } : outcome;
+  } catch (thrown) {
+    if (isolate.isDisposed) throw thrown;
+    // The realm catches every error during a command, so this one came from a later microtask.
+    const site = describeThrownOut(thrown);
+    const error = `Unhandled promise rejection. ${site.error}`;
+    return { kind: 'crashed', ...site, error, ...progress, ...(await output()) };
+  }
+}
+
+async function grade(
+  ask: Ask,
+  seed: number,
+  { schedules, replay }: Job & { kind: 'grade' },
+  progress: { schedules: number },
+  report: (progress: ChildReply) => void,
+): Promise<RealmReply> {
+  const count = Math.ceil(schedules / slices);
+  let reportedAt = performance.now();
+  for (;;) {
+    const reply = await ask({ kind: 'explore', seed, schedules, replay, count });
+    if (reply.kind !== 'advanced') return reply;
+    progress.schedules = reply.schedules;
+    if (reply.finished) return ask({ kind: 'conclude' });
+    if (performance.now() - reportedAt < progressPauseMs) continue;
+    reportedAt = performance.now();
+    report({ kind: 'progress', schedules: reply.schedules, of: schedules });
+  }
+}
+
+function asOutcome(reply: RealmReply): Outcome {
+  if (reply.kind === 'described' || reply.kind === 'opened' || reply.kind === 'advanced' || reply.kind === 'printed')
+    throw new Error(`The realm answered ${reply.kind} instead of concluding`);
+  return reply;
+}
+
+async function printed(ask: Ask): Promise<string> {
+  const reply = await ask({ kind: 'console' }).catch(() => undefined);
+  return reply?.kind === 'printed' ? reply.text : '';
+}

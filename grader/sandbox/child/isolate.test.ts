@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { admit } from '../admission/admit.ts';
+import { bundleJudge } from '../bundle.ts';
+import type { JudgeRequest } from '../processes/child-protocol.ts';
+import { judgeInIsolate, loadScript } from './isolate.ts';
+import { defaultLimits } from '../limits.ts';
+
+const kata = join(import.meta.dirname, '../../../content/katas/idempotent-payments');
+const solution = readFileSync(join(kata, 'solutions/plain.js'), 'utf8');
+
+/** Judges on a few schedules. */
+async function judged(source: string, limits = defaultLimits) {
+  const { code, hash } = await bundleJudge(join(kata, 'suite/index.ts'));
+  const { script, description } = await loadScript(code);
+  const admitted = await admit(source, 'javascript', description.exports);
+  if (admitted.kind !== 'admitted') throw new Error(admitted.message);
+  const job = { kind: 'grade', schedules: 10 } as const;
+  const request: JudgeRequest = { kind: 'judge', hash, guest: admitted.code, seed: 1, limits, job };
+  return judgeInIsolate(script, request, () => undefined);
+}
+
+test('an answer above its limit never reaches the parent process', async () => {
+  const limits = { ...defaultLimits, answerKib: 1 };
+  await expect(judged(solution, limits)).resolves.toEqual({ kind: 'exhausted', resource: 'output', limit: 1 });
+});

@@ -1,0 +1,100 @@
+/**
+ * Judges a submission in a fresh isolate. Its outcome is authoritative: a warm isolate (warm/) may only reach the same
+ * one sooner.
+ */
+import ivm from 'isolated-vm';
+import type { ChildReply, JudgeRequest } from '../processes/child-protocol.ts';
+import { converse } from './conversation.ts';
+import { guestFile } from '../guest-module.ts';
+import type { Outcome } from '../outcome.ts';
+import { describeThrownOut } from './thrown-out.ts';
+import { goOn, type RealmCommand, type RealmReply, type SuiteDescription, waiting } from '../realm-protocol.ts';
+
+export interface LoadedScript {
+  code: string;
+  /** V8's compiled form, made once per process. */
+  cachedData: ivm.ExternalCopy<ArrayBuffer> | undefined;
+}
+
+export type Entry = ivm.Reference<(command: string, module?: unknown) => string>;
+
+/** Compiles a judge script and asks it to describe its suite. Throws if either fails. */
+export async function loadScript(code: string): Promise<{ script: LoadedScript; description: SuiteDescription }> {
+  const isolate = new ivm.Isolate({ memoryLimit: 64 });
+  try {
+    const compiled = await isolate.compileScript(code, { filename: 'judge', produceCachedData: true });
+    const context = await isolate.createContext();
+    const entry = (await compiled.run(context, { reference: true })) as Entry;
+    const description = await ask(entry, { kind: 'describe' });
+    if (description.kind !== 'described')
+      throw new Error(`The suite failed to describe itself: ${JSON.stringify(description)}`);
+    return {
+      script: {
+        code,
+        cachedData: (compiled as ivm.Script & { cachedData?: ivm.ExternalCopy<ArrayBuffer> }).cachedData,
+      },
+      description,
+    };
+  } finally {
+    isolate.dispose();
+  }
+}
+
+/**
+ * Judges one submission. Anything that comes out of the isolate counts as the submission's doing. Throws only for a
+ * failure before the submission entered.
+ */
+export async function judgeInIsolate(
+  script: LoadedScript,
+  request: JudgeRequest,
+  report: (progress: ChildReply) => void,
+): Promise<Outcome> {
+  const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
+  try {
+    const { context, entry } = await enter(isolate, script);
+    const guest = await compileGuest(isolate, context, request.guest);
+    if (guest.kind === 'uncompilable') return guest;
+    return await converse(isolate, (command, module) => ask(entry, command, module), guest.module, request, report);
+  } catch (error) {
+    if (isolate.isDisposed) return { kind: 'exhausted', resource: 'memory', limit: request.limits.memoryMib };
+    throw error;
+  } finally {
+    if (!isolate.isDisposed) isolate.dispose();
+  }
+}
+
+/** A hardened realm in a new context, with its entry function. */
+export async function enter(
+  isolate: ivm.Isolate,
+  script: LoadedScript,
+): Promise<{ context: ivm.Context; entry: Entry }> {
+  const context = await isolate.createContext();
+  const compiled = await isolate.compileScript(script.code, {
+    filename: 'judge',
+    ...(script.cachedData ? { cachedData: script.cachedData } : {}),
+  });
+  const entry = (await compiled.run(context, { reference: true })) as Entry;
+  return { context, entry };
+}
+
+type Compiled = { kind: 'module'; module: ivm.Reference } | Extract<Outcome, { kind: 'uncompilable' }>;
+
+export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, code: string): Promise<Compiled> {
+  try {
+    const script = await isolate.compileScript(code, { filename: guestFile });
+    return { kind: 'module', module: (await script.run(context, { reference: true })) as ivm.Reference };
+  } catch (error) {
+    if (isolate.isDisposed) throw error;
+    return { kind: 'uncompilable', ...describeThrownOut(error) };
+  }
+}
+
+/** Asks on one of isolated-vm's threads, which have far more stack than V8 allows the main one. */
+async function ask(entry: Entry, command: RealmCommand, module?: ivm.Reference): Promise<RealmReply> {
+  let text = (await entry.apply(undefined, [JSON.stringify(command), module?.derefInto()])) as unknown as string;
+  // Every return from the isolate runs the guest's microtasks, and there are hundreds of thousands of returns. An
+  // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a
+  // timer. If a call never returns, the parent kills the process.
+  while (text === waiting) text = entry.applySync(undefined, [goOn]) as unknown as string;
+  return JSON.parse(text) as RealmReply;
+}

@@ -1,0 +1,18 @@
+import type { CrashSite } from '../../../contract/judge-session.ts';
+
+/**
+ * Describes what isolated-vm passes on when the isolate throws: a primitive, or an Error of this realm with the
+ * isolate's stack.
+ */
+export function describeThrownOut(error: unknown): CrashSite {
+  if (!(error instanceof Error))
+    return { error: `Thrown ${typeof error === 'string' ? `text: ${error.slice(0, 480)}` : String(error)}` };
+  if (error.message.startsWith('An object was thrown from supplied code'))
+    return { error: 'Thrown object without a message' };
+  const position = /\bsolution:(\d{1,7}):(\d{1,7})/.exec(String(error.stack));
+  const plain = error.message.replace(/ \[solution:\d+:\d+\]$/, '').slice(0, 480);
+  return {
+    error: `${error.name}: ${plain}`,
+    ...(position ? { line: Number(position[1]), column: Number(position[2]) } : {}),
+  };
+}

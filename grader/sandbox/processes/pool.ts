@@ -1,0 +1,228 @@
+/** A pool of warm sandbox processes. Each judges one submission at a time, and is replaced after anything unusual. */
+import type { JudgeScript } from '../bundle.ts';
+import type { ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
+import { defaultLimits, submissionsPerChild, submissionsPerIsolate, warmLimits, type Limits } from '../limits.ts';
+import type { Broken, Endless, Outcome } from '../outcome.ts';
+import type { SuiteDescription } from '../realm-protocol.ts';
+import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
+
+/** A job as the pool takes it. The pool chooses the request's kind, and names the script. */
+type PoolRequest = Omit<JudgeRequest, 'kind' | 'hash'>;
+
+export interface Pool {
+  /** Starts any missing process except the spares, without waiting. */
+  wake(): void;
+  /** Starts every process except the spares, and loads the scripts into each. */
+  warm(scripts: readonly JudgeScript[]): Promise<void>;
+  describe(script: JudgeScript): Promise<SuiteDescription>;
+  judge(script: JudgeScript, request: PoolRequest, onProgress?: OnProgress): Promise<Outcome | Broken>;
+  probe(script: JudgeScript, folder: string): Promise<ProbeFacts>;
+  /** Kills every process. Jobs in progress end as `broken`. */
+  close(): Promise<void>;
+}
+
+/** One place in the pool, and the process in it, if any. */
+interface Slot {
+  process: Promise<SandboxProcess> | undefined;
+  loaded: Map<string, SuiteDescription>;
+  judged: number;
+}
+
+const emptySlot = (): Slot => ({ process: undefined, loaded: new Map(), judged: 0 });
+
+/**
+ * Creates a pool of `children` processes, none started yet, plus `spares` that start only when all others are busy.
+ * `submissionsMax` is how many submissions one warm isolate judges; 0 disables warm isolates.
+ */
+export function createPool(
+  children: number,
+  open: () => Promise<SandboxProcess> = openSandboxProcess,
+  spares = 0,
+  submissionsMax = submissionsPerIsolate,
+): Pool {
+  /** The next user of the process handles a rejection. Until then it must not count as unhandled. */
+  const start = (): Promise<SandboxProcess> => {
+    const process = open();
+    process.catch(() => undefined);
+    return process;
+  };
+  const slots: Slot[] = Array.from({ length: children + spares }, emptySlot);
+  /** Taken from the end. */
+  const idle = [...slots];
+  const kept = slots.slice(spares);
+  const waiting: ((slot: Slot) => void)[] = [];
+  /** Descriptions by script hash, so that only one process is ever asked. */
+  const descriptions = new Map<string, SuiteDescription>();
+  let closed = false;
+
+  const take = (): Slot | Promise<Slot> => idle.pop() ?? new Promise((resolve) => waiting.push(resolve));
+  const give = (slot: Slot) => {
+    const next = waiting.shift();
+    if (next) next(slot);
+    else idle.push(slot);
+  };
+  const inSlot = async <T>(action: (slot: Slot) => Promise<T>): Promise<T> => {
+    const slot = await take();
+    try {
+      return await action(slot);
+    } finally {
+      give(slot);
+    }
+  };
+
+  /** Starts the new process at once, so that it is ready for the slot's next job. */
+  const replace = async (slot: Slot): Promise<void> => {
+    const old = slot.process;
+    Object.assign(slot, emptySlot(), { process: closed ? undefined : start() });
+    await old?.then((process) => process.kill()).catch(() => undefined);
+  };
+
+  /** Returns the slot's process with the script loaded. Throws if it cannot start or load. */
+  const ready = async (
+    slot: Slot,
+    script: JudgeScript,
+  ): Promise<{ process: SandboxProcess; description: SuiteDescription }> => {
+    if (closed) throw new Error('The judge is closed');
+    slot.process ??= start();
+    const process = await slot.process;
+    const known = slot.loaded.get(script.hash);
+    if (known) return { process, description: known };
+    const loaded = await process.exchange({ kind: 'load', ...script }, defaultLimits);
+    if (loaded.kind !== 'replied' || loaded.reply.kind !== 'loaded')
+      throw new Error(`The suite did not load: ${JSON.stringify(loaded)}`);
+    slot.loaded.set(script.hash, loaded.reply.description);
+    descriptions.set(script.hash, loaded.reply.description);
+    return { process, description: loaded.reply.description };
+  };
+
+  const preload = async (slot: Slot, scripts: readonly JudgeScript[]): Promise<void> => {
+    try {
+      for (const script of scripts) await ready(slot, script);
+    } catch (error) {
+      await replace(slot);
+      throw error;
+    }
+  };
+
+  const send = async (
+    slot: Slot,
+    script: JudgeScript,
+    request: ChildRequest,
+    limits: Limits,
+    onProgress?: OnProgress,
+  ): Promise<Exchange> => {
+    try {
+      const { process } = await ready(slot, script);
+      const exchanged = await process.exchange(request, limits, onProgress);
+      if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'declined') slot.judged += 1;
+      if (!isClean(exchanged) || slot.judged >= submissionsPerChild) await replace(slot);
+      return exchanged;
+    } catch (error) {
+      slot.process?.catch(() => undefined);
+      await replace(slot);
+      return { kind: 'died', note: error instanceof Error ? String(error.stack) : String(error) };
+    }
+  };
+
+  /**
+   * A shortcut to a pass or a failure. Undefined after anything else, even a dead process: a fresh isolate then
+   * decides.
+   */
+  const judgeWarm = async (
+    slot: Slot,
+    script: JudgeScript,
+    request: PoolRequest,
+    onProgress: OnProgress,
+  ): Promise<Outcome | undefined> => {
+    if (submissionsMax === 0 || request.job.kind !== 'grade' || !descriptions.get(script.hash)?.reusable)
+      return undefined;
+    const limits = warmLimits(request.limits);
+    const tried = await send(
+      slot,
+      script,
+      { ...request, kind: 'judge-warm', hash: script.hash, limits, submissionsMax },
+      limits,
+      onProgress,
+    );
+    return tried.kind === 'replied' && !tried.swollen && tried.reply.kind === 'judged-warm'
+      ? tried.reply.outcome
+      : undefined;
+  };
+
+  const findEndless = async (slot: Slot, script: JudgeScript, request: PoolRequest): Promise<Endless | undefined> => {
+    const found = await send(slot, script, { kind: 'find-endless', hash: script.hash, ...request }, request.limits);
+    return found.kind === 'replied' && found.reply.kind === 'found' ? found.reply.endless : undefined;
+  };
+
+  return {
+    wake() {
+      if (!closed) for (const slot of kept) slot.process ??= start();
+    },
+    async warm(scripts) {
+      // Each slot is taken and released on its own, so that no job waits for all of them.
+      await Promise.all(kept.map(() => inSlot((slot) => preload(slot, scripts))));
+    },
+    async describe(script) {
+      const known = descriptions.get(script.hash);
+      if (known) return known;
+      return inSlot(async (slot) => {
+        try {
+          return (await ready(slot, script)).description;
+        } catch {
+          await replace(slot);
+          return (await ready(slot, script)).description;
+        }
+      });
+    },
+    judge: (script, request, report) =>
+      inSlot(async (slot) => {
+        const onProgress = risingOnly(report);
+        const warm = await judgeWarm(slot, script, request, onProgress);
+        if (warm) return warm;
+        const notes: string[] = [];
+        // A job that ends for an unknown reason gets one more try, in a fresh process.
+        while (notes.length < 2) {
+          const exchanged = await send(
+            slot,
+            script,
+            { kind: 'judge', hash: script.hash, ...request },
+            request.limits,
+            onProgress,
+          );
+          if (exchanged.kind === 'exhausted')
+            return exchanged.resource === 'time'
+              ? { ...exchanged, endless: await findEndless(slot, script, request) }
+              : exchanged;
+          if (exchanged.kind === 'replied' && exchanged.reply.kind === 'judged') return exchanged.reply.outcome;
+          notes.push(
+            exchanged.kind === 'replied' ? JSON.stringify(exchanged.reply) : `${exchanged.kind}: ${exchanged.note}`,
+          );
+        }
+        return { kind: 'broken', notes };
+      }),
+    probe: (script, folder) =>
+      inSlot(async (slot) => {
+        const exchanged = await send(slot, script, { kind: 'probe', hash: script.hash, folder }, defaultLimits);
+        if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'probed')
+          throw new Error(`The sandbox cannot be probed: ${JSON.stringify(exchanged)}`);
+        return exchanged.reply.facts;
+      }),
+    async close() {
+      closed = true;
+      await Promise.all(slots.map(replace));
+    },
+  };
+}
+
+/** A second try starts from the first schedule, and the learner's progress bar should not. */
+function risingOnly(report?: OnProgress): OnProgress {
+  let most = 0;
+  return (schedules, of) => report?.((most = Math.max(most, schedules)), of);
+}
+
+/** Whether a process has seen nothing that could outlast the submission. */
+const isClean = (exchanged: Exchange): boolean =>
+  exchanged.kind === 'replied' &&
+  !exchanged.swollen &&
+  (['probed', 'judged-warm', 'declined'].includes(exchanged.reply.kind) ||
+    (exchanged.reply.kind === 'judged' && exchanged.reply.outcome.kind !== 'exhausted'));

@@ -1,0 +1,98 @@
+/**
+ * The parent's handle on one sandbox process. It sends one request at a time, watches the cost from outside, and kills
+ * the process at a limit. Any misbehaviour comes back as a value.
+ */
+import { createInterface } from 'node:readline';
+import type { ChildReply, ChildRequest } from './child-protocol.ts';
+import { diedOfMemory } from './died-of-memory.ts';
+import { keepLastWords } from './last-words.ts';
+import type { Limits } from '../limits.ts';
+import { readUsage } from './process-usage.ts';
+import { startChild } from './start-child.ts';
+import { within, type Excess } from './watch-process.ts';
+
+export type Exchange =
+  /**
+   * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
+   * high a baseline.
+   */
+  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }>; swollen?: true }
+  | Excess
+  /** The process ended for an unknown reason; `note` is for the log. */
+  | { kind: 'died'; note: string };
+
+/** Receives the number of schedules explored so far, and the total. */
+export type OnProgress = (schedules: number, of: number) => void;
+
+export interface SandboxProcess {
+  /** Sends one request and waits for the result. The process may be used again only after `replied`. */
+  exchange(request: ChildRequest, limits: Limits, onProgress?: OnProgress): Promise<Exchange>;
+  pid: number;
+  /** Ends it at once. Resolves when it is gone. */
+  kill(): Promise<void>;
+}
+
+/** More MiB than a new warm isolate takes, nursery included. */
+const swellingMibMax = 96;
+
+/** Starts a process. Rejects if that fails. */
+export async function openSandboxProcess(): Promise<SandboxProcess> {
+  const confined = await startChild();
+  const { child } = confined;
+  const gone = confined.ended.then(({ code, signal }) => signal ?? `exit ${code}`);
+  const pid = await confined.pid;
+  const complaints = keepLastWords(child.stderr);
+  const replies = createInterface({ input: child.stdout, crlfDelay: Infinity });
+  // Writing to a dead process fails. Its close event says more than the broken pipe does.
+  child.stdin.on('error', () => undefined);
+
+  const exchange: SandboxProcess['exchange'] = async (request, limits, onProgress) => {
+    const end = Promise.withResolvers<Exchange>();
+    let getsOn = (): void => undefined;
+    const onLine = (line: string) => {
+      const reply = parseReply(line);
+      if (!reply)
+        end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
+      else if (reply.kind === 'progress') {
+        getsOn();
+        onProgress?.(reply.schedules, reply.of);
+      } else end.resolve({ kind: 'replied', reply });
+    };
+    replies.on('line', onLine);
+    void gone.then((how) => end.resolve(deathOf(how, complaints(), limits)));
+    const before = await readUsage(pid);
+    const exchanged = await within(pid, limits, (gotOn) => {
+      getsOn = gotOn;
+      child.stdin.write(`${JSON.stringify(request)}\n`);
+      return end.promise;
+    });
+    replies.off('line', onLine);
+    if (exchanged.kind !== 'replied') {
+      confined.kill();
+      return exchanged;
+    }
+    const after = await readUsage(pid);
+    return before && after && after.residentMib - before.residentMib > swellingMibMax
+      ? { ...exchanged, swollen: true }
+      : exchanged;
+  };
+
+  const kill = async () => {
+    confined.kill();
+    await gone;
+  };
+  return { exchange, pid, kill };
+}
+
+function deathOf(how: string, complaints: string, limits: Limits): Exchange {
+  if (diedOfMemory(how, complaints)) return { kind: 'exhausted', resource: 'memory', limit: limits.memoryMib };
+  return { kind: 'died', note: `${how}: ${complaints}` };
+}
+
+function parseReply(line: string): ChildReply | undefined {
+  try {
+    return JSON.parse(line) as ChildReply;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,102 @@
+/** Enforces a process's limits for one request, by polling the operating system's counters every few milliseconds. */
+import type { Exhausted } from '../outcome.ts';
+import { putOnBill } from './processor-time.ts';
+import { readUsage, usageSource, type Usage } from './process-usage.ts';
+
+/** What a process may use, on top of what it had used when the request began. */
+export interface Allowance {
+  /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
+  cpuMs: number;
+  /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
+  idleMs: number;
+  /** MiB of resident memory. */
+  memoryMib: number;
+  /** Milliseconds between two polls, if they may be rarer than usual. */
+  pauseMs?: number;
+}
+
+export type Excess =
+  | Exhausted
+  /** The process neither answered nor used CPU time. A submission cannot cause this. */
+  | { kind: 'stalled'; note: string };
+
+/**
+ * A job that keeps making progress may take this many times `cpuMs`: a correct handler that polls has a hundred times
+ * as many events as others.
+ */
+export const patience = 3;
+
+/** CPU time that a process may spend on housekeeping and still count as idle. */
+const idleCpuMs = 20;
+/**
+ * The most that one poll adds to the idle time. A pause of this process or the whole machine must not count as idling.
+ */
+const glanceMsMax = 1_000;
+
+/**
+ * Watches the process `pid` during `action`, which calls `getsOn` whenever it makes progress. Resolves with the
+ * action's result, or with the first limit that the process exceeded. In that case the caller must kill the process.
+ */
+export async function within<T>(
+  pid: number,
+  allowance: Allowance,
+  action: (getsOn: () => void) => Promise<T>,
+): Promise<T | Excess> {
+  const seen: Seen = { over: false, gotOnAtMs: 0 };
+  const watching = watch(pid, allowance, seen);
+  const acting = action(() => {
+    if (seen.first && seen.last) seen.gotOnAtMs = seen.last.cpuMs - seen.first.cpuMs;
+  });
+  try {
+    return await Promise.race([acting, watching.then<T | Excess>((excess) => excess ?? acting)]);
+  } finally {
+    seen.over = true;
+    const last = (await readUsage(pid)) ?? seen.last;
+    if (seen.first && last) putOnBill(Math.max(0, last.cpuMs - seen.first.cpuMs));
+  }
+}
+
+/** The watch's state: the process's usage at the start and at the latest poll. */
+interface Seen {
+  over: boolean;
+  /** CPU time used at the last progress report, as of the poll before it. */
+  gotOnAtMs: number;
+  first?: Usage;
+  last?: Usage;
+}
+
+/**
+ * Resolves with the first limit that the process exceeds, or with undefined once the watch is `over`. A poll may fail,
+ * for example if file handles run out. The previous reading then stands until the next poll.
+ */
+async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Excess | undefined> {
+  seen.first = seen.last = await readUsage(pid);
+  let busyCpuMs = 0;
+  let idleMs = 0;
+  let lookedAt = performance.now();
+  while (!seen.over) {
+    await new Promise((resolve) => setTimeout(resolve, Math.max(usageSource.pauseMs, allowance.pauseMs ?? 0)));
+    const usage = (await readUsage(pid)) ?? seen.last;
+    if (seen.over) return undefined;
+    const before = (seen.first ??= usage);
+    seen.last = usage;
+    const cpuMs = usage && before ? usage.cpuMs - before.cpuMs : 0;
+    if (usage && before && usage.residentMib - before.residentMib > allowance.memoryMib)
+      return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
+    if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
+      return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };
+    if (cpuMs > patience * allowance.cpuMs)
+      return { kind: 'exhausted', resource: 'time', limit: patience * allowance.cpuMs };
+
+    const now = performance.now();
+    idleMs += Math.min(now - lookedAt, glanceMsMax);
+    lookedAt = now;
+    if (cpuMs - busyCpuMs > idleCpuMs) [busyCpuMs, idleMs] = [cpuMs, 0];
+    if (idleMs > allowance.idleMs)
+      return {
+        kind: 'stalled',
+        note: `${cpuMs} ms of CPU time used, almost none in the last ${allowance.idleMs} ms`,
+      };
+  }
+  return undefined;
+}
