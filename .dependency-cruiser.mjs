@@ -51,7 +51,7 @@ const never = (name, from, to) => ({ name, severity: /** @type {const} */ ('erro
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
   forbidden: [
-    never('no-circles', {}, { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } }),
+    never('no-circles', {}, { circular: true }),
     never('unresolvable', { pathNot: templates }, { couldNotResolve: true }),
     never('only-the-sandbox-has-isolates', { pathNot: sandbox }, { path: 'node_modules/isolated-vm' }),
     // Not even for a type: what a page needs of a kata is public, and lies beside the suite.

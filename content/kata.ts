@@ -4,8 +4,6 @@
  */
 import type { Language } from '../contract/languages.ts';
 import type { ConceptId } from './concepts/concept-ids.ts';
-import type { ExplanationTask } from './prose/explanations.ts';
-import type { LineLimit } from './source/line-limit.ts';
 import type { BonusDistinction, KataRequirement } from './standing/requirement.ts';
 
 export interface Kata {
@@ -49,4 +47,17 @@ export interface Kata {
    * Before you change a released one, add what `sha256sum` prints for it.
    */
   formerStarters?: readonly string[];
+}
+
+/** A limit on one function's length. The contract states it, the judge enforces it and the editor shows it. */
+export interface LineLimit {
+  function: string;
+  /** The function must have fewer lines than this, as line-count.ts counts them. */
+  under: number;
+}
+
+export interface ExplanationTask {
+  question: string;
+  /** The audience, which tells the writer what they may assume. It follows a colon, so it starts in lower case. */
+  reader: string;
 }

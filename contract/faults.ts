@@ -14,6 +14,7 @@ export interface FaultRecord {
   verb: string;
 }
 
+/** Append new kinds: their order feeds the trace hash. */
 export const faults = {
   crash: { on: 'node', endsWith: 'restart', leaves: 'down', verb: 'crashes' },
   restart: { on: 'node', leaves: 'up', verb: 'restarts' },
@@ -33,6 +34,7 @@ export const findFault = (kind: string): FaultRecord | undefined =>
   Object.hasOwn(faults, kind) ? faults[kind as FaultKind] : undefined;
 
 export const isNodeFault = (kind: string): kind is NodeFaultKind => findFault(kind)?.on === 'node';
+export const nodeFaultKinds: readonly NodeFaultKind[] = Object.keys(faults).filter(isNodeFault);
 export const isLinkFault = (kind: string): kind is LinkFaultKind => findFault(kind)?.on === 'link';
 
 /** The condition that an event of this kind ends: `down` for a restart, `paused` for a resume, otherwise undefined. */

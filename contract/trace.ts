@@ -5,6 +5,7 @@
  * plain JSON under names that the kata chooses.
  */
 import { z } from 'zod';
+import { nodeFaultKinds } from './faults.ts';
 
 /** A message. Its send, delivery and loss share `id`, and no other message has it. */
 export const messageSchema = z.object({
@@ -23,6 +24,7 @@ export const messageSchema = z.object({
 });
 export type TraceMessage = z.infer<typeof messageSchema>;
 
+/** A node's faults are events on its lane. A link's are in the trace's `cuts`. */
 export const eventKinds = [
   'local',
   'send',
@@ -31,12 +33,9 @@ export const eventKinds = [
   'start',
   'drop',
   'duplicate',
-  'crash',
-  'restart',
-  'pause',
-  'resume',
   'partition',
   'heal',
+  ...nodeFaultKinds,
 ] as const;
 
 export const traceEventSchema = z.object({

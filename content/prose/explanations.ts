@@ -1,12 +1,7 @@
 /** One-sentence explanations. The task is public; its rubric is in the kata's rubric-key.ts. */
 import { findKata } from '../catalogue.ts';
+import { type ExplanationTask } from '../kata.ts';
 import { countSentences, countWords } from './prose.ts';
-
-export interface ExplanationTask {
-  question: string;
-  /** The audience, which tells the writer what they may assume. It follows a colon, so it starts in lower case. */
-  reader: string;
-}
 
 /** Undefined unless the kata is open and asks for an explanation. */
 export function findExplanationTask(slug: string): ExplanationTask | undefined {

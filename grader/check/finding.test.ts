@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { at, finding, ordinal, theEvent, vectorText } from './finding.ts';
+import { ordinal } from '../../contract/text/counted.ts';
+import { at, finding, theEvent, vectorText } from './finding.ts';
 
 test('the events that a sentence cites are its causes, in its order, and each is marked after its words', () => {
   const found = finding`Process ${2} sent ${at(4)} what ${theEvent(1)} was about, and received it ${at(9)}.`;

@@ -50,10 +50,3 @@ export function finding(texts: TemplateStringsArray, ...parts: (string | number 
 
 /** "[2, 0, 1]". */
 export const vectorText = (vector: readonly number[]): string => `[${vector.join(', ')}]`;
-
-/** "1st", "2nd", "11th". */
-export function ordinal(count: number): string {
-  const teen = count % 100 >= 11 && count % 100 <= 13;
-  const ending = teen ? 'th' : (['th', 'st', 'nd', 'rd'][count % 10] ?? 'th');
-  return `${count}${ending}`;
-}

@@ -3,8 +3,8 @@
 import { currentActor } from '../account/session.ts';
 import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
+import { type Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
-import type { Reviewed } from './record-review.ts';
 
 /** Submits a one-sentence explanation of a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingHandedIn> {

@@ -11,7 +11,6 @@ import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts'
 import { dropLeisureDraft, leisureRevision } from './leisure-drafts.ts';
 import type { Standpoint } from './policy.ts';
 import type { remarksSchema } from './queries.ts';
-import type { Reviewed } from './record-review.ts';
 import { standpointOf } from './standpoint.ts';
 import { writingState } from './state.ts';
 
@@ -82,3 +81,5 @@ async function readWriting(transaction: Transaction, id: string) {
 /** Drops the marks for lines that the rubric does not have. */
 const knownMarks = (marks: Record<string, string>, { lines }: Rubric) =>
   Object.fromEntries(lines.flatMap(({ id }) => (marks[id] === undefined ? [] : [[id, marks[id]]])));
+
+export type Reviewed = { kind: 'recorded'; outcome: 'accepted' | 'returned' } | Refused;

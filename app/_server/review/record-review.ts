@@ -8,12 +8,12 @@ import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { answerJson } from '../json-action.ts';
-import { refused, missing, type Refused } from '../refusal.ts';
+import { refused, missing } from '../refusal.ts';
 import { nextReview } from './judgement.ts';
 import { revisionField } from './leisure-drafts.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { remarksSchema } from './queries.ts';
-import { recordJudgement } from './record-judgement.ts';
+import { recordJudgement, type Reviewed } from './record-judgement.ts';
 import type { Conclusion, JudgedWriting } from './record-judgement.ts';
 import { cohortBetween } from './standpoint.ts';
 
@@ -28,8 +28,6 @@ export const reviewSchema = z.object({
   revision: revisionField,
 });
 export type ReviewGiven = z.infer<typeof reviewSchema>;
-
-export type Reviewed = { kind: 'recorded'; outcome: 'accepted' | 'returned' } | Refused;
 
 /** Records an instructor's review, logs it as a change and notifies the writer's open pages. */
 export const recordReview = (actor: Actor | null, given: unknown): Promise<Reviewed> =>

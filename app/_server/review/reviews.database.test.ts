@@ -315,3 +315,9 @@ describe('a cohort', () => {
     expect(await listAtWork(instructor, id)).toEqual([]);
   });
 });
+
+it('tells a signed-out writer to sign in, for an explanation and for a revision alike', async () => {
+  const signedOut = { kind: 'refused', message: 'You’re signed out. Sign in from another tab, then try again here.' };
+  expect(await handInExplanation(null, { kata: 'logical-clocks', sentence: 'A sentence.' })).toEqual(signedOut);
+  expect(await handInRevision(null, { writing: randomUUID(), prose: {} })).toEqual(signedOut);
+});

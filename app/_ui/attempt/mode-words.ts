@@ -1,6 +1,6 @@
 /** The names and descriptions of the three modes, as learners see them. */
 import type { Mode } from '../../../contract/attempt.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import { counted, ordinal } from '../../../contract/text/counted.ts';
 import type { PageAttempt } from './page-attempt.ts';
 
 export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'Timed', 'from-memory': 'From memory' };
@@ -8,17 +8,11 @@ export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'T
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 
 /** "third", "21st" */
-export function ordinal(number: number): string {
-  const word = ordinals[number - 1];
-  if (word) return word;
-  const teen = number % 100 >= 11 && number % 100 <= 13;
-  const ending = teen ? 'th' : (['th', 'st', 'nd', 'rd'][number % 10] ?? 'th');
-  return `${number}${ending}`;
-}
+export const ordinalWord = (number: number): string => ordinals[number - 1] ?? ordinal(number);
 
 /** "Timed, third attempt" */
 export const attemptName = ({ mode, number }: Pick<PageAttempt, 'mode' | 'number'>): string =>
-  `${modeNames[mode]}, ${ordinal(number)} attempt`;
+  `${modeNames[mode]}, ${ordinalWord(number)} attempt`;
 
 /** "10 min added by A. Okonkwo". Several grants are summed. Null if there are none. */
 export function grantedText(grants: PageAttempt['minutesGranted']): string | null {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { End } from '../../../contract/attempt.ts';
-import { attemptName, grantedText, ordinal } from './mode-words.ts';
+import { attemptName, grantedText, ordinalWord } from './mode-words.ts';
 import { afterNews, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 
 const minute = 60_000;
@@ -58,7 +58,7 @@ test('several grants are reported as one', () => {
 
 test('attempts are counted in words', () => {
   expect(attemptName(attempt)).toBe('From memory, third attempt');
-  expect([11, 12, 13, 21, 22, 23, 24, 111].map(ordinal)).toEqual([
+  expect([11, 12, 13, 21, 22, 23, 24, 111].map(ordinalWord)).toEqual([
     '11th',
     '12th',
     '13th',

@@ -1,28 +1,13 @@
 /** Lays out each message as a line from its send to its end: received, lost, or still in flight when the trace ends. */
-import type { MessageTone } from '../../../content/words/diagram-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { playedByJudge } from '../../../content/words/on-lane.ts';
 import { isLate, type Passage, passagesOf } from '../../../content/words/passages.ts';
-import type { Trace, TraceMessage } from '../../../contract/trace.ts';
+import type { Trace } from '../../../contract/trace.ts';
 import type { CutBand } from './cuts.ts';
-import type { Point, Segment } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import { type MessageLine } from './message-line.ts';
 import { repliesAfterRequests } from './replies.ts';
 import type { TimeScale } from './time-scale.ts';
-
-export interface MessageLine extends Segment {
-  id: number;
-  message: TraceMessage;
-  fate: 'received' | 'lost' | 'flying';
-  tone: MessageTone;
-  /** Event indices. `send` is absent if no known event sent it, and `receive` if none received it. */
-  send?: number;
-  receive?: number;
-  /** Whether it is part of the cause, and so drawn strongly. */
-  lit: boolean;
-  /** Whether it took longer than the network usually does, so that others overtook it. */
-  late: boolean;
-  duplicate?: boolean;
-}
 
 interface Place {
   xs: readonly number[];

@@ -4,12 +4,8 @@ import { isPromising } from '../guest-module.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
 import type { OwnRealm } from './own-realm.ts';
+import { type GuestModule } from './own-realm.ts';
 import type { VirtualWorld } from './virtual-world.ts';
-
-/**
- * Evaluates the guest's module afresh and returns the contract's exports, in an object that `wrapGuest`'s code creates.
- */
-export type GuestModule = () => Readonly<Record<string, unknown>>;
 
 /** Creates a guest whose instances share nothing with each other. */
 export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: Output, errors: Errors): Guest {

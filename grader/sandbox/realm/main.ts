@@ -6,9 +6,10 @@ import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../../contrac
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
-import { createGuest, createWarmGuest, textsOf, wrongKind, type GuestModule } from './guest.ts';
+import { createGuest, createWarmGuest, textsOf, wrongKind } from './guest.ts';
 import { harden } from './harden.ts';
 import type { OwnRealm } from './own-realm.ts';
+import { type GuestModule } from './own-realm.ts';
 
 /** A submission comes as a module of this realm or, in a warm isolate, with a realm of its own. */
 type Submission = GuestModule | OwnRealm;

@@ -8,7 +8,6 @@ import { bindingsKey } from '../guest-module.ts';
 import { withheldMethods } from '../warm/withheld.ts';
 import { freezeDeeply } from './freeze.ts';
 import { furnish, type Furnishings } from './furnish.ts';
-import type { GuestModule } from './guest.ts';
 import { createHandOver } from './hand-over.ts';
 import { harden } from './harden.ts';
 
@@ -65,3 +64,8 @@ const ballast = new Array<undefined>(16_384);
  * ends.
  */
 const requireStack = (): void => Reflect.apply(() => undefined, undefined, ballast);
+
+/**
+ * Evaluates the guest's module afresh and returns the contract's exports, in an object that `wrapGuest`'s code creates.
+ */
+export type GuestModule = () => Readonly<Record<string, unknown>>;

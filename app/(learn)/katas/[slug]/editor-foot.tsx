@@ -5,8 +5,9 @@
  */
 import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
+import { type LineLimit } from '../../../../content/kata.ts';
 import type { LineCount } from '../../../../content/source/line-count.ts';
-import { lineLimitOf, type LineLimit } from '../../../../content/source/line-limit.ts';
+import { lineLimitOf } from '../../../../content/source/line-limit.ts';
 import { describeTypes } from '../../../_ui/editor/type-state.ts';
 import { useLineCount } from '../../../_ui/editor/use-line-count.ts';
 import type { Solution } from './use-solution.ts';

@@ -4,7 +4,7 @@ import type { RequirementStanding, WhyNot } from '../../../../content/standing/s
 import { counted } from '../../../../contract/text/counted.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { ordinal } from '../../../_ui/attempt/mode-words.ts';
+import { ordinalWord } from '../../../_ui/attempt/mode-words.ts';
 
 /** How many attempts a page reads: more than a personal best needs. */
 export const attemptsMax = 200;
@@ -56,7 +56,7 @@ export function requirementSentence(requirements: readonly RequirementStanding[]
     evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
   );
   if (served === undefined) return null;
-  const name = `${ordinal(served.requirement.number)} requirement`;
+  const name = `${ordinalWord(served.requirement.number)} requirement`;
   return served.state === 'met' ? `The ${name} is met.` : `This counts towards the ${name}.`;
 }
 

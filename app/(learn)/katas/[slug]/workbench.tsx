@@ -1,63 +1,23 @@
 'use client';
 /** The desk for coding katas: prompt, editor and verdict. */
-import { useRef, useState, type ReactNode, type RefObject } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import type { Language } from '../../../../contract/languages.ts';
-import type { Work } from '../../../../contract/newest-draft.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import type { SubmissionRow } from '../../../_server/submission/queries.ts';
-import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
-import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
+import { useRef, useState, type RefObject } from 'react';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
-import type { AttemptActions } from '../../../_ui/attempt/use-attempt.ts';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
 import { Desk, useFront } from '../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../_ui/desk/pane-switch.tsx';
-import type { StartActions } from '../../../_ui/desk/start-sheet.tsx';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
-import type { Asked } from './asked.ts';
 import { AttemptDialogs, type Asking } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './bench-buttons.tsx';
 import { EditorPane } from './editor-pane.tsx';
-import type { PaneLayout } from './pane-layout.ts';
 import { Panes, useSidePane, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
 import { ResultLine } from './result-line.tsx';
-import type { Onward } from './select-onward.ts';
-import type { ShownSubmission } from './select-shown.ts';
 import { StartPanel } from './start-panel.tsx';
 import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
 import { useBench, type BenchState } from './use-bench.ts';
-import type { JobActions } from './use-jobs.ts';
 import { VerdictPane } from './verdict-pane.tsx';
-
-export interface WorkbenchProps {
-  account: string;
-  kata: Kata;
-  /** The attempt that accepts work, if any. */
-  attempt: PageAttempt | null;
-  /** The editor's initial contents. */
-  work: Work;
-  starters: Partial<Record<Language, string>>;
-  /** Empty while it is hidden. */
-  api: string;
-  /** Null while they are hidden. */
-  texts: { prompt: ReactNode; contract: ReactNode; hints: readonly ReactNode[] } | null;
-  /** This kata's attempts, newest first. */
-  attempts: readonly AttemptRow[];
-  onward: Onward | null;
-  /** Time granted to this learner in advance, on top of the kata's limit. */
-  extraMinutes: number;
-  /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */
-  asked: Asked;
-  layout: PaneLayout;
-  shown: ShownSubmission | null;
-  /** Whether the URL names the shown submission. */
-  named: boolean;
-  submissions: readonly SubmissionRow[];
-  actions: AttemptActions & JobActions & StartActions & { openHint: NoteHint };
-}
+import { type WorkbenchProps } from './workbench-props.ts';
 
 /** Remounts for each attempt, so that no state carries over to the next. */
 export function Workbench(props: WorkbenchProps) {

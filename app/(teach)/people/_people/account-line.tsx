@@ -4,26 +4,9 @@ import { useState } from 'react';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
+import { type ListedAccount } from './listed-account.ts';
 import { ManageAccount } from './manage-account.tsx';
 import { MadeLink, PasswordLinkButton, usePasswordLink } from './password-link.tsx';
-
-export interface ListedAccount {
-  id: string;
-  name: string;
-  email: string;
-  role: string;
-  operator: boolean;
-  demo: boolean;
-  submissions: number;
-  sinceMs: number;
-  removedMs: number | null;
-  /** When they asked for a new password. */
-  askedMs: number | null;
-  /** When their unused link was created. */
-  linkMadeMs: number | null;
-  /** Whether this is the viewer's own account. */
-  own: boolean;
-}
 
 export function AccountLine({ account }: { account: ListedAccount }) {
   const { id, email, submissions, sinceMs, removedMs, own, demo } = account;

@@ -1,40 +1,19 @@
 'use client';
 /** The reviewer's desk: the queue, the text with remarks in its margin, and the key with its marks. */
-import type { ReactNode } from 'react';
-import type { Rubric } from '../../../../content/prose/rubric.ts';
 import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { LeisureText } from '../../../../contract/draft.ts';
-import type { WritingDetail } from '../../../_server/review/queries.ts';
 import { Desk, Pane, useFront } from '../../../_ui/desk/desk.tsx';
 import { MarkingHead } from '../../../_ui/desk/marking-head.tsx';
-import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import { markedCount } from '../../../_ui/prose/marks.ts';
 import { ProseDiverged } from '../../../_ui/prose/prose-diverged.tsx';
-import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import { remarksOf, reviewShape } from '../../../_ui/prose/review-prose.ts';
 import { ActionBar, Decision } from './decision.tsx';
-import type { EarlierReview } from './earlier-reviews.tsx';
 import { KeyPane } from './key-pane.tsx';
-import { Queue, type QueueEntry } from './queue.tsx';
+import { Queue } from './queue.tsx';
 import { ReturnDialog } from './return-dialog.tsx';
+import { type ReviewDeskProps } from './review-desk-props.ts';
 import { TextPane } from './text-pane.tsx';
 import { useReviewKeys } from './use-review-keys.ts';
 import { useReview, type ReviewState } from './use-review.ts';
-
-export interface ReviewDeskProps {
-  /** The reviewer's id. */
-  account: string;
-  /** Identifies this review, with the server's draft of it. */
-  unsent: { text: LeisureText; draft: ServerDraft | null };
-  waiting: readonly QueueEntry[];
-  writing: WritingDetail;
-  rubric: Rubric;
-  name: string;
-  quoted: Quoted | undefined;
-  reviews: readonly EarlierReview[];
-  /** The changes since the previous version. Null for a first version. */
-  changes: ReactNode;
-}
 
 const closed = 'This review is closed. It was completed elsewhere, or the author has submitted a newer version.';
 

@@ -3,7 +3,8 @@
  * that went wrong, not a later one that inherited the error. The last rule is the property that the clocks exist to
  * provide.
  */
-import { at, type Finding, finding, ordinal, vectorText } from '../../../../grader/check/finding.ts';
+import { ordinal } from '../../../../contract/text/counted.ts';
+import { at, type Finding, finding, vectorText } from '../../../../grader/check/finding.ts';
 import { sameVector, vectorOrder } from '../../../../grader/check/vector-order.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
 import { clockBefore, type Clocked, previousOf } from './clocked.ts';

@@ -7,6 +7,7 @@ import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { asData } from './as-data.ts';
+import { type Broken } from './broken.ts';
 import { directedClusters, splits, typicalClusters } from './directed-clusters.ts';
 import { directedNodes } from './directed-nodes.ts';
 import { fromData } from './from-data.ts';
@@ -23,7 +24,7 @@ import * as votes from './rules/votes.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { seededCluster, seededNode } from './seeded.ts';
 import { shorterSchedules } from './shorter.ts';
-import { type Broken, smallerSchedules } from './smaller.ts';
+import { smallerSchedules } from './smaller.ts';
 import { reElectionOf, toldOf, traceOf } from './trace.ts';
 import { visible } from './visible.ts';
 

@@ -6,7 +6,8 @@
  */
 import { draw } from '../../../../grader/sim/world/draw.ts';
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import type { Books, Entry, NodeBook } from './books.ts';
+import { type Entry, type NodeBook } from './book-entries.ts';
+import type { Books } from './books.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { LogEnd, Manners, Move } from './schedule.ts';
 

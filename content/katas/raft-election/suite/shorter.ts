@@ -2,9 +2,9 @@
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
 import { isOnLink } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import { type Broken } from './broken.ts';
 import { laterStart } from './later-start.ts';
 import { type RaftSchedule, withWorld } from './schedule.ts';
-import type { Broken } from './smaller.ts';
 
 /** How many other draws to try: other timeouts may fail sooner. */
 const drawsTried = 6;

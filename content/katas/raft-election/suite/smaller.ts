@@ -1,24 +1,13 @@
 /** How a schedule of this kata shrinks: every decision written out, then fewer of them, fewer nodes, no delays. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
 import { renumbered, undoes, type WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import { type Turn } from './book-entries.ts';
+import { type Broken } from './broken.ts';
 import { oneNodesView } from './one-nodes-view.ts';
-import type { Turn } from './books.ts';
 import { beatMaxMs, electionMaxMs } from './election-timers.ts';
 import type { RaftMessage } from './protocol.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
 import { laterStarts } from './shorter.ts';
-
-/** How an execution broke the rule that is being shrunk. */
-export interface Broken {
-  happened: readonly Turn[];
-  /** Index of the event that broke it. */
-  event: number;
-  /** Whether it is a liveness rule. No single event breaks those, so the calm and the end must stay. */
-  liveness: boolean;
-  /** The fate that each message had. */
-  fates: readonly Fate[];
-}
 
 /** With this many events, most must go in one step: removing them one by one would cost too much. */
 const manyEvents = 100;

@@ -3,7 +3,7 @@
  * messages.
  */
 import { findFault } from '../../../../contract/faults.ts';
-import type { Turn } from './books.ts';
+import { type Turn } from './book-entries.ts';
 import type { RaftDisk } from './protocol.ts';
 
 /** Ids of nodes. */

@@ -1,31 +1,17 @@
 'use client';
 /** The desk for a submitted text: the text on the left, its status and key on the right. */
 import { counted } from '../../../../../contract/text/counted.ts';
-import type { WritingDetail } from '../../../../_server/review/queries.ts';
-import type { Reviewed, SelfAssessmentGiven } from '../../../../_server/review/record-review.ts';
 import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';
 import { Desk, Pane, useFront } from '../../../../_ui/desk/desk.tsx';
 import { MarkingHead } from '../../../../_ui/desk/marking-head.tsx';
-import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
 import { Moment } from '../../../../_ui/moment.tsx';
 import { ProseDiverged } from '../../../../_ui/prose/prose-diverged.tsx';
-import type { Quoted } from '../../../../_ui/prose/quotation-state.tsx';
 import { assessmentShape } from '../../../../_ui/prose/review-prose.ts';
 import { usedText } from '../../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../../_ui/prose/writing-text.tsx';
 import { MarksPane } from './marks-pane.tsx';
 import { useAssessment } from './use-assessment.ts';
-
-export interface WritingDeskProps {
-  /** The writer's id. */
-  account: string;
-  writing: WritingDetail;
-  /** The server's draft of an unfinished self-assessment. */
-  draft: ServerDraft | null;
-  name: string;
-  quoted: Quoted | undefined;
-  onAssess(given: SelfAssessmentGiven): Promise<Reviewed>;
-}
+import { type WritingDeskProps } from './writing-desk-props.ts';
 
 const closed =
   'This self-assessment is closed. Either you submitted it elsewhere, or your instructor now reviews this work.';

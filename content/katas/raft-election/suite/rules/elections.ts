@@ -1,6 +1,7 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import type { Books, NodeBook, Turn } from '../books.ts';
+import { type NodeBook, type Turn } from '../book-entries.ts';
+import type { Books } from '../books.ts';
 import { electionMaxMs, electionMinMs } from '../election-timers.ts';
 import { lastOf, temptationOf } from './looking-back.ts';
 import { logEnd, milliseconds, Name, name, type Rule, when } from './rule.ts';

@@ -1,5 +1,6 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import type { Books, NodeBook, Turn, Vote } from '../books.ts';
+import { type NodeBook, type Turn, type Vote } from '../book-entries.ts';
+import type { Books } from '../books.ts';
 import { beatMaxMs } from '../election-timers.ts';
 import { lastOf } from './looking-back.ts';
 import { milliseconds, Name, name, type Rule, when } from './rule.ts';

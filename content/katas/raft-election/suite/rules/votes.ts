@@ -1,6 +1,7 @@
 import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import type { Books, NodeBook, Turn } from '../books.ts';
+import { type NodeBook, type Turn } from '../book-entries.ts';
+import type { Books } from '../books.ts';
 import { grantsVote } from '../protocol.ts';
 import { lastOf, presentLife } from './looking-back.ts';
 import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, size, when } from './rule.ts';

@@ -1,13 +1,6 @@
 'use client';
 /** The desk for the fourth kata: the incident, the six answers and the checks. */
-import { useRef, useState, type ReactNode, type RefObject } from 'react';
-import type { Kata } from '../../../../../../content/kata.ts';
-import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
-import type { Mode } from '../../../../../../contract/attempt.ts';
-import type { Work } from '../../../../../../contract/newest-draft.ts';
-import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
-import type { WritingRow } from '../../../../../_server/review/queries.ts';
-import type { PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
+import { useRef, useState, type RefObject } from 'react';
 import { TabTitle } from '../../../../../_ui/attempt/tab-title.tsx';
 import { focusMain, useArrivalFocus } from '../../../../../_ui/attempt/use-arrival-focus.ts';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
@@ -18,6 +11,7 @@ import { holds } from '../../../../../_ui/prose/live-findings.ts';
 import { ProseDiverged } from '../../../../../_ui/prose/prose-diverged.tsx';
 import { analysisShape } from '../../../../../_ui/prose/prose-shape.ts';
 import { ActionBar, BarButtons } from './analysis-buttons.tsx';
+import { type AnalysisDeskProps } from './analysis-desk-props.ts';
 import { ChecksPane } from './checks-pane.tsx';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';
@@ -25,32 +19,6 @@ import { StartPane } from './start-pane.tsx';
 import { useAnalysisAttempt, type AnalysisState } from './use-analysis-attempt.ts';
 import { useAnalysisCommands, type AnalysisCommands, type PaneName } from './use-analysis-commands.ts';
 import { WritePane } from './write-pane.tsx';
-
-export interface AnalysisDeskProps {
-  account: string;
-  kata: Kata;
-  incident: { slug: string; title: string; publisher: string };
-  /** This incident's open attempt, or its newest one if that expired. Otherwise null. */
-  attempt: PageAttempt | null;
-  work: Work;
-  /** An open attempt on another incident. */
-  elsewhere: { incident: string | null; mode: Mode; number: number } | null;
-  /** This incident's ended attempts, newest first. */
-  attempts: readonly AttemptRow[];
-  /** Time granted to this learner in advance, on top of the kata's limit. */
-  extraMinutes: number;
-  /** The analysis that the expired attempt submitted, or else the last attempt. */
-  handedIn: Pick<WritingRow, 'id' | 'state'> | null;
-  /** The standard's next step after an attempt, unless that is another analysis. */
-  step: NextBestStep | null;
-  /** Another analysis of this incident would not count. */
-  countsAlready: boolean;
-  /** The publisher's text is stored, so quotations can be checked. */
-  stored: boolean;
-  facts: ReactNode;
-  prompt: ReactNode;
-  hints: readonly ReactNode[];
-}
 
 /** Remounts for each attempt, so that no state carries over to the next. */
 export function AnalysisDesk(props: AnalysisDeskProps) {

@@ -4,7 +4,6 @@ import type { WritingDetail } from '../../../../../_server/review/queries.ts';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
 import { Desk, Pane } from '../../../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../../../_ui/desk/pane-switch.tsx';
-import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
 import { OfflineBar } from '../../../../../_ui/draft/offline-bar.tsx';
 import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
 import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
@@ -12,16 +11,9 @@ import { ProseDiverged } from '../../../../../_ui/prose/prose-diverged.tsx';
 import { analysisShape, textShape } from '../../../../../_ui/prose/prose-shape.ts';
 import { RubricMarks } from '../../../../../_ui/prose/rubric-marks.tsx';
 import { HowItStands } from '../../_writing/how-it-stands.tsx';
+import { type ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName, type RevisionState } from './use-revision.ts';
 import { ResubmitButton, VersionPane } from './version-pane.tsx';
-
-export interface ReviseDeskProps {
-  account: string;
-  writing: WritingDetail;
-  name: string;
-  draft: ServerDraft | null;
-  stored: boolean;
-}
 
 const tabs: readonly PaneTab<PaneName>[] = [
   { name: 'feedback', label: 'Feedback' },

@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import type { Mode } from '../../../../../../../contract/attempt.ts';
 import { countdownAt, timerText } from '../../../../../../_ui/attempt/countdown.ts';
-import { grantedText, modeNames, ordinal } from '../../../../../../_ui/attempt/mode-words.ts';
+import { grantedText, modeNames, ordinalWord } from '../../../../../../_ui/attempt/mode-words.ts';
 import { spanText } from '../../../../../../_ui/history/time-words.ts';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { Held } from '../../../../../../_ui/status.tsx';
@@ -64,7 +64,7 @@ export function AtWorkNow({ attempts, name, grants, saves, serverMs }: AtWorkNow
               {modeNames[mode].toLowerCase()}
               {number !== null && (
                 <>
-                  , {ordinal(number)} attempt, started <Moment ms={startedMs} />
+                  , {ordinalWord(number)} attempt, started <Moment ms={startedMs} />
                 </>
               )}
             </span>

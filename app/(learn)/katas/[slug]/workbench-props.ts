@@ -1,0 +1,43 @@
+/** What a kata's page gives its workbench. */
+import { type ReactNode } from 'react';
+import type { Kata } from '../../../../content/kata.ts';
+import type { Language } from '../../../../contract/languages.ts';
+import type { Work } from '../../../../contract/newest-draft.ts';
+import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import type { SubmissionRow } from '../../../_server/submission/queries.ts';
+import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
+import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
+import type { AttemptActions } from '../../../_ui/attempt/use-attempt.ts';
+import type { StartActions } from '../../../_ui/desk/start-sheet.tsx';
+import type { Asked } from './asked.ts';
+import type { PaneLayout } from './pane-layout.ts';
+import type { Onward } from './select-onward.ts';
+import type { ShownSubmission } from './select-shown.ts';
+import type { JobActions } from './use-jobs.ts';
+
+export interface WorkbenchProps {
+  account: string;
+  kata: Kata;
+  /** The attempt that accepts work, if any. */
+  attempt: PageAttempt | null;
+  /** The editor's initial contents. */
+  work: Work;
+  starters: Partial<Record<Language, string>>;
+  /** Empty while it is hidden. */
+  api: string;
+  /** Null while they are hidden. */
+  texts: { prompt: ReactNode; contract: ReactNode; hints: readonly ReactNode[] } | null;
+  /** This kata's attempts, newest first. */
+  attempts: readonly AttemptRow[];
+  onward: Onward | null;
+  /** Time granted to this learner in advance, on top of the kata's limit. */
+  extraMinutes: number;
+  /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */
+  asked: Asked;
+  layout: PaneLayout;
+  shown: ShownSubmission | null;
+  /** Whether the URL names the shown submission. */
+  named: boolean;
+  submissions: readonly SubmissionRow[];
+  actions: AttemptActions & JobActions & StartActions & { openHint: NoteHint };
+}

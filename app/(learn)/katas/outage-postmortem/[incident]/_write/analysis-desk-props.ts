@@ -1,0 +1,35 @@
+/** What an incident's page gives its desk. */
+import { type ReactNode } from 'react';
+import type { Kata } from '../../../../../../content/kata.ts';
+import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
+import type { Mode } from '../../../../../../contract/attempt.ts';
+import type { Work } from '../../../../../../contract/newest-draft.ts';
+import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
+import type { WritingRow } from '../../../../../_server/review/queries.ts';
+import type { PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
+
+export interface AnalysisDeskProps {
+  account: string;
+  kata: Kata;
+  incident: { slug: string; title: string; publisher: string };
+  /** This incident's open attempt, or its newest one if that expired. Otherwise null. */
+  attempt: PageAttempt | null;
+  work: Work;
+  /** An open attempt on another incident. */
+  elsewhere: { incident: string | null; mode: Mode; number: number } | null;
+  /** This incident's ended attempts, newest first. */
+  attempts: readonly AttemptRow[];
+  /** Time granted to this learner in advance, on top of the kata's limit. */
+  extraMinutes: number;
+  /** The analysis that the expired attempt submitted, or else the last attempt. */
+  handedIn: Pick<WritingRow, 'id' | 'state'> | null;
+  /** The standard's next step after an attempt, unless that is another analysis. */
+  step: NextBestStep | null;
+  /** Another analysis of this incident would not count. */
+  countsAlready: boolean;
+  /** The publisher's text is stored, so quotations can be checked. */
+  stored: boolean;
+  facts: ReactNode;
+  prompt: ReactNode;
+  hints: readonly ReactNode[];
+}

@@ -1,0 +1,17 @@
+/** What a text's page gives its desk. */
+import type { WritingDetail } from '../../../../_server/review/queries.ts';
+import { type Reviewed } from '../../../../_server/review/record-judgement.ts';
+import type { SelfAssessmentGiven } from '../../../../_server/review/record-review.ts';
+import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
+import type { Quoted } from '../../../../_ui/prose/quotation-state.tsx';
+
+export interface WritingDeskProps {
+  /** The writer's id. */
+  account: string;
+  writing: WritingDetail;
+  /** The server's draft of an unfinished self-assessment. */
+  draft: ServerDraft | null;
+  name: string;
+  quoted: Quoted | undefined;
+  onAssess(given: SelfAssessmentGiven): Promise<Reviewed>;
+}

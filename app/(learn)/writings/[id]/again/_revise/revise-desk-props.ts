@@ -1,0 +1,11 @@
+/** What the revision page gives its desk. */
+import type { WritingDetail } from '../../../../../_server/review/queries.ts';
+import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
+
+export interface ReviseDeskProps {
+  account: string;
+  writing: WritingDetail;
+  name: string;
+  draft: ServerDraft | null;
+  stored: boolean;
+}

@@ -1,0 +1,24 @@
+/** What the review page gives its desk. */
+import type { ReactNode } from 'react';
+import type { Rubric } from '../../../../content/prose/rubric.ts';
+import type { LeisureText } from '../../../../contract/draft.ts';
+import type { WritingDetail } from '../../../_server/review/queries.ts';
+import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
+import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
+import type { EarlierReview } from './earlier-reviews.tsx';
+import { type QueueEntry } from './queue.tsx';
+
+export interface ReviewDeskProps {
+  /** The reviewer's id. */
+  account: string;
+  /** Identifies this review, with the server's draft of it. */
+  unsent: { text: LeisureText; draft: ServerDraft | null };
+  waiting: readonly QueueEntry[];
+  writing: WritingDetail;
+  rubric: Rubric;
+  name: string;
+  quoted: Quoted | undefined;
+  reviews: readonly EarlierReview[];
+  /** The changes since the previous version. Null for a first version. */
+  changes: ReactNode;
+}
