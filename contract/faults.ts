@@ -40,3 +40,9 @@ export const isLinkFault = (kind: string): kind is LinkFaultKind => findFault(ki
 /** The condition that an event of this kind ends: `down` for a restart, `paused` for a resume, otherwise undefined. */
 export const conditionEndedBy = (kind: string): FaultRecord['leaves'] =>
   Object.values<FaultRecord>(faults).find(({ endsWith }) => endsWith === kind)?.leaves;
+
+/** Whether an event of this kind takes its node down, so that it loses its memory. */
+export const takesDown = (kind: string): boolean => findFault(kind)?.leaves === 'down';
+
+/** Whether an event of this kind brings a node back that was down. */
+export const bringsBack = (kind: string): boolean => conditionEndedBy(kind) === 'down';

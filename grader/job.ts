@@ -3,6 +3,7 @@
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '../contract/judged-kata.ts';
+import { type Language, languageRecords } from '../contract/languages.ts';
 import { CannotReplay } from '../contract/replay.ts';
 import type { RunRequest } from '../contract/request.ts';
 import { runReportSchema, type RunReport } from '../contract/run-report.ts';
@@ -139,7 +140,11 @@ async function decide(
   // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
   const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
   const stretched = { ...limits, cpuMs: limits.cpuMs * stretch };
-  const outcome = await pool.judge(script, { guest: admission.code, seed, limits: stretched, job }, onProgress);
+  const outcome = await runnerFor(language, pool).judge(
+    script,
+    { guest: admission.code, seed, limits: stretched, job },
+    onProgress,
+  );
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
     throw new CannotReplay(printable(outcome.message, refusalUnitsMax));
@@ -151,6 +156,14 @@ async function decide(
   if (checked?.kind === 'broken') return checked;
   const findings = checked?.kind === 'checked' ? checked.findings : null;
   return withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
+}
+
+/** What runs an admitted source in this language. */
+function runnerFor(language: Language, isolates: Pool): Pick<Pool, 'judge'> {
+  switch (languageRecords[language].engine.kind) {
+    case 'isolate':
+      return isolates;
+  }
 }
 
 /** A static rule's violation has no schedule, so replaying it means checking the source again. */

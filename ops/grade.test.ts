@@ -106,7 +106,7 @@ describe('the grade command', () => {
     const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
     const { code, stdout, stderr } = await grade(solutions[0]!, '--replay', saved);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr).toMatch(/^Cannot replay: .*\n$/);
+    expect(stderr).toMatch(/^Cannot replay: .* Try adding --seed N, .*\n$/);
   });
 
   test('exits 1 for a verdict of the learner’s making, and names the place', async () => {

@@ -15,7 +15,9 @@ async function main(args: string[]): Promise<number> {
   const command = await readCommand(args);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log: warn });
   try {
-    const verdict = await judge.grade(command.request);
+    const verdict = await judge.grade(command.request).catch((error: unknown) => {
+      throw error instanceof CannotReplay ? new UsageError(`${error.message}${adviceFor(command)}`) : error;
+    });
     const colours = process.stdout.isTTY && !process.env.NO_COLOR;
     const replayed = command.request.replay !== undefined;
     const text = command.json ? JSON.stringify(verdict) : verdictText(verdict, { colours, replayed });
@@ -28,6 +30,10 @@ async function main(args: string[]): Promise<number> {
   }
 }
 
+/** An exported execution lacks its verdict's seed, which some schedules need. */
+const adviceFor = ({ request }: Command): string =>
+  request.seed === undefined ? ' Try adding --seed N, with the seed that the site shows with the verdict.' : '';
+
 function remarkOn({ kind, suite }: Verdict, { replayedSuite = suite }: Command): string | undefined {
   if (kind === 'internal-error') return whyNoJudge();
   return replayedSuite === suite ? undefined : 'the suite has changed since that verdict, so the replay may differ.';
@@ -36,7 +42,7 @@ function remarkOn({ kind, suite }: Verdict, { replayedSuite = suite }: Command):
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  const isUsers = error instanceof UsageError || error instanceof CannotReplay;
+  const isUsers = error instanceof UsageError;
   warn(isUsers ? error.message : String((error as Error).stack));
   process.exitCode = isUsers ? exitCodes.usage : exitCodes.internalError;
 }

@@ -10,7 +10,7 @@
  */
 import { constants, setPriority } from 'node:os';
 import { parseArgs } from 'node:util';
-import { catalogue } from '../content/catalogue.ts';
+import { judgedKatas } from '../content/catalogue.ts';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { commandLine } from '../contract/command/command-line.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
@@ -27,9 +27,7 @@ interface Flags {
   since: Date | null;
 }
 
-const judgedKatas = catalogue
-  .filter(({ status, languages }) => status === 'open' && languages.length > 0)
-  .map(({ slug }) => slug);
+const slugs = judgedKatas.map(({ slug }) => slug);
 const log = (line: string): void => console.error(line);
 
 async function main(): Promise<void> {
@@ -73,7 +71,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
 }
 
 function readFlags(): Flags {
-  const usage = `usage: ${commandLine('regrade', '[--apply]')} [--json] [--kata ${judgedKatas.join('|')}] [--since YYYY-MM-DD]`;
+  const usage = `usage: ${commandLine('regrade', '[--apply]')} [--json] [--kata ${slugs.join('|')}] [--since YYYY-MM-DD]`;
   try {
     const { values } = parseArgs({
       options: {
@@ -85,9 +83,9 @@ function readFlags(): Flags {
     });
     const { apply, json, kata } = values;
     const since = values.since === undefined ? null : new Date(values.since);
-    if ((kata !== undefined && !judgedKatas.includes(kata)) || (since !== null && !isDay(values.since!, since)))
+    if ((kata !== undefined && !slugs.includes(kata)) || (since !== null && !isDay(values.since!, since)))
       throw new OperatorError(usage);
-    return { apply, json, katas: kata === undefined ? judgedKatas : [kata], since };
+    return { apply, json, katas: kata === undefined ? slugs : [kata], since };
   } catch {
     throw new OperatorError(usage);
   }

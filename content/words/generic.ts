@@ -1,4 +1,5 @@
 /** The default for each of a kata's words: an event shows the fields of its state, and any that the judge disputes. */
+import { faults, isNodeFault } from '../../contract/faults.ts';
 import type { TraceEvent } from '../../contract/trace.ts';
 import { fieldTable } from './field-table.ts';
 import { cellOf, fieldsOf, isContradicted } from './fields.ts';
@@ -77,7 +78,7 @@ export const genericTelling = ({ trace, names }: Scene): KataTelling => ({
 function deedOf({ kind, message }: TraceEvent, names: Names): string {
   if (kind === 'send' && message) return `Sends a message to ${names.inText(message.to)}`;
   if (kind === 'receive' && message) return `Receives a message from ${names.inText(message.from)}`;
-  return `${capitalised(kind)} event`;
+  return isNodeFault(kind) ? capitalised(faults[kind].verb) : `${capitalised(kind)} event`;
 }
 
 function genericState(scene: Scene): PartsReader {

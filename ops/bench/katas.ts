@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
-import { catalogue } from '../../content/catalogue.ts';
+import { judgedKatas } from '../../content/catalogue.ts';
 import { type Mutant, mutantsOf } from '../../content/testing/mutants.ts';
 import type { Suite } from '../../contract/judge-session.ts';
 import { type Language, languageOfFile } from '../../contract/languages.ts';
@@ -24,9 +24,8 @@ export interface MeasuredKata {
 const folder = fileURLToPath(new URL('../../content/katas', import.meta.url));
 
 export async function measuredKatas(): Promise<MeasuredKata[]> {
-  const open = catalogue.filter(({ status, languages }) => status === 'open' && languages.length > 0);
   return Promise.all(
-    open.map(async ({ slug, schedules }) => {
+    judgedKatas.map(async ({ slug, schedules }) => {
       const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: Suite };
       const mutants = (await mutantsOf(slug)).map((mutant) => ({ ...mutant, language: languageOfFile(mutant.file) }));
       return { slug, schedules, suite, solutions: solutionsOf(slug), mutants };

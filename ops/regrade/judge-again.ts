@@ -1,6 +1,6 @@
 /** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { languageSchema } from '../../contract/languages.ts';
+import { languageSchema, languages } from '../../contract/languages.ts';
 import { judgingQueue } from '../../contract/queue.ts';
 import { decodeText } from '../../contract/text/codec.ts';
 import type { Judge } from '../../grader/judge.ts';
@@ -17,7 +17,7 @@ export interface Regrading {
 
 /** The hash of a kata's current suite, or null if the judge fails. Judging an empty source is enough to get it. */
 export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string): Promise<string | null> {
-  const verdict = await judge.grade({ kata, language: 'typescript', source: '' });
+  const verdict = await judge.grade({ kata, language: languages[0], source: '' });
   return verdict.kind === 'internal-error' ? null : verdict.suite;
 }
 

@@ -3,6 +3,7 @@ import type { Kata } from '../../../../content/kata.ts';
 import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
 import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../../content/standing/standing.ts';
+import { ofKata } from '../../../../content/words/lookup.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { Actor } from '../../../_server/account/actor.ts';
 import type { NextDate } from '../../../_server/assignment/next-date.ts';
@@ -54,5 +55,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
 async function firstViolation(actor: Actor, id: string): Promise<Violation | null> {
   const submission = await selectOptionalSubmission(actor, id);
   if (submission?.state.kind !== 'done' || submission.state.verdict.kind !== 'failed') return null;
-  return submission.state.verdict.violations[0] ?? null;
+  const { kata, violations } = submission.state.verdict;
+  const [first] = violations;
+  return first ? { ...first, counterexample: ofKata(kata, first.counterexample) } : null;
 }

@@ -6,7 +6,7 @@ import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import type { LineLinks } from '../../../_ui/verdict/ending-view.tsx';
 import type { Job, Followed, Subject } from '../../../_ui/verdict/job.ts';
-import { JudgingView } from '../../../_ui/verdict/judging-view.tsx';
+import { JobProgress } from '../../../_ui/verdict/job-progress.tsx';
 
 export type SubjectLinks = LineLinks & { edited: number };
 export type LinksOf = (subject: Subject) => SubjectLinks;
@@ -37,13 +37,13 @@ export function JobView<State extends SubmissionState | RunState>(props: JobView
         </div>
       )}
       {sending.kind === 'sending' ? (
-        <JudgingView progress={{ kind: 'sending' }} connection="live" />
+        <JobProgress progress={{ kind: 'sending' }} connection="live" />
       ) : followed === null ? (
         sending.kind === 'idle' && <p className="max-w-[42ch] text-13 text-ink-2">{empty}</p>
       ) : followed.state.kind === 'done' ? (
         render(followed, linksOf(followed.subject))
       ) : (
-        <JudgingView progress={followed.state} connection={followed.connection} />
+        <JobProgress progress={followed.state} connection={followed.connection} />
       )}
     </>
   );

@@ -5,7 +5,7 @@ import type { SubmissionState } from '../../../../contract/progress.ts';
 import type { SourceHandle } from '../../../_ui/editor/mount-source.ts';
 import { SourceView } from '../../../_ui/editor/source-view.tsx';
 import type { Subject } from '../../../_ui/verdict/job.ts';
-import { JudgingView } from '../../../_ui/verdict/judging-view.tsx';
+import { JobProgress } from '../../../_ui/verdict/job-progress.tsx';
 import { useSubmission } from '../../../_ui/verdict/use-submission.ts';
 import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
@@ -39,7 +39,7 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
             onReveal={reveal}
           />
         ) : (
-          <JudgingView progress={followed.state} connection={followed.connection} />
+          <JobProgress progress={followed.state} connection={followed.connection} />
         )}
       </section>
       <section aria-label="Source" className="min-w-0 print:hidden">

@@ -2,7 +2,7 @@
  * The votes behind each event, for the viewer. The books keep only the latest state, so this recounts them from the
  * messages.
  */
-import { findFault } from '../../../../contract/faults.ts';
+import { bringsBack, takesDown } from '../../../../contract/faults.ts';
 import { type Turn } from './book-entries.ts';
 import type { RaftDisk } from './protocol.ts';
 
@@ -38,14 +38,12 @@ export function votesAfter(
     cast(voter, turn, ids);
     count(voter, turn, ids);
     voter.term = turn.term;
-    voter.role = isDownAfter(turn) ? 'Follower' : turn.role;
+    voter.role = takesDown(turn.kind) ? 'Follower' : turn.role;
     const given = voter.given.get(turn.term) ?? [];
     const stands = voter.role !== 'Follower';
     return { given: [...given], held: stands ? [...(given.includes(id) ? [id] : []), ...voter.grants] : [] };
   });
 }
-
-const isDownAfter = ({ kind }: Turn): boolean => findFault(kind)?.leaves === 'down';
 
 /** Records the votes that the turn gave, by a reply or by standing for election. */
 function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: readonly number[]): void {
@@ -63,7 +61,7 @@ function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: reado
 /** Records the vote that the turn received, if it counts. */
 function count(voter: Voter, turn: Turn, ids: readonly number[]): void {
   const { received, term, election } = turn;
-  if (election || term !== voter.term || isDownAfter(turn) || turn.kind === 'restart') voter.grants = [];
+  if (election || term !== voter.term || takesDown(turn.kind) || bringsBack(turn.kind)) voter.grants = [];
   if (election || voter.role === 'Follower' || received?.message.type !== 'RequestVoteReply') return;
   const from = ids[received.from] as number;
   const counts = received.message.granted && received.message.term === voter.term && term === voter.term;

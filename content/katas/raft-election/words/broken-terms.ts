@@ -1,4 +1,5 @@
 /** Labels for broken rules about terms, the disk and the contents of messages. */
+import { bringsBack } from '../../../../contract/faults.ts';
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inLine, member } from '../../../words/reading.ts';
 import { logEndInWords } from './logs.ts';
@@ -70,7 +71,7 @@ function malformed(moment: Moment): Breach {
 function falseStart(moment: Moment): Breach {
   const { is, was, event } = moment;
   const before = `was in term ${was?.term ?? '–'}`;
-  if (event.kind === 'start' || event.kind === 'restart')
+  if (event.kind === 'start' || bringsBack(event.kind))
     return breach(`now in term ${is.term}`, `comes up in term ${is.term},`, before);
   const [unasked] = leftOut(moment, 'asks');
   if (unasked !== undefined) return breach(`not asked: ${unasked}`, `does not ask node ${unasked}:`, standsAs(is));

@@ -1,4 +1,5 @@
 /** Labels for broken rules about timing: elections and heartbeats that come too early, too late or never. */
+import { bringsBack } from '../../../../contract/faults.ts';
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inMilliseconds } from '../../../words/moment.ts';
 import { purposeOf } from './messages.ts';
@@ -63,7 +64,7 @@ function resetOf({ scene, index }: Moment): Moment | null {
 const sinceReset = (moment: Moment, reset: Moment): string => `${gap(reset, moment)} after ${resetInWords(reset)}`;
 
 function resetInWords({ event, was, is }: Moment): string {
-  if (event.kind === 'start' || event.kind === 'restart') return 'starting';
+  if (event.kind === 'start' || bringsBack(event.kind)) return 'starting';
   if (was?.role === 'leader' && is.role !== 'leader') return 'leading';
   if (event.message && purposeOf(event.message) === 'beats') return 'heartbeat';
   if (event.message && purposeOf(event.message) === 'asks') return 'its vote';

@@ -1,4 +1,5 @@
 /** How the diagram draws an election: roles as lanes, votes as tones, and a ring on each other leader of a term. */
+import { takesDown } from '../../../../contract/faults.ts';
 import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import type { DiagramWords, LaneLook, Rivals } from '../../../words/diagram-words.ts';
 import { lanesOf } from '../../../words/lane-states.ts';
@@ -47,7 +48,7 @@ function otherLeaders(trace: Trace, broken: number): Rivals {
     return (
       lane !== winner.node &&
       last !== undefined &&
-      last.kind !== 'crash' &&
+      !takesDown(last.kind) &&
       roleOf(last) === 'leader' &&
       last.state.currentTerm === term
     );

@@ -1,5 +1,5 @@
 /** Words for a node's events, derived from its state before and after, and from what it sent. */
-import { faults } from '../../../../contract/faults.ts';
+import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '../../../../contract/faults.ts';
 import { capitalised, enumerated } from '../../../words/reading.ts';
 import { before } from '../../../words/scene.ts';
 import type { EventWords } from '../../../words/telling.ts';
@@ -45,8 +45,16 @@ function unchanged({ scene, event, was, is }: Moment): Pick<EventWords, 'label' 
   return { label: [was ? `still ${brief}` : standsAs(is)], brief };
 }
 
+function struck(moment: Moment, kind: NodeFaultKind): EventWords {
+  if (bringsBack(kind)) return restarts(moment);
+  const { verb } = faults[kind];
+  const label = verb.replace(/^is /, '');
+  return takesDown(kind) ? goesDown(moment, verb, label) : said(capitalised(verb), '', [label], label);
+}
+
 function wordsFor(moment: Moment): EventWords {
   const { event } = moment;
+  if (isNodeFault(event.kind)) return struck(moment, event.kind);
   switch (event.kind) {
     case 'start':
       return starts(moment);
@@ -54,14 +62,6 @@ function wordsFor(moment: Moment): EventWords {
       return timerFires(moment);
     case 'receive':
       return event.message ? receives(moment, event.message) : said('Receives a message');
-    case 'crash':
-      return crashes(moment);
-    case 'restart':
-      return restarts(moment);
-    case 'pause':
-      return said(capitalised(faults.pause.verb), '', ['paused'], 'paused');
-    case 'resume':
-      return said(capitalised(faults.resume.verb), '', ['resumes'], 'resumes');
     case 'partition':
       return said('Is cut off', '', ['cut off'], 'cut off');
     case 'heal':
@@ -114,11 +114,11 @@ function timerFires(moment: Moment): EventWords {
   return said('A timer fires', changed.join(', ') || 'no change', label, changeInShort(moment));
 }
 
-function crashes({ event }: Moment): EventWords {
-  const [deed, lost] = [capitalised(faults.crash.verb), unsaved(event)];
-  if (lost.term) return said(deed, 'memory lost; its term was not on disk', ['crashes, term unsaved'], 'term unsaved');
-  if (lost.vote) return said(deed, 'memory lost; its vote was not on disk', ['crashes, vote unsaved'], 'vote unsaved');
-  return said(deed, 'memory lost', ['crashes'], 'crashes');
+function goesDown({ event }: Moment, verb: string, label: string): EventWords {
+  const [deed, lost] = [capitalised(verb), unsaved(event)];
+  if (lost.term) return said(deed, 'memory lost; its term was not on disk', [`${label}, term unsaved`], 'term unsaved');
+  if (lost.vote) return said(deed, 'memory lost; its vote was not on disk', [`${label}, vote unsaved`], 'vote unsaved');
+  return said(deed, 'memory lost', [label], label);
 }
 
 function restarts({ was, is, event }: Moment): EventWords {

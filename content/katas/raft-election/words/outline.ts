@@ -1,4 +1,5 @@
 /** A pass's sample as the pane draws it. The viewer still steps through all of it. */
+import { bringsBack, takesDown } from '../../../../contract/faults.ts';
 import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import { previousOnLane } from '../../../words/on-lane.ts';
 
@@ -27,7 +28,7 @@ export function outlineOf(trace: Trace): Trace {
 }
 
 function changes({ kind, state }: TraceEvent, before: TraceEvent | undefined): boolean {
-  if (kind === 'crash' || kind === 'restart') return true;
+  if (takesDown(kind) || bringsBack(kind)) return true;
   return (
     before !== undefined && ['state', 'currentTerm', 'votedFor'].some((field) => state[field] !== before.state[field])
   );

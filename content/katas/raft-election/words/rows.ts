@@ -1,4 +1,5 @@
 /** An election as table rows: each event, what it sent, and what the node holds in memory and on disk. */
+import { takesDown } from '../../../../contract/faults.ts';
 import type { TraceEvent } from '../../../../contract/trace.ts';
 import type { Scene } from '../../../words/scene.ts';
 import { visibleText } from '../../../words/visible-text.ts';
@@ -30,7 +31,7 @@ export function electionRows({ trace, names: { id: nameOf } }: Scene): ElectionR
     sent: sentInShort(event, nameOf),
     term: kept(event, 'currentTerm', 0),
     votedFor: kept(event, 'votedFor', null),
-    role: event.kind === 'crash' ? 'down' : shown(event.state.state),
+    role: takesDown(event.kind) ? 'down' : shown(event.state.state),
   }));
 }
 
@@ -42,7 +43,7 @@ export const isUnsaved = (rows: readonly ElectionRow[]): boolean =>
 function kept({ kind, state, ledger }: TraceEvent, field: string, fresh: number | null): Kept {
   const disk = ledger?.disk;
   const saved = typeof disk === 'object' && disk !== null && !Array.isArray(disk) ? disk[field] : undefined;
-  if (kind === 'crash') return saved === undefined ? { memory: null } : { memory: null, disk: shown(saved) };
+  if (takesDown(kind)) return saved === undefined ? { memory: null } : { memory: null, disk: shown(saved) };
   const memory = shown(state[field]);
   if (disk === undefined || memory === shown(saved === undefined ? fresh : saved)) return { memory };
   return { memory, disk: saved === undefined ? 'empty' : shown(saved) };

@@ -2,6 +2,7 @@
  * Who voted for whom, by node id. Uses the judge's count if the trace has one, and otherwise counts the replies that
  * nodes sent and received.
  */
+import { bringsBack, takesDown } from '../../../../contract/faults.ts';
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import type { Names } from '../../../words/names.ts';
 import { member, numberIn, numbersIn } from '../../../words/reading.ts';
@@ -46,7 +47,7 @@ export function votesByEvent(trace: Trace, names: Names): ReadonlyMap<TraceEvent
 
 function count(book: Book, event: TraceEvent, names: Names): void {
   const { term, vote, role } = standingOf(event);
-  if (event.kind === 'crash' || event.kind === 'restart') book.held = [];
+  if (takesDown(event.kind) || bringsBack(event.kind)) book.held = [];
   if (term !== null && term !== book.term) {
     book.held = [];
     book.term = term;

@@ -1,3 +1,4 @@
+import { takesDown } from '../../../../../contract/faults.ts';
 import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import { type NodeBook, type Turn } from '../book-entries.ts';
@@ -178,7 +179,7 @@ export const wonElectionTaken: Rule = {
       turn.election ||
       (turn.node.role === 'Candidate' &&
         turn.term === turn.node.term &&
-        turn.kind !== 'crash' &&
+        !takesDown(turn.kind) &&
         turn.received?.message.type === 'RequestVoteReply');
     if (!candidacy || turn.role === 'Leader') return null;
     const votes = size(books.grantsWith(turn)) + 1;

@@ -9,7 +9,7 @@ type Waiting = Extract<SubmissionState | RunState, { kind: 'queued' | 'running' 
 
 export type Progress = Waiting | { kind: 'sending' };
 
-export function JudgingView({ progress, connection }: { progress: Progress; connection: 'live' | 'lost' }) {
+export function JobProgress({ progress, connection }: { progress: Progress; connection: 'live' | 'lost' }) {
   const { word, sentence, part } = describe(progress);
   return (
     <div data-judging={progress.kind}>

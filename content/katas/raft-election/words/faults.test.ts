@@ -1,0 +1,20 @@
+import { afterAll, expect, test } from 'vitest';
+import { sceneOf } from '../../../../app/_ui/story/scene.ts';
+import type { Trace } from '../../../../contract/trace.ts';
+import { faults } from '../../../../contract/faults.ts';
+import { electionRows } from './rows.ts';
+import { words } from './words.ts';
+
+// A kind of fault that no file but the table knows.
+Object.assign(faults, { wipe: { on: 'node', endsWith: 'restart', leaves: 'down', verb: 'is wiped' } });
+afterAll(() => void Reflect.deleteProperty(faults, 'wipe'));
+
+const state = { state: 'Leader', currentTerm: 2, votedFor: 0 };
+const events = ['start', 'wipe'].map((kind, at) => ({ at, node: 0, kind, state }));
+const trace = { nodes: 1, ids: [0], events } as unknown as Trace;
+
+test('a new kind of fault that takes a node down shows as such in the table, the outline and the story', () => {
+  expect(electionRows(sceneOf(trace, {}))[1]).toMatchObject({ role: 'down', term: { memory: null } });
+  expect(words.outline!(trace).events.map(({ kind }) => kind)).toContain('wipe');
+  expect(words.tell!(sceneOf(trace, {})).event!(1).deed).toBe('Is wiped');
+});
