@@ -3,7 +3,7 @@
 import { currentActor } from '../account/session.ts';
 import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
-import { type Reviewed } from './record-judgement.ts';
+import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 /** Submits a one-sentence explanation of a kata. */

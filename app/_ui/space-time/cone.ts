@@ -2,7 +2,7 @@
 import type { Trace } from '../../../contract/trace.ts';
 import type { Segment } from './geometry.ts';
 import { type Causality, causalPast } from './happened-before.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 
 /** The cited events and all that happened before any of them. For two leaders, that covers both paths to leadership. */
 export function pastOf(direct: Causality, cited: readonly number[]): Set<number> {

@@ -1,7 +1,7 @@
 /** The diagram's state after one event: how much is uncovered, and which messages are in flight. */
 import type { Point } from './geometry.ts';
 import type { SpaceTimeLayout } from './layout.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 
 export interface Stop {
   /** Pixels along the time axis: `y` for the event, `edge` for the start of the veil. */

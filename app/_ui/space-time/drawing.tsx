@@ -5,7 +5,7 @@ import { round } from './geometry.ts';
 import type { Relation } from './happened-before.ts';
 import { LaneMark } from './lane-mark.tsx';
 import type { SpaceTimeLayout } from './layout.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 import { type Emphasis, MessageMark } from './message-mark.tsx';
 import { type Pen, penOf } from './pen.ts';
 import { textWidth } from './text-width.ts';

@@ -1,7 +1,7 @@
 /** Draws a message: its line, its arrowhead, and a cross if it was lost. */
 import { type Point, towards } from './geometry.ts';
 import { diamondOf, edgeOf } from './marks.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 import type { Pen } from './pen.ts';
 import type { Measures } from './sizes.ts';
 

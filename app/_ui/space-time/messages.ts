@@ -5,7 +5,7 @@ import { isLate, type Passage, passagesOf } from '../../../content/words/passage
 import type { Trace } from '../../../contract/trace.ts';
 import type { CutBand } from './cuts.ts';
 import type { Point } from './geometry.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 import { repliesAfterRequests } from './replies.ts';
 import type { TimeScale } from './time-scale.ts';
 

@@ -9,7 +9,7 @@ import type { Box, Point, Segment } from './geometry.ts';
 import type { Causality } from './happened-before.ts';
 import { type Lane, layoutLanes } from './lanes.ts';
 import { type EventMark, layoutEvents } from './marks.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 import { layoutMessages } from './messages.ts';
 import { layoutRecords } from './records.ts';
 import type { Direction, Measures, Size } from './sizes.ts';

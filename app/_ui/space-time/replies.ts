@@ -3,7 +3,7 @@
  * between its request's arrival and its own receipt. That way no node seems to answer a request before it arrives.
  */
 import type { DiagramWords } from '../../../content/words/diagram-words.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 
 /** When a request arrives if nothing else says: a fraction of the way from its send to the receipt of its reply. */
 const arrival = 0.45;

@@ -4,7 +4,7 @@
  */
 import type { Lane, Stretch } from './lanes.ts';
 import type { SpaceTimeLayout } from './layout.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 
 /** Lanes continue this many pixels below the latest event, so that the reader sees a message leave. */
 const ahead = 14;

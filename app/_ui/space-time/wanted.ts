@@ -5,7 +5,7 @@ import type { Trace } from '../../../contract/trace.ts';
 import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
 import type { Wanted } from './labels.ts';
 import { type EventMark, reachOf } from './marks.ts';
-import { type MessageLine } from './message-line.ts';
+import type { MessageLine } from './message-line.ts';
 import type { Marks } from './picture-marks.ts';
 import type { Direction, Measures } from './sizes.ts';
 

@@ -1,5 +1,5 @@
 import type { Kata } from '../../kata.ts';
-import { type LineLimit } from '../../kata.ts';
+import type { LineLimit } from '../../kata.ts';
 
 export const handlerLimit: LineLimit = { function: 'handlePayment', under: 30 };
 

@@ -4,7 +4,7 @@ import { isPromising } from '../guest-module.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
 import type { OwnRealm } from './own-realm.ts';
-import { type GuestModule } from './own-realm.ts';
+import type { GuestModule } from './own-realm.ts';
 import type { VirtualWorld } from './virtual-world.ts';
 
 /** Creates a guest whose instances share nothing with each other. */

@@ -9,7 +9,7 @@ import { furnish } from './furnish.ts';
 import { createGuest, createWarmGuest, textsOf, wrongKind } from './guest.ts';
 import { harden } from './harden.ts';
 import type { OwnRealm } from './own-realm.ts';
-import { type GuestModule } from './own-realm.ts';
+import type { GuestModule } from './own-realm.ts';
 
 /** A submission comes as a module of this realm or, in a warm isolate, with a realm of its own. */
 type Submission = GuestModule | OwnRealm;

@@ -5,7 +5,7 @@
  */
 import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import { type LineLimit } from '../../../../content/kata.ts';
+import type { LineLimit } from '../../../../content/kata.ts';
 import type { LineCount } from '../../../../content/source/line-count.ts';
 import { lineLimitOf } from '../../../../content/source/line-limit.ts';
 import { describeTypes } from '../../../_ui/editor/type-state.ts';

@@ -13,7 +13,7 @@ import type { AttemptControls } from '../../../_ui/attempt/use-attempt.ts';
 import { clockTerms, StartSheet, useStart } from '../../../_ui/desk/start-sheet.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { endSentence, passedSentence, personalBestMs } from './result.ts';
-import { type WorkbenchProps } from './workbench-props.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
 
 interface StartPanelProps {
   page: WorkbenchProps;

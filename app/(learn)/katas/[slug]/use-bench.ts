@@ -11,7 +11,7 @@ import { lacksArgument } from './lacks-argument.ts';
 import { useRemarks } from './use-followed-submission.ts';
 import { useJobs } from './use-jobs.ts';
 import { useSolution } from './use-solution.ts';
-import { type WorkbenchProps } from './workbench-props.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
 
 export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const { account, kata, actions, asked, attempt: given } = props;

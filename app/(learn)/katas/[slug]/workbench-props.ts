@@ -1,5 +1,5 @@
 /** What a kata's page gives its workbench. */
-import { type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { Language } from '../../../../contract/languages.ts';
 import type { Work } from '../../../../contract/newest-draft.ts';

@@ -17,7 +17,7 @@ import { StartPanel } from './start-panel.tsx';
 import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
 import { useBench, type BenchState } from './use-bench.ts';
 import { VerdictPane } from './verdict-pane.tsx';
-import { type WorkbenchProps } from './workbench-props.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
 
 /** Remounts for each attempt, so that no state carries over to the next. */
 export function Workbench(props: WorkbenchProps) {

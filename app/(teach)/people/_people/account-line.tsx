@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
-import { type ListedAccount } from './listed-account.ts';
+import type { ListedAccount } from './listed-account.ts';
 import { ManageAccount } from './manage-account.tsx';
 import { MadeLink, PasswordLinkButton, usePasswordLink } from './password-link.tsx';
 

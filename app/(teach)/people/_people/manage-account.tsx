@@ -16,7 +16,7 @@ import {
 import { Button } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
-import { type ListedAccount } from './listed-account.ts';
+import type { ListedAccount } from './listed-account.ts';
 
 const deeds = {
   'make-operator': {

@@ -6,7 +6,7 @@ import type { WritingDetail } from '../../../_server/review/queries.ts';
 import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import type { EarlierReview } from './earlier-reviews.tsx';
-import { type QueueEntry } from './queue.tsx';
+import type { QueueEntry } from './queue.tsx';
 
 export interface ReviewDeskProps {
   /** The reviewer's id. */

@@ -10,7 +10,7 @@ import { ActionBar, Decision } from './decision.tsx';
 import { KeyPane } from './key-pane.tsx';
 import { Queue } from './queue.tsx';
 import { ReturnDialog } from './return-dialog.tsx';
-import { type ReviewDeskProps } from './review-desk-props.ts';
+import type { ReviewDeskProps } from './review-desk-props.ts';
 import { TextPane } from './text-pane.tsx';
 import { useReviewKeys } from './use-review-keys.ts';
 import { useReview, type ReviewState } from './use-review.ts';

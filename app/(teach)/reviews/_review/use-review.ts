@@ -6,7 +6,7 @@ import { proseOfReview, reviewOf, type ReviewDraft } from '../../../_ui/prose/re
 import { useLeisureDraft } from '../../../_ui/prose/use-leisure-draft.ts';
 import { useMarkKeys } from '../../../_ui/prose/use-mark-keys.ts';
 import { neighboursOf } from './neighbours.ts';
-import { type ReviewDeskProps } from './review-desk-props.ts';
+import type { ReviewDeskProps } from './review-desk-props.ts';
 import { sendReview } from './send-review.ts';
 import { useRemarks } from './use-remarks.tsx';
 

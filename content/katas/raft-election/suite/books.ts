@@ -3,7 +3,7 @@
  * what nodes claim. Rules compare a turn with the books before the books record it.
  */
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import { type Entry, type NodeBook, type Turn, type Vote, type Leadership } from './book-entries.ts';
+import type { Entry, NodeBook, Turn, Vote, Leadership } from './book-entries.ts';
 import { forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
 import { nodeBook, recordFault } from './node-book.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';

@@ -1,6 +1,6 @@
 /** What the shrinkers know about the violation that they must keep. */
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
-import { type Turn } from './book-entries.ts';
+import type { Turn } from './book-entries.ts';
 
 /** How an execution broke the rule that is being shrunk. */
 export interface Broken {

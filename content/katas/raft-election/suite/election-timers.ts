@@ -2,7 +2,7 @@
  * The books' account of each node's election timer: the earliest and the latest time for its next election, in virtual
  * milliseconds.
  */
-import { type NodeBook, type Turn } from './book-entries.ts';
+import type { NodeBook, Turn } from './book-entries.ts';
 import { grantsVote } from './protocol.ts';
 
 export const electionMinMs = 150;

@@ -7,7 +7,7 @@ import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { asData } from './as-data.ts';
-import { type Broken } from './broken.ts';
+import type { Broken } from './broken.ts';
 import { directedClusters, splits, typicalClusters } from './directed-clusters.ts';
 import { directedNodes } from './directed-nodes.ts';
 import { fromData } from './from-data.ts';

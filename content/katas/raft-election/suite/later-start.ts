@@ -3,7 +3,7 @@
  * to vote.
  */
 import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
-import { type Turn } from './book-entries.ts';
+import type { Turn } from './book-entries.ts';
 import type { RaftSchedule } from './schedule.ts';
 
 /** Starts at event `from`. Crashed and paused nodes are up, messages in flight are lost, and cut links stay cut. */

@@ -2,7 +2,7 @@
 import type { Cut } from '../../../../contract/trace.ts';
 import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
-import { type Turn } from './book-entries.ts';
+import type { Turn } from './book-entries.ts';
 
 /** Rounds a time as messages do, so that the table, the diagram and the message show the same figure. */
 export const shownMs = (at: number): number => Math.round(at * 10) / 10;

@@ -1,6 +1,6 @@
 /** How one node's book begins, and how faults change it. */
 import { faults, type NodeFaultKind } from '../../../../contract/faults.ts';
-import { type NodeBook, type Turn } from './book-entries.ts';
+import type { NodeBook, Turn } from './book-entries.ts';
 import { catchUpMs } from './election-timers.ts';
 import type { RaftDisk } from './protocol.ts';
 

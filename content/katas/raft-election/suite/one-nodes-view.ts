@@ -3,7 +3,7 @@
  * plays all other nodes.
  */
 import { renumbered } from '../../../../grader/sim/world/faults.ts';
-import { type Turn } from './book-entries.ts';
+import type { Turn } from './book-entries.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 /**

@@ -11,7 +11,7 @@ import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Ending, Flight, Instance, Observer, Step } from '../../../../grader/sim/world/schedule.ts';
 import { WatchedWorld } from '../../../../grader/sim/world/watched-world.ts';
 import { World } from '../../../../grader/sim/world/world.ts';
-import { type Entry, type NodeBook, type Turn, type Details } from './book-entries.ts';
+import type { Entry, NodeBook, Turn, Details } from './book-entries.ts';
 import { Books } from './books.ts';
 import { type Broken, Calm } from './calm.ts';
 import { createNode } from './create-node.ts';

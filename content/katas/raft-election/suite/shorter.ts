@@ -2,7 +2,7 @@
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
 import { isOnLink } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
-import { type Broken } from './broken.ts';
+import type { Broken } from './broken.ts';
 import { laterStart } from './later-start.ts';
 import { type RaftSchedule, withWorld } from './schedule.ts';
 

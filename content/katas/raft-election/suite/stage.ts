@@ -4,7 +4,7 @@
  */
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import type { World } from '../../../../grader/sim/world/world.ts';
-import { type Entry } from './book-entries.ts';
+import type { Entry } from './book-entries.ts';
 import type { Books } from './books.ts';
 import { Director } from './peers.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';

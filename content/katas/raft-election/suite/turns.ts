@@ -1,7 +1,7 @@
 /** Makes a turn of each of the world's steps. */
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { isStart, type Step } from '../../../../grader/sim/world/schedule.ts';
-import { type NodeBook, type Turn } from './book-entries.ts';
+import type { NodeBook, Turn } from './book-entries.ts';
 import { readState } from './node-state.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 

@@ -3,7 +3,7 @@
  * messages.
  */
 import { bringsBack, takesDown } from '../../../../contract/faults.ts';
-import { type Turn } from './book-entries.ts';
+import type { Turn } from './book-entries.ts';
 import type { RaftDisk } from './protocol.ts';
 
 /** Ids of nodes. */

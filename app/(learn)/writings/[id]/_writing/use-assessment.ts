@@ -6,7 +6,7 @@ import type { Mark } from '../../../../../content/prose/rubric.ts';
 import { proseOfReview, reviewOf } from '../../../../_ui/prose/review-prose.ts';
 import { useLeisureDraft } from '../../../../_ui/prose/use-leisure-draft.ts';
 import { useMarkKeys } from '../../../../_ui/prose/use-mark-keys.ts';
-import { type WritingDeskProps } from './writing-desk-props.ts';
+import type { WritingDeskProps } from './writing-desk-props.ts';
 
 export function useAssessment({ account, writing, draft: server, onAssess }: WritingDeskProps) {
   const router = useRouter();

@@ -11,7 +11,7 @@ import { usedText } from '../../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../../_ui/prose/writing-text.tsx';
 import { MarksPane } from './marks-pane.tsx';
 import { useAssessment } from './use-assessment.ts';
-import { type WritingDeskProps } from './writing-desk-props.ts';
+import type { WritingDeskProps } from './writing-desk-props.ts';
 
 const closed =
   'This self-assessment is closed. Either you submitted it elsewhere, or your instructor now reviews this work.';

@@ -1,6 +1,6 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import { type NodeBook, type Turn } from '../book-entries.ts';
+import type { NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMaxMs, electionMinMs } from '../election-timers.ts';
 import { lastOf, temptationOf } from './looking-back.ts';

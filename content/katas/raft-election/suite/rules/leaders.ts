@@ -1,5 +1,5 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import { type NodeBook, type Turn, type Vote } from '../book-entries.ts';
+import type { NodeBook, Turn, Vote } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { beatMaxMs } from '../election-timers.ts';
 import { lastOf } from './looking-back.ts';

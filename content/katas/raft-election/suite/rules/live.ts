@@ -1,7 +1,7 @@
 import { finding } from '../../../../../grader/check/finding.ts';
 import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Network } from '../../../../../grader/sim/world/schedule.ts';
-import { type Entry, type NodeBook, type Turn } from '../book-entries.ts';
+import type { Entry, NodeBook, Turn } from '../book-entries.ts';
 import { beatMaxMs, heartbeatCause } from '../election-timers.ts';
 import { milliseconds, Name, name, when } from './rule.ts';
 

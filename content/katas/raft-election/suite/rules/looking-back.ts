@@ -1,6 +1,6 @@
 /** Rules look back at a node's turns only once they suspect it, so that all other turns cost nothing. */
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import { type NodeBook, type Turn } from '../book-entries.ts';
+import type { NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';
 import { replyTo, size } from './rule.ts';

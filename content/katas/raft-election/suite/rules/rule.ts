@@ -2,7 +2,7 @@
 import { Citation } from '../../../../../grader/check/finding.ts';
 import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Flight } from '../../../../../grader/sim/world/schedule.ts';
-import { type Entry, type NodeBook, type Turn } from '../book-entries.ts';
+import type { Entry, NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../protocol.ts';
 

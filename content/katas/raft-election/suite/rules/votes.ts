@@ -1,7 +1,7 @@
 import { takesDown } from '../../../../../contract/faults.ts';
 import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import { type NodeBook, type Turn } from '../book-entries.ts';
+import type { NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { grantsVote } from '../protocol.ts';
 import { lastOf, presentLife } from './looking-back.ts';

@@ -1,5 +1,5 @@
 /** What an incident's page gives its desk. */
-import { type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Kata } from '../../../../../../content/kata.ts';
 import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
 import type { Mode } from '../../../../../../contract/attempt.ts';

@@ -11,7 +11,7 @@ import { holds } from '../../../../../_ui/prose/live-findings.ts';
 import { ProseDiverged } from '../../../../../_ui/prose/prose-diverged.tsx';
 import { analysisShape } from '../../../../../_ui/prose/prose-shape.ts';
 import { ActionBar, BarButtons } from './analysis-buttons.tsx';
-import { type AnalysisDeskProps } from './analysis-desk-props.ts';
+import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { ChecksPane } from './checks-pane.tsx';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';

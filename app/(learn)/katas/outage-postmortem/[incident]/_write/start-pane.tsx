@@ -11,7 +11,7 @@ import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { clockTerms, StartSheet, useStart } from '../../../../../_ui/desk/start-sheet.tsx';
 import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
-import { type AnalysisDeskProps } from './analysis-desk-props.ts';
+import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
 
 export function StartPane({ page, controls }: { page: AnalysisDeskProps; controls: AttemptControls }) {

@@ -13,7 +13,7 @@ import { useHintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
 import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
 import { liveFindings } from '../../../../../_ui/prose/live-findings.ts';
 import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
-import { type AnalysisDeskProps } from './analysis-desk-props.ts';
+import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { useAnalysis } from './use-analysis.ts';
 
 export function useAnalysisAttempt(props: AnalysisDeskProps) {

@@ -11,7 +11,7 @@ import { ProseDiverged } from '../../../../../_ui/prose/prose-diverged.tsx';
 import { analysisShape, textShape } from '../../../../../_ui/prose/prose-shape.ts';
 import { RubricMarks } from '../../../../../_ui/prose/rubric-marks.tsx';
 import { HowItStands } from '../../_writing/how-it-stands.tsx';
-import { type ReviseDeskProps } from './revise-desk-props.ts';
+import type { ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName, type RevisionState } from './use-revision.ts';
 import { ResubmitButton, VersionPane } from './version-pane.tsx';
 

@@ -12,7 +12,7 @@ import type { AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-shee
 import { holds, liveFindings } from '../../../../../_ui/prose/live-findings.ts';
 import { useLeisureText } from '../../../../../_ui/prose/use-leisure-text.ts';
 import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
-import { type ReviseDeskProps } from './revise-desk-props.ts';
+import type { ReviseDeskProps } from './revise-desk-props.ts';
 
 export type PaneName = 'feedback' | 'write' | 'checks';
 
