@@ -204,6 +204,23 @@ describe('failures of ours', () => {
   });
 });
 
+describe.each(['\u2028', '\u2029', '\u0085'])('the line separator %j stays text', (separator) => {
+  const text = `a${separator}b`;
+  const expression = `"a" + String.fromCharCode(${separator.charCodeAt(0)}) + "b"`;
+
+  test('in a source', async () => {
+    const source = toySolution(`if (String.raw\`${text}\` !== ${expression}) throw new Error("changed");`);
+    expect(await judge.grade(request(source))).toMatchObject({ kind: 'passed' });
+  });
+
+  test('in an error and on the console', async () => {
+    const source = toySolution(`console.log(${expression}); throw new Error(${expression});`);
+    const shown = text.replace('\u0085', '\ufffd');
+    expect(await judge.grade(request(source))).toMatchObject({ kind: 'crashed', error: `Error: ${shown}` });
+    expect(await judge.run(request(source))).toMatchObject({ kind: 'crashed', console: shown });
+  });
+});
+
 describe('a run', () => {
   test('returns what was printed, once, with the learner’s own line numbers', async () => {
     const source = toySolution('const marker = 1;\nconsole.log("a\\u001b[31m", { marker }, new Error("here").stack);');

@@ -35,6 +35,8 @@ export function appearance(): monaco.editor.IStandaloneEditorConstructionOptions
     'semanticHighlighting.enabled': false,
     wordBasedSuggestions: 'off',
     unicodeHighlight: { invisibleCharacters: true, ambiguousCharacters: false },
+    // By default Monaco interrupts with the browser's own dialog, and offers to delete U+2028 and U+2029.
+    unusualLineTerminators: 'off',
     tabSize: 2,
   };
 }

@@ -4,7 +4,7 @@
  */
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
-import type { ChildReply, ChildRequest } from '../processes/child-protocol.ts';
+import { asLine, type ChildReply, type ChildRequest } from '../processes/child-protocol.ts';
 import { closeNativeCode } from './close-native-code.ts';
 import { findEndless } from './find-endless.ts';
 import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
@@ -15,7 +15,7 @@ import { createWarmJudge, type WarmJudge } from '../warm/warm-judge.ts';
 type Script = LoadedScript & { judgeWarm: WarmJudge };
 const scripts = new Map<string, Script>();
 
-const reply = (message: ChildReply): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
+const reply = (message: ChildReply): void => void process.stdout.write(asLine(message));
 
 async function handle(request: ChildRequest): Promise<ChildReply> {
   switch (request.kind) {

@@ -1,11 +1,15 @@
 /**
- * Messages between the parent and a sandbox process, one JSON object per line. Types only, so that the process loads no
- * extra code.
+ * Messages between the parent and a sandbox process, one JSON object per line. It imports only types, so that the
+ * process loads no extra code.
  */
 import type { Replay } from '../../../contract/replay.ts';
 import type { Limits } from '../limits.ts';
 import type { Endless, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
+
+/** A message as one line. Node's readline also ends a line at U+2028 and U+2029, which JSON leaves unescaped. */
+export const asLine = (message: ChildRequest | ChildReply): string =>
+  `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
 
 /** What to do with a source: judge it on hidden schedules, or execute the visible scenario once. */
 export type Job = { kind: 'grade'; schedules: number; replay?: Replay } | { kind: 'run' };

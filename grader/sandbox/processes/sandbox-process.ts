@@ -3,7 +3,7 @@
  * the process at a limit. Any misbehaviour comes back as a value.
  */
 import { createInterface } from 'node:readline';
-import type { ChildReply, ChildRequest } from './child-protocol.ts';
+import { asLine, type ChildReply, type ChildRequest } from './child-protocol.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import { keepLastWords } from './last-words.ts';
 import type { Limits } from '../limits.ts';
@@ -63,7 +63,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
     const before = await readUsage(pid);
     const exchanged = await within(pid, limits, (gotOn) => {
       getsOn = gotOn;
-      child.stdin.write(`${JSON.stringify(request)}\n`);
+      child.stdin.write(asLine(request));
       return end.promise;
     });
     replies.off('line', onLine);
