@@ -1,7 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { defaultLimits } from '../limits.ts';
@@ -64,6 +65,22 @@ describe.runIf(inEmptyRoot)('where the machine allows namespaces', () => {
     const script =
       'console.log(fs.readdirSync(process.argv[1] + "/..").join(), fs.readdirSync(process.argv[1]).length)';
     expect(await text(startNode(script, code).child.stdout)).toBe('code 0\n');
+  });
+
+  test('a Node.js with its own libraries, as conda-forge builds it, sees those and nothing beside them', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-lib-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+    const library = sharedObjects.find((path) => path.includes('libgcc_s'))!;
+    const own = join(folder, basename(library));
+    copyFileSync(library, own);
+    writeFileSync(join(folder, 'secret'), '');
+    const child = [process.execPath, '--print', 'fs.readdirSync(process.argv[1]).join()', folder];
+    const parent = `const { startConfined } = require(${JSON.stringify(join(import.meta.dirname, 'start-confined.ts'))});
+      const program = { command: ${JSON.stringify(child)}, env: {}, reads: [] };
+      startConfined(${JSON.stringify(step)}, program).child.stdout.pipe(process.stdout);`;
+    const env = { ...process.env, LD_PRELOAD: own };
+    expect(execFileSync(process.execPath, ['--eval', parent], { env, encoding: 'utf8' })).toBe(`${basename(own)}\n`);
   });
 
   test('sandbox process, parser and static checker all lack privileges and network', async () => {

@@ -6,6 +6,7 @@ import { constants } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { confinedCommand, pidDescriptor, type FindTool } from './command.ts';
 import type { Visible } from './empty-root.ts';
+import { nodeLibraries } from './node-libraries.ts';
 import { hasKeeper, type Step } from './steps.ts';
 
 export interface Program {
@@ -89,9 +90,11 @@ export function startConfined(step: Step, program: Program): Confined {
 const signalOf = (code: number): string | undefined =>
   Object.entries(constants.signals).find(([, number]) => number === code - 128)?.[0];
 
-const visibleTo = ({ command, reads }: Program): Visible[] =>
-  [...libraries, '/etc/ld.so.cache', command[0], ...reads].flatMap((path): Visible[] => {
+function visibleTo({ command: [executable], reads }: Program): Visible[] {
+  const linked = executable === process.execPath ? nodeLibraries() : [];
+  return [...libraries, '/etc/ld.so.cache', executable, ...linked, ...reads].flatMap((path): Visible[] => {
     if (!existsSync(path)) return [];
     if (libraries.includes(path)) return [{ path, kind: 'library' }];
     return [{ path, kind: statSync(path).isDirectory() ? 'folder' : 'file' }];
   });
+}
