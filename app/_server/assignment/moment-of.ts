@@ -23,6 +23,16 @@ export const wallAt = (ms: number, zone: string): string =>
     .toPlainDateTime()
     .toString({ smallestUnit: 'minute' });
 
+/** Whether the functions here accept `zone`. Intl accepts more names than they do. */
+export function computesWith(zone: string): boolean {
+  try {
+    wallAt(0, zone);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /**
  * How a clock change affects a date: either its hour is skipped and `shown` replaces it, or the hour occurs twice. Null
  * for almost all dates.

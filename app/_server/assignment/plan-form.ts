@@ -1,10 +1,9 @@
 /** The form for a cohort's dates: its field names and how to parse them. */
 import { z } from 'zod';
 import { catalogue } from '../../../content/catalogue.ts';
-import { timeZoneSchema } from '../cohort/time-zone.ts';
 import { dateRoles, isOutOfOrder, noDates, usualTimes } from './plan.ts';
 import type { KataDates, Plan } from './plan.ts';
-import { findZone } from './zones.ts';
+import { timeZoneSchema } from './time-zone.ts';
 
 export const plannedKatas = catalogue.filter(({ status }) => status === 'open');
 
@@ -36,9 +35,8 @@ export const planFormSchema = z.record(z.string(), z.string()).transform((fields
   const cohort = z.uuid().safeParse(fields['cohort']);
   const seen = seenSchema.safeParse(readJson(fields['seen']));
   if (!cohort.success || !seen.success) refuse('cohort', 'This page is out of date. Reload it, then try again.');
-  const typed = fields['zone'] ?? '';
-  const named = timeZoneSchema.safeParse(findZone(typed) ?? typed.trim().replaceAll(' ', '_'));
-  if (!named.success) refuse('zone', 'Unknown time zone. Choose one from the list, such as Europe/Lisbon.');
+  const named = timeZoneSchema.safeParse(fields['zone'] ?? '');
+  if (!named.success) refuse('zone', named.error.issues[0]!.message);
   const katas: Record<string, KataDates> = {};
   for (const { slug, title } of plannedKatas) {
     const dates = { ...noDates };

@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { selectOptionalBoard } from '../cohort/select-board.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectNextDates } from './select-next-dates.ts';
+import { clockOf, selectOptionalPlan } from './select-plan.ts';
 
 withServerDatabase();
 
@@ -30,4 +32,29 @@ it('tells a learner what their open cohorts have due, at the moment that each co
   await place('Left', 'UTC', '2027-03-02T09:00', { leftAt: now });
   await place('Instructed', 'UTC', '2027-03-02T09:00', { role: 'instructor' });
   expect(await selectNextDates(learner, now)).toMatchObject({ next: { [kata]: { cohort: 'Taipei' } }, mixed: true });
+});
+
+it.each([
+  ['PST', 'America/Los_Angeles', '2027-06-16T06:59Z'],
+  ['IST', 'Asia/Kolkata', '2027-06-15T18:29Z'],
+  ['EST', 'America/New_York', '2027-06-16T03:59Z'],
+  ['bst', 'Europe/London', '2027-06-15T22:59Z'],
+  ['Mars/Olympus', 'UTC', '2027-06-15T23:59Z'],
+])('a cohort that holds the zone %s opens, and counts in %s', async (timeZone, zone, instant) => {
+  const [learner, instructor] = [await someActor(), await someActor()];
+  const members = [
+    { accountId: learner.id, role: 'learner' as const },
+    { accountId: instructor.id, role: 'instructor' as const },
+  ];
+  const { id } = await database().cohort.create({
+    data: {
+      ...{ name: 'Spring', timeZone, joinCode: randomUUID() },
+      assignments: { create: { kata, due: '2027-06-15T23:59' } },
+      memberships: { create: members },
+    },
+  });
+  const atMs = Date.parse(instant);
+  expect((await selectNextDates(learner, new Date('2027-06-01T00:00Z'))).next[kata]).toMatchObject({ atMs, zone });
+  expect((await selectOptionalBoard(instructor, id))!.dues).toContainEqual(expect.objectContaining({ atMs }));
+  expect(clockOf((await selectOptionalPlan(instructor, id))!.plan.zone).zone).toBe(zone);
 });

@@ -5,14 +5,16 @@ import { momentOf, wallAt } from './moment-of.ts';
 import type { DateRole } from './moment-of.ts';
 import { nextDateOf } from './next-date.ts';
 import type { DateAt, NextDate } from './next-date.ts';
+import { storedZone } from './time-zone.ts';
 
 interface Place {
   name: string;
   timeZone: string;
 }
 
-function dateAt(wall: string | null, role: DateRole, { name, timeZone: zone }: Place): DateAt | null {
+function dateAt(wall: string | null, role: DateRole, { name, timeZone }: Place): DateAt | null {
   if (wall === null) return null;
+  const zone = storedZone(timeZone);
   const atMs = momentOf(wall, zone, role);
   return { atMs, wall: wallAt(atMs, zone), zone, cohort: name };
 }

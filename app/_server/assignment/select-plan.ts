@@ -10,6 +10,7 @@ import type { ClockChange } from './moment-of.ts';
 import { dateRoles, noDates } from './plan.ts';
 import type { KataDates, Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
+import { storedZone } from './time-zone.ts';
 
 /**
  * Reads a cohort's zone and dates, with an entry for every planned kata. Checks no policy, and throws if the cohort
@@ -24,7 +25,10 @@ export async function readPlan(reading: Pick<Prisma.TransactionClient, 'cohort'>
     const found = assignments.find(({ kata }) => kata === slug);
     return found ? { opens: found.opens, due: found.due } : noDates;
   };
-  return { zone: timeZone, katas: Object.fromEntries(plannedKatas.map(({ slug }) => [slug, datesOf(slug)])) };
+  return {
+    zone: storedZone(timeZone),
+    katas: Object.fromEntries(plannedKatas.map(({ slug }) => [slug, datesOf(slug)])),
+  };
 }
 
 /** A date at an hour that its zone's clocks skip or show twice. */

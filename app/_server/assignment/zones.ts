@@ -16,7 +16,8 @@ const presentNames: Readonly<Record<string, string>> = {
   'Pacific/Enderbury': 'Pacific/Kanton',
 };
 
-const presentName = (zone: string): string => presentNames[zone] ?? zone;
+/** A zone's name today. */
+export const presentName = (zone: string): string => presentNames[zone] ?? zone;
 
 /** A zone's name as users see and type it. */
 export const zoneWords = (zone: string): string => presentName(zone).replaceAll('_', ' ');

@@ -15,7 +15,7 @@ import { archiveCohort, makeCohort, renameCohort, replaceJoinCode } from './coho
 import type { CohortDone } from './cohorts.ts';
 import { appointInstructor, dismissMember, joinCohort, leaveCohort, stepDown } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
-import { timeZoneSchema } from './time-zone.ts';
+import { timeZoneSchema } from '../assignment/time-zone.ts';
 import { typedCodeLimit } from '../../../records/cohort/typed-code.ts';
 
 const cohort = z.uuid(missing.cohort);

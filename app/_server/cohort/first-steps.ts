@@ -1,6 +1,7 @@
 /**
  * What a new cohort still needs before its first day. It is computed from the records, so nobody ticks anything off.
  */
+import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
 import { countInvitations } from '../roster/queries.ts';
 
@@ -28,5 +29,5 @@ export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
       select: { id: true },
     }),
   ]);
-  return { timeZone, dated: _count.assignments, ...invitations, tried: attempt !== null };
+  return { timeZone: storedZone(timeZone), dated: _count.assignments, ...invitations, tried: attempt !== null };
 }

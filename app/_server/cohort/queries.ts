@@ -2,6 +2,7 @@
 import { cache } from 'react';
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
+import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
 import { mayManageCohort } from './policy.ts';
 import type { Role } from './policy.ts';
@@ -58,7 +59,7 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
       name,
       role,
       archived: archivedAt !== null,
-      timeZone,
+      timeZone: storedZone(timeZone),
       learners: _count.memberships,
       joinCode: manages ? joinCode : null,
     };

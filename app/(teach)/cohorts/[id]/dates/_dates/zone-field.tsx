@@ -72,16 +72,13 @@ export function ZoneField({ value, clocks, refused, onChange }: ZoneFieldProps) 
   );
 }
 
-/** Null if the browser's zone is UTC. */
+/** Null if the browser's zone is UTC, or is not on offer: a browser may report Etc/Unknown, and then refuse that name. */
 function ownZone(): string | null {
-  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
-  return findZone(zone) === 'UTC' ? null : zone;
+  const zone = findZone(zoneWords(new Intl.DateTimeFormat().resolvedOptions().timeZone ?? ''));
+  return zone === 'UTC' ? null : zone;
 }
 
-const withOwnFirst = (own: string | null): string[] => {
-  const first = own === null ? [] : [findZone(own) ?? own];
-  return [...new Set([...first, ...listZones()])];
-};
+const withOwnFirst = (own: string | null): string[] => [...new Set([...(own === null ? [] : [own]), ...listZones()])];
 
 const timeIn = (timeZone: string): string =>
   new Intl.DateTimeFormat('en-GB', { timeZone, hour: '2-digit', minute: '2-digit' }).format(new Date());
