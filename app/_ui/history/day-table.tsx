@@ -3,8 +3,9 @@
  * Groups rows by day in the reader's time zone. The server cannot know that zone, so until hydration the days are UTC
  * and have no times.
  */
-import { type ReactNode, useSyncExternalStore } from 'react';
+import type { ReactNode } from 'react';
 import { LedgerHead } from '../ledger-head.tsx';
+import { useAwake } from '../use-awake.ts';
 import { byDay, timeOfDay } from './days.ts';
 
 export interface DayRow {
@@ -24,21 +25,15 @@ interface DayTableProps {
   now: number;
 }
 
-const never = () => () => undefined;
-
 export function DayTable({ caption, heads, rows, now }: DayTableProps) {
-  const timeZone = useSyncExternalStore(
-    never,
-    () => Intl.DateTimeFormat().resolvedOptions().timeZone,
-    () => null,
-  );
+  const awake = useAwake();
   return (
     <table className="ledger history">
       <caption className="sr-only">{caption}</caption>
       <LedgerHead
         columns={[...heads.map(({ name, figures }) => (figures ? ([name, 'num'] as const) : name)), ['When', 'num']]}
       />
-      {byDay(rows, now, timeZone ?? 'UTC').map(({ name, things }) => (
+      {byDay(rows, now, awake ? undefined : 'UTC').map(({ name, things }) => (
         <tbody key={things[0]!.id}>
           <tr className="history-day">
             <th scope="rowgroup" colSpan={heads.length + 1}>
@@ -51,9 +46,9 @@ export function DayTable({ caption, heads, rows, now }: DayTableProps) {
               <td className="num text-ink-3">
                 <time
                   dateTime={new Date(at).toISOString()}
-                  data-utc={timeZone === null ? `${timeOfDay(at, 'UTC')} UTC` : undefined}
+                  data-utc={awake ? undefined : `${timeOfDay(at, 'UTC')} UTC`}
                 >
-                  {timeZone === null ? '\u2007'.repeat(5) : timeOfDay(at, timeZone)}
+                  {awake ? timeOfDay(at) : '\u2007'.repeat(5)}
                 </time>
               </td>
             </tr>

@@ -8,12 +8,12 @@ export interface Day<Thing> {
 
 /**
  * Groups adjacent things of the same day. `things` may be sorted either way, and keep their order. Times are ms since
- * 1970.
+ * 1970. Omit `timeZone` for the reader's own: a browser may report its zone as Etc/Unknown, and then refuse that name.
  */
 export function byDay<Thing extends { at: number }>(
   things: readonly Thing[],
   now: number,
-  timeZone: string,
+  timeZone?: string,
 ): Day<Thing>[] {
   const days: Day<Thing>[] = [];
   for (const thing of things) {
@@ -25,7 +25,7 @@ export function byDay<Thing extends { at: number }>(
   return days;
 }
 
-function dayName(at: number, now: number, timeZone: string): string {
+function dayName(at: number, now: number, timeZone: string | undefined): string {
   const format = (ms: number, options: Intl.DateTimeFormatOptions) =>
     new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(ms);
   const date = (ms: number) => format(ms, { dateStyle: 'short' });
@@ -40,5 +40,5 @@ function dayName(at: number, now: number, timeZone: string): string {
 }
 
 /** "18:04" */
-export const timeOfDay = (at: number, timeZone: string): string =>
+export const timeOfDay = (at: number, timeZone?: string): string =>
   new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', timeZone }).format(at);
