@@ -1,7 +1,9 @@
+import { wallAt } from '../app/_server/assignment/moment-of.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
+import { zoneAtNoon } from './harness/time.ts';
 
 // `account` instructs, `other` learns.
 test.afterEach(({ database }) => removeCohorts(database));
@@ -19,6 +21,10 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
   const step = page.getByRole('listitem').filter({ hasText: 'Choose katas and dates' });
   await expect(step).toContainText('To do:');
   await step.getByRole('link', { name: 'Set dates' }).click();
+  await page.getByLabel('Time zone').fill('EST');
+  await page.getByRole('button', { name: 'Save dates' }).click();
+  await expect(page.getByText('Did you mean America/New York?')).toBeVisible();
+  await takeScreenshots(page, 'dates-refused');
   await page.getByLabel('Time zone').fill('New York');
   // New York puts its clocks forward on 9 March 2098, and back on 2 November.
   await page.getByLabel('Lamport and vector clocks: Due', { exact: true }).fill('2098-03-08');
@@ -56,9 +62,11 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   database,
 }) => {
   const cohortId = await makeCohort(database, account, other);
-  const yesterday = new Date(Date.now() - 24 * 3_600_000).toISOString().slice(0, 10);
+  const timezoneId = zoneAtNoon();
+  await database.cohort.update({ where: { id: cohortId }, data: { timeZone: timezoneId } });
+  const yesterday = wallAt(Date.now() - 24 * 3_600_000, timezoneId).slice(0, 10);
   await database.assignment.create({ data: { cohortId, kata: 'outage-postmortem', due: `${yesterday}T12:00` } });
-  const context = await browser.newContext({ baseURL: installation.url, timezoneId: 'UTC' });
+  const context = await browser.newContext({ baseURL: installation.url, timezoneId });
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto('/');

@@ -3,6 +3,9 @@ import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { signIn } from './harness/account.ts';
 import { expect, test } from './harness/test.ts';
+import { zoneAtNoon } from './harness/time.ts';
+
+test.use({ timezoneId: zoneAtNoon() });
 
 const { source: broken, invariant } = mutant('live-vector-in-stamps.ts');
 
@@ -22,7 +25,13 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     orderBy: { createdAt: 'asc' },
   });
 
-  await test.step('history has the attempt, by a key', async () => {
+  await test.step('history has the attempt, by a key, even if the browser cannot name its time zone', async () => {
+    await page.addInitScript(() => {
+      const { resolvedOptions } = Intl.DateTimeFormat.prototype;
+      Intl.DateTimeFormat.prototype.resolvedOptions = function () {
+        return { ...resolvedOptions.call(this), timeZone: 'Etc/Unknown' };
+      };
+    });
     await page.goto('/');
     await page.keyboard.press('g');
     await page.keyboard.press('h');

@@ -18,3 +18,9 @@ export async function passMinutes(database: PrismaClient, attempt: string, minut
 export async function tellOf(database: PrismaClient, attempt: string): Promise<void> {
   await database.$executeRaw`select pg_notify('judging', ${JSON.stringify({ kind: 'attempt', id: attempt })})`;
 }
+
+/** A zone in which it is about noon, so that "today" keeps its meaning for the length of a test. */
+export function zoneAtNoon(): string {
+  const hoursBehind = new Date().getUTCHours() - 12;
+  return `Etc/GMT${hoursBehind < 0 ? '' : '+'}${hoursBehind}`;
+}
