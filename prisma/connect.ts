@@ -4,16 +4,21 @@ import { OperatorError } from '../contract/command/failure.ts';
 
 /** If the database is unreachable, throws an OperatorError that names neither user nor password. */
 async function connect(databaseUrl: string): Promise<pg.Client> {
-  const client = new pg.Client({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
-  client.on('error', () => {}); // A lost connection also fails the query that it concerns.
   try {
+    // pg reads the URL more strictly than the settings do, and opens the certificates that it names.
+    const client = new pg.Client({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
+    client.on('error', () => {}); // A lost connection also fails the query that it concerns.
     await client.connect();
     return client;
   } catch (error) {
     const { host, pathname } = new URL(databaseUrl);
-    const reason = String(error instanceof AggregateError ? error.errors[0] : error).replace(/^\w*Error: /, '');
-    throw new OperatorError(`cannot connect to the database at ${host}${pathname}: ${reason}.`);
+    throw new OperatorError(`cannot connect to the database at ${host}${pathname}: ${reasonOf(error)}.`);
   }
+}
+
+function reasonOf(error: unknown): string {
+  if (error instanceof URIError) return 'DATABASE_URL has a stray %; write a percent sign as %25';
+  return String(error instanceof AggregateError ? error.errors[0] : error).replace(/^\w*Error: /, '');
 }
 
 /**
