@@ -24,12 +24,33 @@ describe('a spreadsheet', () => {
     expect(parse(text)).toEqual([['name', 'value'], ...names.map((name) => [name, '1'])]);
   });
 
-  it.each(['=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', '\n=1', '=HYPERLINK("https://example.test")\nand more'])(
+  it.each(['=1+1', '+1', '-1', '@SUM(A1)', ' =1', '＝1', '=HYPERLINK("https://example.test")\nand more'])(
     'computes nothing of the name %j',
     async (name) => {
       expect(parse(await textOf('csv', [[name, 2]]))[1]).toEqual([`'${name}`, '2']);
     },
   );
+
+  it.each([
+    ['Ann;=1+1;x', `"Ann;'=1+1;x"`],
+    ['Ann\t@SUM(A1)', `"Ann\t'@SUM(A1)"`],
+    ['Ann\r\n-1+1', `"Ann\r\n'-1+1"`],
+    ['\t=1', `"'\t'=1"`],
+    ['Ann; +1;"=2";;=3', `"Ann;' +1;'""=2"";;'=3"`],
+  ])('computes nothing of the name %j, wherever it splits cells', async (name, written) => {
+    const text = await textOf('csv', [[name, 2]]);
+    expect(text).toBe(`\uFEFFname,value\r\n${written},2\r\n`);
+    expect(text.split(/[;\t\r\n]/).filter((cell) => /^[ "]*[=+\-@]/.test(cell))).toEqual([]);
+  });
+
+  it('gets quotation marks and apostrophes only where it needs them', async () => {
+    expect(
+      await textOf('csv', [
+        ['Anne-Marie', 'a+b@example.test'],
+        ['late; stuck', 'a=b'],
+      ]),
+    ).toBe('\uFEFFname,value\r\nAnne-Marie,a+b@example.test\r\n"late; stuck",a=b\r\n');
+  });
 
   it('gets numbers as numbers, also those below zero, and moments in UTC', async () => {
     const text = await textOf('csv', [

@@ -1,5 +1,6 @@
 /** Writes tables as CSV for spreadsheets or as JSON for programs. Both stream, so a whole file is never in memory. */
 import Papa from 'papaparse';
+import { defuseFormulas } from '../../../contract/text/defuse-formulas.ts';
 import type { Cell } from './table.ts';
 
 export interface Format {
@@ -8,16 +9,17 @@ export interface Format {
   write(names: readonly string[], batches: AsyncIterable<readonly Cell[][]>): AsyncGenerator<string>;
 }
 
-/** Spreadsheets evaluate a cell that starts like this as a formula. A leading apostrophe makes it text. */
-const beginsFormula = /^[=+\-@\t\r\n]/;
+/** Papa Parse quotes for commas and line ends by itself, but a spreadsheet may split at these too. */
+const hasOtherSeparator = (cell: unknown): boolean => typeof cell === 'string' && /[;\t]/.test(cell);
 
 const csvLines = (rows: readonly (readonly Cell[])[]): string =>
   Papa.unparse(
     rows.map((row) => row.map(textOf)),
-    { newline: '\r\n', escapeFormulae: beginsFormula },
+    { newline: '\r\n', quotes: hasOtherSeparator },
   ) + '\r\n';
 
-const textOf = (cell: Cell): Exclude<Cell, Date> => (cell instanceof Date ? cell.toISOString() : cell);
+const textOf = (cell: Cell): Exclude<Cell, Date> =>
+  cell instanceof Date ? cell.toISOString() : typeof cell === 'string' ? defuseFormulas(cell) : cell;
 
 export const formats = {
   csv: {

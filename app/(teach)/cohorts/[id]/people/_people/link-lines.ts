@@ -1,4 +1,5 @@
 /** Names, emails and links as tab-separated lines, which a spreadsheet reads as three columns. */
+import { defuseFormulas } from '../../../../../../contract/text/defuse-formulas.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
 
 export const linkOf = (origin: string, code: string): string => `${origin}/invited/${code}`;
@@ -12,6 +13,6 @@ export const linkLines = (origin: string, people: readonly Person[]): string =>
 
 /** As in an export, formulas stay text and quotation marks survive. */
 const asText = (cell: string): string => {
-  const text = /^[=+\-@]/.test(cell) ? `'${cell}` : cell;
-  return text.includes('"') ? `"${text.replaceAll('"', '""')}"` : text;
+  const text = defuseFormulas(cell);
+  return /["\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 };
