@@ -1,6 +1,17 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -59,6 +70,21 @@ describe('the lock of a data directory', () => {
     lockDataDirectory(folder, 'darwin')();
     other.kill();
     expect(readdirSync(folder)).toEqual([]);
+  });
+
+  it('is void in a copy of the folder, but holds through a link and after a move', () => {
+    const [original, copy, link, moved] = ['original', 'copy', 'link', 'moved'].map((name) => join(folder, name));
+    mkdirSync(original!);
+    const unlock = lockDataDirectory(original!);
+    cpSync(original!, copy!, { recursive: true });
+    lockDataDirectory(copy!);
+    symlinkSync(original!, link!);
+    expect(() => lockDataDirectory(link!)).toThrow('is in use');
+    renameSync(original!, moved!);
+    expect(() => lockDataDirectory(moved!)).toThrow('is in use');
+    renameSync(copy!, original!);
+    unlock();
+    expect(() => lockDataDirectory(original!)).toThrow('is in use');
   });
 
   it('is void where it was cut off in the writing', () => {

@@ -2,18 +2,20 @@ import { createHash } from 'node:crypto';
 import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { identifyProcess } from '../prisma/process-identity.ts';
+import { findHolder } from '../prisma/embedded/orphan.ts';
+import { identifyFolder } from '../prisma/folder-identity.ts';
+import { identifyProcess, isAlive } from '../prisma/process-identity.ts';
 import { OperatorError } from '../contract/command/failure.ts';
 
-const holderSchema = z.object({ pid: z.int().positive(), began: z.string() });
+const holderSchema = z.object({ pid: z.int().positive(), began: z.string(), folder: z.string().optional() });
 
 /**
  * Locks the data directory for this process, so that two starts never share it. Returns a function that unlocks it, or
  * throws an OperatorError that names the holder.
  *
- * The lock is a file with the holder's pid and start time. A killed process leaves its file behind, but the lock is
- * stale because no such process exists. Every step is atomic (link, remove), so two simultaneous starts cannot both
- * win.
+ * The lock is a file with the holder's pid and start time, and the folder's identity. A killed process leaves its file
+ * behind, but the lock is stale because no such process exists. A copied lock is stale because it names another folder.
+ * Every step is atomic (link, remove), so two simultaneous starts cannot both win.
  *
  * proper-lockfile judges staleness by the file's age instead. A start after a kill would have to wait, and a suspended
  * holder would lose its lock.
@@ -21,8 +23,10 @@ const holderSchema = z.object({ pid: z.int().positive(), began: z.string() });
 export function lockDataDirectory(dataDir: string, platform: string = process.platform): () => void {
   const file = join(dataDir, 'lock');
   const mine = join(dataDir, `lock.${process.pid}`);
-  writeFileSync(mine, JSON.stringify({ pid: process.pid, began: processBegan(process.pid, platform) }));
+  const began = processBegan(process.pid, platform);
+  const content = JSON.stringify({ pid: process.pid, began, folder: identifyFolder(dataDir) });
   try {
+    writeFileSync(mine, content);
     for (;;) {
       try {
         linkSync(mine, file);
@@ -32,20 +36,27 @@ export function lockDataDirectory(dataDir: string, platform: string = process.pl
       }
       removeVoidLock(dataDir, file, mine, platform);
     }
+  } catch (error) {
+    // A failed write names no file, and the operator needs to know which disk is full.
+    if (!(error instanceof OperatorError)) (error as NodeJS.ErrnoException).path = dataDir;
+    throw error;
   } finally {
-    rmSync(mine);
+    rmSync(mine, { force: true });
   }
-  return () => rmSync(file, { force: true });
+  return () => {
+    // The folder may have been moved, and another put in its place.
+    if (readIfThere(file) === content) rmSync(file, { force: true });
+  };
 }
 
 /** Removes the lock if its holder is gone, and throws otherwise. */
 function removeVoidLock(dataDir: string, file: string, mine: string, platform: string): void {
   const seen = readIfThere(file);
   if (seen === undefined) return;
-  const pid = livingHolder(seen, platform);
+  const pid = livingHolder(seen, dataDir, platform);
   if (pid !== undefined)
     throw new OperatorError(
-      `${dataDir} is in use by another Quorum Dojo (process ${pid}), or was copied from it while it ran; stop it first, or set DATA_DIR.`,
+      `${dataDir} is in use by another Quorum Dojo (process ${pid}); stop it first, or set DATA_DIR.`,
     );
   // Of all processes that saw the same stale lock, only the first to link this name removes it. Until then nobody can
   // replace it.
@@ -56,7 +67,7 @@ function removeVoidLock(dataDir: string, file: string, mine: string, platform: s
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     const other = readIfThere(removing);
     // That process was killed while removing it.
-    if (other !== undefined && livingHolder(other, platform) === undefined) rmSync(removing, { force: true });
+    if (other !== undefined && livingHolder(other, dataDir, platform) === undefined) rmSync(removing, { force: true });
     return;
   }
   try {
@@ -66,9 +77,15 @@ function removeVoidLock(dataDir: string, file: string, mine: string, platform: s
   }
 }
 
-function livingHolder(content: string, platform: string): number | undefined {
+function livingHolder(content: string, dataDir: string, platform: string): number | undefined {
   const holder = readHolder(content);
   if (holder === undefined || !isAlive(holder.pid)) return undefined;
+  // Older versions recorded no folder, but their server shows where they run.
+  const isCopied =
+    holder.folder === undefined
+      ? findHolder(join(dataDir, 'postgres'), platform).kind === 'other-server'
+      : holder.folder !== identifyFolder(dataDir);
+  if (isCopied) return undefined;
   // On systems without /proc, older versions recorded no start time.
   if (holder.began === '') return (identifyProcess(holder.pid)?.name ?? 'node') === 'node' ? holder.pid : undefined;
   const began = processBegan(holder.pid, platform);
@@ -81,15 +98,6 @@ function readHolder(content: string): z.infer<typeof holderSchema> | undefined {
     return holderSchema.parse(JSON.parse(content));
   } catch {
     return undefined;
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    // EPERM means that it is alive and belongs to another user.
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }
 

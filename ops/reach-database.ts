@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { commandLine } from '../contract/command/command-line.ts';
 import { withConnection } from '../prisma/connect.ts';
 import { role } from '../prisma/embedded/cluster.ts';
-import { applyMigrations, requireDatabase } from '../prisma/migrate.ts';
+import { findHolder } from '../prisma/embedded/orphan.ts';
+import { readPidFile } from '../prisma/embedded/pid-file.ts';
+import { applyMigrations } from '../prisma/migrate.ts';
 import { readSchemaVersion, refuseNewerDatabase } from '../prisma/schema-version.ts';
 import { precautions } from './backup/precautions.ts';
 import { readNote } from './data-directory.ts';
@@ -63,13 +65,30 @@ async function reach<T>(settings: Settings, work: (url: string, startedByUs: boo
   }
 }
 
-/** Undefined if our server does not answer on its last known port. */
+/**
+ * Undefined unless a server runs in this very folder. That one answers with our password proves nothing, because a copy
+ * of the folder has the same port and password.
+ */
 async function runningBuiltIn({ dataDir }: Settings): Promise<string | undefined> {
-  const [port, password] = [readNote(dataDir, 'postgres-port'), readNote(dataDir, 'postgres-password')];
-  if (port === undefined || password === undefined) return undefined;
-  const url = `postgresql://${role}:${password}@127.0.0.1:${port}/${role}`;
-  return requireDatabase(url).then(
-    () => url,
-    () => undefined,
-  );
+  const cluster = join(dataDir, 'postgres');
+  const [file, password] = [readPidFile(cluster), readNote(dataDir, 'postgres-password')];
+  if (file === undefined || password === undefined) return undefined;
+  const holder = findHolder(cluster).kind;
+  if (holder === 'other-server' || (holder !== 'server' && !file.writtenHere)) return undefined;
+  const url = `postgresql://${role}:${password}@127.0.0.1:${file.port}/${role}`;
+  const started = await startedSeconds(url).catch(() => undefined);
+  if (started === undefined) return undefined;
+  // A container may hide the process. The file is then this server's, unless a crash left it and another took the port.
+  return holder === 'server' || Math.abs(started - file.startedSeconds) <= startLagSeconds ? url : undefined;
 }
+
+/** A server notes the time once for its file, and a moment later for its clients. */
+const startLagSeconds = 10;
+
+const startedSeconds = (databaseUrl: string): Promise<number> =>
+  withConnection(databaseUrl, async (client) => {
+    const { rows } = await client.query<{ seconds: number }>(
+      'select extract(epoch from pg_postmaster_start_time())::float8 as seconds',
+    );
+    return rows[0]!.seconds;
+  });

@@ -26,3 +26,12 @@ export function parseIdentity(line: string): ProcessIdentity | undefined {
     ? undefined
     : { name: basename(program.trim()), startedSeconds };
 }
+
+export function isAlive(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    // EPERM means that it is alive and belongs to another user.
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}

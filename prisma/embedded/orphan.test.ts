@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -55,10 +55,17 @@ describe.each([...new Set([process.platform, 'darwin'])])('a start after a crash
     expect([await ending(), isFileThere()]).toEqual(['SIGKILL', false]);
   });
 
-  it('spares the original’s server if the data is a copy', async () => {
+  it('spares the original’s server if the data is a copy, and clears the way for the copy’s own', async () => {
     const ending = await leaveBehind('postgres', folder);
     await stopOrphan(directory, platform);
-    expect(await ending()).toBe('SIGKILL');
+    expect([await ending(), isFileThere()]).toEqual(['SIGKILL', false]);
+  });
+
+  it('spares a server that it reaches through a link, which a copy shares with its original', async () => {
+    const ending = await leaveBehind('postgres', directory);
+    symlinkSync(directory, join(folder, 'link'));
+    await expect(stopOrphan(join(folder, 'link'), platform)).rejects.toThrow('is a link to a database that is running');
+    expect([await ending(), isFileThere()]).toEqual(['SIGKILL', true]);
   });
 
   it.each(['', '\0\0\0\0', '0\n'])('leaves a torn file %j to PostgreSQL', async (content) => {
