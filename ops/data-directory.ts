@@ -1,6 +1,6 @@
 /** What an installation keeps beside its database: its password, its secret, and where things were last time. */
 import { randomBytes } from 'node:crypto';
-import { accessSync, constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { OperatorError } from '../contract/command/failure.ts';
@@ -15,6 +15,7 @@ export function openDataDirectory(path: string): void {
     accessSync(path, constants.R_OK | constants.W_OK | constants.X_OK);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOSPC' || code === 'EDQUOT') throw error;
     throw new OperatorError(
       `user ${userInfo().username} cannot use the data directory ${path} (${code}); set DATA_DIR to a different directory.`,
     );
@@ -27,7 +28,10 @@ export function keepSecret(dataDir: string, name: string): string {
   try {
     writeFileSync(file, `${randomBytes(32).toString('hex')}\n`, { flag: 'wx', mode: 0o600, flush: true });
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    // A full disk takes the file but not its content, and an empty secret would stop every later start.
+    if (syscall !== 'open') rmSync(file, { force: true });
+    if (code !== 'EEXIST') throw error;
   }
   const secret = readFileSync(file, 'utf8').trim();
   if (secret === '') throw new OperatorError(`${file} is empty; restore it from a backup.`);

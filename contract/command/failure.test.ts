@@ -29,3 +29,16 @@ test('what was printed last arrives however much was printed before', async () =
   expect(code).toBe(1);
   expect(stdout.trimEnd().split('\n').at(-1)).toBe('3 passed, 1 failed');
 });
+
+test.each([
+  [
+    `Object.assign(new Error('ENOSPC'), { code: 'ENOSPC', path: '/srv/data' })`,
+    'the disk that holds /srv/data is full',
+  ],
+  [`new Error('PostgreSQL exited:\\nFATAL: could not write lock file: No space left on device')`, 'the disk is full'],
+])('a full disk gets one line and no stack: %s', async (error, words) => {
+  expect(await run(`throw ${error};`)).toMatchObject({
+    code: 1,
+    stderr: `quorum-dojo: ${words}; free up space, then try again.\n`,
+  });
+});

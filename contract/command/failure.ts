@@ -3,15 +3,29 @@ export class OperatorError extends Error {
   override name = 'OperatorError';
 }
 
-/** Runs `main`, and exits if it throws. Prints an OperatorError as one line, and any other error with its stack. */
+/**
+ * Runs `main`, and exits if it throws. Prints an OperatorError or a full disk as one line, and any other error with its
+ * stack.
+ */
 export async function runCommand(main: () => Promise<void>): Promise<void> {
   try {
     await main();
   } catch (error) {
     if (error instanceof Error && error.name === 'AbortError') return exitWith(130); // The command was stopped before anything ran.
-    console.error(error instanceof OperatorError ? `quorum-dojo: ${error.message}` : error);
+    const line = error instanceof OperatorError ? error.message : fullDiskLine(error);
+    console.error(line === undefined ? error : `quorum-dojo: ${line}`);
     await exitWith(1);
   }
+}
+
+/** Any write can meet a full disk. Node.js gives a code, and PostgreSQL's programs quote the system's words. */
+function fullDiskLine(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const { code, path, syscall } = error as NodeJS.ErrnoException;
+  // Linux also says ENOSPC when it can watch no more files.
+  if (syscall === 'watch') return undefined;
+  const isFull = code === 'ENOSPC' || code === 'EDQUOT' || /No space left on device|quota exceeded/.test(error.message);
+  return isFull ? `the disk${path ? ` that holds ${path}` : ''} is full; free up space, then try again.` : undefined;
 }
 
 /**
