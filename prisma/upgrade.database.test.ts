@@ -1,32 +1,35 @@
-/** Today's code on the data of the released version. */
+/** Today's code on the data of the released versions. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { verifyBackup } from './backup/read.ts';
 import { restoreBackup } from './backup/restore.ts';
 import { beforeMigrating } from './before-migrating.ts';
 import { withConnection } from './connect.ts';
 import { migrationNames, readMigrationSql } from './migration-files.ts';
 import { migrationPurposes } from './migration-purposes.ts';
-import released from './testing/released/db15bef.json' with { type: 'json' };
+import second from './testing/released/418128f.json' with { type: 'json' };
+import first from './testing/released/db15bef.json' with { type: 'json' };
 import { runModule, scratchDatabase, scratchFolder } from './testing/scratch.ts';
-import { allRows, definitions, query, releasedBackup } from './testing/tables.ts';
+import { allRows, backupOfRelease, definitions, query } from './testing/tables.ts';
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-async function releasedDatabase(): Promise<string> {
+async function releasedDatabase(release: string): Promise<string> {
   const url = await scratchDatabase('empty');
-  await restoreBackup(url, releasedBackup);
+  await restoreBackup(url, backupOfRelease(release));
   return url;
 }
 
 /** In the form of released/db15bef.json: by the columns of that time, so that added columns change nothing. */
-const fingerprints = (url: string) =>
+const fingerprints = (url: string, released: Record<string, { rows: number; columns: string[] }>) =>
   withConnection(url, async (client) => {
+    await client.query("set timezone = 'UTC'");
     const found: Record<string, object> = {};
-    for (const [table, { columns }] of Object.entries(released)) {
-      const first = table === '_prisma_migrations' ? `order by migration_name limit ${released[table].rows}` : '';
-      const text = `select ${columns.map((column) => `"${column}"::text`).join(', ')} from "${table}" ${first}`;
+    for (const [table, { columns, rows: count }] of Object.entries(released)) {
+      const oldest = table === '_prisma_migrations' ? `order by migration_name limit ${count}` : '';
+      const text = `select ${columns.map((column) => `"${column}"::text`).join(', ')} from "${table}" ${oldest}`;
       const { rows } = await client.query({ text, rowMode: 'array' });
       const hash = sha256(
         rows
@@ -39,13 +42,14 @@ const fingerprints = (url: string) =>
     return found;
   });
 
+const waitingJobs = `select id, name, data, start_after from pgboss.job where state = 'created' order by id`;
+
 const prepare = (url: string, backupDir: string, log: (line: string) => void = () => {}) =>
   withConnection(url, (lock) => beforeMigrating(lock, url, { backupDir, authSecret: null, log }));
 
-test('three machines upgrade the released data at once: one backs up, explains and migrates, and every table keeps its rows', async () => {
-  const [url, folder] = [await releasedDatabase(), scratchFolder()];
+test('three machines upgrade the data of db15bef at once: one backs up, explains and migrates, and every table keeps its rows', async () => {
+  const [url, folder] = [await releasedDatabase('db15bef'), scratchFolder()];
   const before = await allRows(url);
-  const waitingJobs = `select id, name, data, start_after from pgboss.job where state = 'created' order by id`;
   const waiting = await query(url, waitingJobs);
   const ended = await Promise.all(
     [1, 2, 3].map(() => runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: folder })),
@@ -54,11 +58,11 @@ test('three machines upgrade the released data at once: one backs up, explains a
 
   const migrating = ended.filter(({ stdout }) => stdout !== 'No migrations to apply.\n');
   expect(migrating).toHaveLength(1);
-  for (const name of (await migrationNames()).slice(released._prisma_migrations.rows))
+  for (const name of (await migrationNames()).slice(first._prisma_migrations.rows))
     expect(migrating[0]!.stdout).toContain(`${name}: ${migrationPurposes[name]}`);
 
   // The worker removed its row when it stopped, after the hashes were taken.
-  expect(await fingerprints(url)).toEqual({ ...released, Worker: expect.objectContaining({ rows: 0 }) });
+  expect(await fingerprints(url, first)).toEqual({ ...first, Worker: expect.objectContaining({ rows: 0 }) });
   expect(waiting).toHaveLength(9);
   expect(await query(url, waitingJobs)).toEqual(waiting);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
@@ -69,15 +73,35 @@ test('three machines upgrade the released data at once: one backs up, explains a
   expect(await allRows(wayBack)).toEqual(before);
 });
 
-test('nothing is migrated if the backup fails, and no released migration has been edited', async () => {
-  const [url, file] = [await releasedDatabase(), join(scratchFolder(), 'file')];
+test('the backup that 418128f wrote is intact, and every table keeps its rows through a restore and an upgrade', async () => {
+  expect(await verifyBackup(backupOfRelease('418128f'))).toMatchObject({ accounts: 6, rows: 163, checked: true });
+  expect(Object.values(second).filter(({ rows }) => rows > 0)).toHaveLength(29);
+  const url = await releasedDatabase('418128f');
+  const waiting = await query(url, waitingJobs);
+  const upgraded = await runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: scratchFolder() });
+  expect(upgraded).toMatchObject({ code: 0, stderr: '' });
+
+  expect(await fingerprints(url, second)).toEqual(second);
+  expect(waiting).toHaveLength(7);
+  expect(await query(url, waitingJobs)).toEqual(waiting);
+  expect(await query(url, `select nextval('"PublisherTextUndo_id_seq"')::int as id`)).toEqual([{ id: 3 }]);
+  expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
+});
+
+test('no released migration has been edited', async () => {
+  const url = await releasedDatabase('418128f');
+  const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
+  expect(applied).toHaveLength(second._prisma_migrations.rows);
+  for (const { migration_name, checksum } of applied)
+    expect(sha256(await readMigrationSql(migration_name))).toBe(checksum);
+});
+
+test('nothing is migrated if the backup fails', async () => {
+  const [url, file] = [await releasedDatabase('db15bef'), join(scratchFolder(), 'file')];
   writeFileSync(file, '');
   const { code, stderr } = await runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
   expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-dojo: the backup .* nothing was migrated;.*\n$/)]);
-  const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
-  expect(applied).toHaveLength(released._prisma_migrations.rows);
-  for (const { migration_name, checksum } of applied)
-    expect(sha256(await readMigrationSql(migration_name))).toBe(checksum);
+  expect(await query(url, 'select from _prisma_migrations')).toHaveLength(first._prisma_migrations.rows);
 });
 
 test('no backup is made of a new database, of one without rows, or of one that is up to date', async () => {

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { withConnection } from '../connect.ts';
 
 /** See released/README.md. */
-export const releasedBackup = join(import.meta.dirname, 'released/db15bef.dojo.gz');
+export const backupOfRelease = (release: string): string => join(import.meta.dirname, `released/${release}.dojo.gz`);
+export const releasedBackup = backupOfRelease('db15bef');
 
 export const query = <Row extends object>(databaseUrl: string, sql: string): Promise<Row[]> =>
   withConnection(databaseUrl, async (client) => (await client.query<Row>(sql)).rows);
