@@ -1,10 +1,8 @@
 /** What the daily backups keep in BACKUP_DIR. */
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BackupStatus, backupStatusFile, backupStatusSchema } from '../../contract/backup-status.ts';
-import { partialSuffix } from '../../prisma/backup/write.ts';
-
-const dayMs = 86_400_000;
+import { partialName } from '../../prisma/backup/partial-files.ts';
 
 /** One name per day in UTC, so that neither restarts nor machines that share the folder make two. */
 export const dailyName = (now: Date): string => `daily-${now.toISOString().slice(0, 10)}.dojo.gz`;
@@ -22,15 +20,6 @@ export async function removeSurplus(folder: string, now: Date, keep: number): Pr
     await rm(join(folder, name), { force: true });
 }
 
-/** Removes what a killed process left half-written. Another machine may still be writing a recent file. */
-export async function removeAbandoned(folder: string, now: Date): Promise<void> {
-  for (const name of await readdir(folder)) {
-    if (!/^(daily|before-upgrade)-/.test(name) || !name.endsWith(partialSuffix)) continue;
-    const found = await stat(join(folder, name)).catch(() => undefined);
-    if (found && now.getTime() - found.mtimeMs > dayMs) await rm(join(folder, name), { force: true });
-  }
-}
-
 export async function readStatus(folder: string): Promise<BackupStatus> {
   try {
     return backupStatusSchema.parse(JSON.parse(await readFile(join(folder, backupStatusFile), 'utf8')));
@@ -43,7 +32,7 @@ export async function readStatus(folder: string): Promise<BackupStatus> {
 export async function writeStatus(folder: string, status: BackupStatus, name = backupStatusFile): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, name);
-  const partial = `${file}.${process.pid}${partialSuffix}`;
+  const partial = partialName(file);
   try {
     await writeFile(partial, `${JSON.stringify(status)}\n`, { mode: 0o600 });
     await rename(partial, file);

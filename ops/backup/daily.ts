@@ -10,7 +10,7 @@ import { reasonOf } from '../../prisma/backup/reason.ts';
 import { writeBackup } from '../../prisma/backup/write.ts';
 import { withConnection } from '../../prisma/connect.ts';
 import type { Settings } from '../settings.ts';
-import { dailyName, readStatus, removeAbandoned, removeSurplus, writeStatus } from './daily-files.ts';
+import { dailyName, readStatus, removeSurplus, writeStatus } from './daily-files.ts';
 import { contentsOf } from './describe.ts';
 import { secretToKeep } from './precautions.ts';
 
@@ -72,7 +72,6 @@ async function tryBackup(
     // After a lost DATA_DIR, backups of an empty site would push the real ones out.
     if (!(await hasAccounts(databaseUrl, signal))) return 'not-due';
     await mkdir(backupDir, { recursive: true, mode: 0o700 });
-    await removeAbandoned(backupDir, now);
     const summary = await writeBackup({ databaseUrl, file, authSecret: secretToKeep(settings), now, signal }).catch(
       (error: unknown) => {
         if (!existsSync(file)) throw error;

@@ -1,5 +1,5 @@
 /** Writes a backup so that a file with its name is always whole. */
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { link, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -8,8 +8,10 @@ import { createGzip } from 'node:zlib';
 import { OperatorError } from '../../contract/command/failure.ts';
 import { withConnection } from '../connect.ts';
 import { sealOf } from './format.ts';
+import { partialName, removeAbandoned } from './partial-files.ts';
 import { type BackupSummary, verifyBackup } from './read.ts';
 import { reasonOf } from './reason.ts';
+import { requireRoom } from './room.ts';
 import { snapshotText } from './snapshot.ts';
 
 export interface BackupOptions {
@@ -23,17 +25,17 @@ export interface BackupOptions {
   signal?: AbortSignal | undefined;
 }
 
-/** Ends the name of a backup while it is written. */
-export const partialSuffix = '.partial';
-
 /**
- * Never replaces a file. Unless it was aborted, it fails with an OperatorError; either way it leaves nothing behind.
+ * Never replaces a file or fills a disk. Unless it was aborted, it fails with an OperatorError; either way it leaves
+ * nothing behind.
  */
 export async function writeBackup(options: BackupOptions): Promise<BackupSummary> {
   const { databaseUrl, file, authSecret, now, locked = false, signal } = options;
   requireFreeName(file);
-  const partial = `${file}.${randomBytes(4).toString('hex')}${partialSuffix}`;
+  await removeAbandoned(file, now);
+  const partial = partialName(file);
   try {
+    await requireRoom(dirname(file), 0);
     await withConnection(
       databaseUrl,
       (client) => writeSealed(partial, snapshotText(client, { authSecret, now, locked }), signal),
@@ -62,6 +64,7 @@ export async function writeSealed(file: string, text: AsyncIterable<Buffer>, sig
   const hash = createHash('sha256');
   const keep = async (compressed: AsyncIterable<Buffer>): Promise<void> => {
     for await (const chunk of compressed) {
+      await requireRoom(dirname(file), chunk.length);
       hash.update(chunk);
       await handle.appendFile(chunk);
     }
