@@ -29,15 +29,16 @@ async function backup(file: string, signal: AbortSignal): Promise<void> {
   console.log('Keep it private, and copy it to another machine.');
 }
 
-async function verify(file: string, signal: AbortSignal): Promise<void> {
-  const summary = await verifyBackup(file, signal);
+async function verify(file: string, signal: AbortSignal, withoutChecksum: boolean): Promise<void> {
+  const summary = await verifyBackup(file, signal, { withoutChecksum });
   await refuseNewerBackup(file, summary.manifest);
-  console.log(`${file} is an intact backup from ${momentOf(summary)}: ${contentsOf(summary)}.`);
+  const kind = summary.checked ? 'an intact' : 'an unchecked';
+  console.log(`${file} is ${kind} backup from ${momentOf(summary)}: ${contentsOf(summary)}.`);
 }
 
-async function restore(file: string, signal: AbortSignal): Promise<void> {
+async function restore(file: string, signal: AbortSignal, withoutChecksum: boolean): Promise<void> {
   const settings = readSettings(process.env, { signs: false });
-  const summary = await verifyBackup(file, signal);
+  const summary = await verifyBackup(file, signal, { withoutChecksum });
   const { authSecret, migrations } = summary.manifest;
   await refuseNewerBackup(file, summary.manifest);
   const { databaseUrl, dataDir } = settings;
@@ -56,6 +57,9 @@ async function restore(file: string, signal: AbortSignal): Promise<void> {
   );
 }
 
+const lenientFlag = '--without-checksum';
+const lenientHelp = `\n${lenientFlag} accepts an older backup that lost its checksum when it was unpacked.`;
+
 const verbs = new Map([
   ['backup', { run: backup, does: 'Writes the whole installation to a new FILE, whether or not the site is running.' }],
   ['verify', { run: verify, does: 'Checks that FILE is an intact backup that this version can restore.' }],
@@ -63,15 +67,18 @@ const verbs = new Map([
 ]);
 
 async function main(): Promise<void> {
-  const [name = '', ...given] = process.argv.slice(2);
+  const [name = '', ...words] = process.argv.slice(2);
   const verb = verbs.get(name);
   if (!verb) throw new OperatorError('use backup, verify or restore, followed by a file.');
   const usage = commandLine(name, 'FILE');
-  if (given.includes('--help') || given.includes('-h')) return console.log(`${usage}\n\n${verb.does}`);
+  const reads = name !== 'backup';
+  if (words.includes('--help') || words.includes('-h'))
+    return console.log(`${usage}\n\n${verb.does}${reads ? lenientHelp : ''}`);
+  const given = words.filter((word) => !(reads && word === lenientFlag));
   const option = given.find((argument) => argument.startsWith('-'));
   if (option !== undefined) throw new OperatorError(`unknown option ${option}; use ${usage}`);
   if (given.length !== 1 || given[0] === '') throw new OperatorError(`name one file: ${usage}`);
-  await verb.run(resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!), stopSignal());
+  await verb.run(resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!), stopSignal(), words.includes(lenientFlag));
 }
 
 await runCommand(main);

@@ -6,7 +6,9 @@
  *     for each table of the manifest, its rows as COPY prints them, and then the line \.
  *
  * The seal follows. It is a second, empty gzip member whose comment is the SHA-256 of every byte before it.
+ * Unpacking drops the seal, so the manifest has a checksum of the text as well.
  */
+import { createHash, type Hash } from 'node:crypto';
 import { z } from 'zod';
 
 export const formatPrefix = 'Quorum Dojo backup, format ';
@@ -28,8 +30,16 @@ export const manifestSchema = z.object({
   tables: z.array(tableSchema),
   /** The sequences in `public` that have been used, with their last value. */
   sequences: z.array(z.object({ name: z.string(), value: z.string() })),
+  /** Of the whole text without this field, which comes last. The release 418128f neither writes nor reads it. */
+  sha256: z.string().optional(),
 });
 export type Manifest = z.infer<typeof manifestSchema>;
+
+export const headOf = (manifest: Manifest): string => `${formatPrefix}${format}\n${JSON.stringify(manifest)}\n`;
+
+/** Begins the manifest's checksum with a backup's first two lines. The caller adds the tables. */
+export const beginChecksum = (head: string): Hash =>
+  createHash('sha256').update(head.replace(/,"sha256":"\w+"\}\n$/, '}\n'));
 
 /** RFC 1952: a header with the comment flag, the comment, an empty final block, and a checksum and length of zero. */
 export const sealOf = (sha256: string): Buffer =>

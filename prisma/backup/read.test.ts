@@ -1,10 +1,11 @@
+import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
-import { releasedBackup } from '../testing/tables.ts';
+import { backupOfRelease, releasedBackup } from '../testing/tables.ts';
 import { LineReader } from './line-reader.ts';
 import { verifyBackup } from './read.ts';
 import { writeSealed } from './write.ts';
@@ -26,7 +27,7 @@ async function sealed(content: string): Promise<string> {
   return file;
 }
 
-test('the backup of the released version is intact', async () => {
+test('the backup of db15bef is intact', async () => {
   expect(await verifyBackup(releasedBackup)).toMatchObject({ accounts: 5, submissions: 14, rows: 143 });
 });
 
@@ -54,11 +55,50 @@ test.each([
   ['an empty file', '', 'is not a Quorum Dojo backup'],
   ['a dump of pg_dump', 'PGDMP'.padEnd(5000, '\0'), 'is not a Quorum Dojo backup'],
   ['another gzipped file', gzipSync('./postgres/PG_VERSION'), 'is not a Quorum Dojo backup'],
+  [
+    'a zip archive',
+    Buffer.concat([Buffer.from('PK\x03\x04'), readFileSync(releasedBackup)]),
+    'is a zip archive; unpack it',
+  ],
+  ['a gzipped tar archive', gzipSync('.data/'.padEnd(257, '\0') + 'ustar'), 'is a tar archive; unpack it'],
+  ['a backup that was gzipped again', gzipSync(readFileSync(releasedBackup)), 'is gzipped twice; unpack it'],
+  ['an unpacked backup of a later format', 'Quorum Dojo backup, format 2\n', 'from a newer version'],
   ['a later format', gzipSync('Quorum Dojo backup, format 2\n'), 'from a newer version'],
 ])('%s is named for what it is', async (_, content, message) => {
   const file = join(scratchFolder(), 'file');
   writeFileSync(file, content);
   await expect(verifyBackup(file)).rejects.toThrow(message);
+});
+
+describe.each([
+  ['unpacked', (content: Buffer) => content],
+  ['packed again', (content: Buffer) => gzipSync(content)],
+])('a backup that was %s', (_, wrap) => {
+  const sha256 = createHash('sha256').update(text).digest('hex');
+  const whole = Buffer.from(text.replace('}\nAda', `,"sha256":"${sha256}"}\nAda`));
+  const verify = (file: string, content: Buffer, withoutChecksum = false) => {
+    writeFileSync(file, wrap(content));
+    return verifyBackup(file, undefined, { withoutChecksum });
+  };
+
+  test('is intact, unless a bit was flipped or text was cut or added', async () => {
+    const file = join(scratchFolder(), 'backup');
+    expect(await verify(file, whole)).toMatchObject({ accounts: 2, checked: true });
+    const places = [...whole.keys()].filter((at) => at % 7 === 0 || at > whole.length - 12);
+    const flipped = places.map((at) => Buffer.from(whole.with(at, whole[at]! ^ (1 << (at % 8)))));
+    const cut = places.map((length) => whole.subarray(0, length));
+    for (const damaged of [...flipped, ...cut, Buffer.concat([whole, Buffer.from('\n')])])
+      await expect(verify(file, damaged)).rejects.toMatchObject({ name: 'OperatorError' });
+    const withoutRow = Buffer.from(whole.toString().replace('Ada\n', ''));
+    await expect(verify(file, withoutRow, true)).rejects.toThrow('is damaged: its checksum does not match');
+  });
+
+  test('is named as such if 418128f wrote it, and is read on request if it has all its tables', async () => {
+    const [file, old] = [join(scratchFolder(), 'backup'), gunzipSync(readFileSync(backupOfRelease('418128f')))];
+    await expect(verify(file, old)).rejects.toThrow(/older backup that was unpacked.* add --without-checksum\.$/);
+    expect(await verify(file, old, true)).toMatchObject({ rows: 163, checked: false });
+    await expect(verify(file, old.subarray(0, -3), true)).rejects.toThrow('is cut short');
+  });
 });
 
 test('a folder and a missing file are refused in one line', async () => {

@@ -1,13 +1,14 @@
 /** Reads a backup file, and tells a damaged one from one that never was a backup. */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { open, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
-import { constants, createGunzip, gunzipSync } from 'node:zlib';
+import { createGunzip } from 'node:zlib';
 import { OperatorError } from '../../contract/command/failure.ts';
-import { format, formatPrefix, type Manifest, manifestSchema, sealBytes, sealOf } from './format.ts';
+import { beginChecksum, endOfTable, format, type Manifest, manifestSchema, sealBytes, sealOf } from './format.ts';
 import { LineReader } from './line-reader.ts';
 import { reasonOf } from './reason.ts';
+import { isGzipped, readPart, wrappingOf } from './wrapping.ts';
 
 export interface BackupSummary {
   manifest: Manifest;
@@ -16,82 +17,105 @@ export interface BackupSummary {
   accounts: number;
   submissions: number;
   bytes: number;
+  /** False for an older backup that lost its seal, and with it its only checksum. It has all its tables. */
+  checked: boolean;
 }
 
+interface OpenBackup extends Disposable {
+  manifest: Manifest;
+  /** The two lines before the first table, as they are in the file. */
+  head: string;
+  reader: LineReader;
+}
+
+const advice = 'copy it again, or use another backup.';
+const mismatch = (file: string) => new OperatorError(`${file} is damaged: its checksum does not match; ${advice}`);
+
 /**
- * Checks every byte against the seal, then reads every row. Needs no database. Throws an OperatorError that says what
- * is wrong.
+ * Checks every byte against the seal, if there is one, and every row against the manifest's checksum. Needs no
+ * database. Throws an OperatorError that says what is wrong. `withoutChecksum` accepts a backup that has neither.
  */
-export async function verifyBackup(file: string, signal?: AbortSignal): Promise<BackupSummary> {
+export async function verifyBackup(
+  file: string,
+  signal?: AbortSignal,
+  { withoutChecksum = false } = {},
+): Promise<BackupSummary> {
   try {
-    const bytes = await requireSealed(file, signal);
-    using backup = await openBackup(file, signal);
-    const counts = new Map<string, number>();
-    for (const table of backup.manifest.tables) {
-      const before = backup.reader.rows;
-      for await (const batch of backup.reader.tableRows()) void batch;
-      counts.set(table.name, backup.reader.rows - before);
-    }
-    await backup.reader.requireEnd();
-    const [accounts = 0, submissions = 0] = [counts.get('Account'), counts.get('Submission')];
-    return { manifest: backup.manifest, rows: backup.reader.rows, accounts, submissions, bytes };
+    const { bytes, sealed } = await checkFile(file, signal);
+    const contents = await checkText(file, signal).catch((error: NodeJS.ErrnoException) => {
+      if (sealed || error instanceof OperatorError || error.syscall !== undefined) throw error;
+      throw new OperatorError(`${file} is cut short or damaged; ${advice}`);
+    });
+    const checked = sealed || contents.manifest.sha256 !== undefined;
+    if (!checked && !withoutChecksum)
+      throw new OperatorError(
+        `${file} is an older backup that was unpacked or packed again, which removed its checksum. It has all its tables, but damage inside them would go unnoticed; use the original file, or add --without-checksum.`,
+      );
+    return { ...contents, bytes, checked };
   } catch (error) {
     signal?.throwIfAborted();
     throw error instanceof OperatorError ? error : new OperatorError(`cannot read ${file}: ${reasonOf(error)}.`);
   }
 }
 
-/** Returns the manifest, and a reader positioned at the first table's rows. It does not check the seal. */
-export async function openBackup(
-  file: string,
-  signal?: AbortSignal,
-): Promise<Disposable & { manifest: Manifest; reader: LineReader }> {
+/** Returns the manifest, and a reader positioned at the first table's rows. It checks no checksum. */
+export async function openBackup(file: string, signal?: AbortSignal): Promise<OpenBackup> {
+  const packed = isGzipped(await readPart(file, 0, 2));
+  const bytes = createReadStream(file, { signal });
   // An error in either stream reaches the text's reader.
-  const text = pipeline(createReadStream(file, { signal }), createGunzip({ chunkSize: 256 * 1024 }), () => {});
+  const text = packed ? pipeline(bytes, createGunzip({ chunkSize: 256 * 1024 }), () => {}) : bytes;
   try {
     const reader = new LineReader(text);
-    await reader.line();
-    const parsed = manifestSchema.safeParse(JSON.parse(await reader.line()));
+    const [title, json] = [await reader.line(), await reader.line()];
+    const parsed = manifestSchema.safeParse(JSON.parse(json));
     if (!parsed.success) throw new Error('its manifest is not valid');
-    return { manifest: parsed.data, reader, [Symbol.dispose]: () => void text.destroy() };
+    return { manifest: parsed.data, head: `${title}\n${json}\n`, reader, [Symbol.dispose]: () => void text.destroy() };
   } catch (error) {
     text.destroy();
     throw error;
   }
 }
 
-/** Returns the file's size. */
-async function requireSealed(file: string, signal?: AbortSignal): Promise<number> {
+/** Refuses what is no backup of ours, and a backup whose seal is broken. */
+async function checkFile(file: string, signal?: AbortSignal): Promise<{ bytes: number; sealed: boolean }> {
   const found = await stat(file);
   if (!found.isFile()) throw new OperatorError(`${file} is not a file; name one backup.`);
   const { size } = found;
-  const stated = statedFormat(await readPart(file, 0, 4096));
+  const start = await readPart(file, 0, 4096);
+  const wrapping = wrappingOf(start);
+  if (wrapping.kind === 'archive')
+    throw new OperatorError(`${file} is ${wrapping.name}; unpack it, and name the backup inside.`);
+  if (wrapping.kind === 'backup' && wrapping.format > format)
+    throw new OperatorError(
+      `${file} has format ${wrapping.format}, from a newer version of Quorum Dojo; use that version.`,
+    );
   const tail = await readPart(file, Math.max(0, size - sealBytes), sealBytes);
-  const hasSeal = size > sealBytes && tail.includes('sha256:');
-  if (stated === undefined && !hasSeal) throw new OperatorError(`${file} is not a Quorum Dojo backup.`);
-  if (stated !== undefined && stated > format)
-    throw new OperatorError(`${file} has format ${stated}, from a newer version of Quorum Dojo; use that version.`);
-  if (!hasSeal)
-    throw new OperatorError(`${file} is cut short or damaged at its end; copy it again, or use another backup.`);
-  const hash = createHash('sha256');
-  for await (const chunk of createReadStream(file, { end: size - sealBytes - 1, signal })) hash.update(chunk);
-  if (!sealOf(hash.digest('hex')).equals(tail))
-    throw new OperatorError(`${file} is damaged: its checksum does not match; copy it again, or use another backup.`);
-  return size;
-}
-
-async function readPart(file: string, position: number, length: number): Promise<Buffer> {
-  await using handle = await open(file, 'r');
-  const { buffer, bytesRead } = await handle.read(Buffer.alloc(length), 0, length, position);
-  return buffer.subarray(0, bytesRead);
-}
-
-/** The format that a file's first bytes announce, if they are a backup's. */
-function statedFormat(start: Buffer): number | undefined {
-  try {
-    const text = gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1', 0, 100);
-    return text.startsWith(formatPrefix) ? parseInt(text.slice(formatPrefix.length), 10) : undefined;
-  } catch {
-    return undefined;
+  // The last row of an unpacked backup could say anything.
+  const isText = wrapping.kind === 'backup' && !isGzipped(start);
+  const sealed = !isText && size > sealBytes && tail.includes('sha256:');
+  if (wrapping.kind === 'unknown' && !sealed) throw new OperatorError(`${file} is not a Quorum Dojo backup.`);
+  if (sealed) {
+    const hash = createHash('sha256');
+    for await (const chunk of createReadStream(file, { end: size - sealBytes - 1, signal })) hash.update(chunk);
+    if (!sealOf(hash.digest('hex')).equals(tail)) throw mismatch(file);
   }
+  return { bytes: size, sealed };
+}
+
+/** Reads every row, and compares the text with the manifest's checksum if it has one. */
+async function checkText(file: string, signal?: AbortSignal): Promise<Omit<BackupSummary, 'bytes' | 'checked'>> {
+  using backup = await openBackup(file, signal);
+  const { manifest, head, reader } = backup;
+  const checksum = beginChecksum(head);
+  const counts = new Map<string, number>();
+  for (const table of manifest.tables) {
+    const before = reader.rows;
+    for await (const batch of reader.tableRows()) checksum.update(batch);
+    checksum.update(endOfTable);
+    counts.set(table.name, reader.rows - before);
+  }
+  await reader.requireEnd();
+  if (manifest.sha256 !== undefined && manifest.sha256 !== checksum.digest('hex')) throw mismatch(file);
+  const [accounts = 0, submissions = 0] = [counts.get('Account'), counts.get('Submission')];
+  return { manifest, rows: reader.rows, accounts, submissions };
 }

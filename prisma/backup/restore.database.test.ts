@@ -7,6 +7,7 @@ import { withConnection } from '../connect.ts';
 import { eventually } from '../testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { allRows, definitions, query, releasedBackup } from '../testing/tables.ts';
+import { verifyBackup } from './read.ts';
 import { restoreBackup } from './restore.ts';
 import { writeBackup, writeSealed } from './write.ts';
 
@@ -60,6 +61,16 @@ test('a restored database equals the original, row by row and constraint by cons
   expect(await query(copy, undoStep)).toEqual([{ id: 2 }]);
   expect(statSync(file).mode & 0o777).toBe(0o600);
   expect(readdirSync(dirname(file))).toEqual(['backup']);
+});
+
+test('an unpacked backup is checked and restored like the original', async () => {
+  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  await query(original, addWork('ada@example.org'));
+  await backUp(original, file);
+  writeFileSync(file, gunzipSync(readFileSync(file)));
+  expect(await verifyBackup(file)).toMatchObject({ accounts: 1, checked: true });
+  await restoreBackup(copy, file);
+  expect(await allRows(copy)).toEqual(await allRows(original));
 });
 
 test('work that arrives during a backup is left out whole', async () => {
