@@ -3,7 +3,9 @@ import { PgBoss } from 'pg-boss';
 import { beforeEach, expect, it } from 'vitest';
 import { queues } from '../contract/queue.ts';
 import { installQueues } from './install-queues.ts';
+import { applyMigrations } from './migrate.ts';
 import { withTestDatabase } from './testing/database.ts';
+import { scratchFolder } from './testing/scratch.ts';
 
 let url: string;
 let boss: PgBoss;
@@ -66,4 +68,18 @@ it('what is over is swept away all the same', async () => {
   await installQueues(url);
   await sweep();
   expect(await sql('select id from pgboss.job')).toEqual([]);
+});
+
+it('a start finishes pg-boss’s background migrations while another machine starts, and names one that fails', async () => {
+  await sql(`update pgboss.version set bam_on = now();
+    insert into pgboss.bam (name, version, table_name, command) values
+      ('one', 1, 'job_common', 'CREATE INDEX CONCURRENTLY later_one ON pgboss.job_common (priority)'),
+      ('two', 1, 'job_common', 'CREATE INDEX CONCURRENTLY later_two ON pgboss.job_common (state)'),
+      ('three', 1, 'job_common', 'select 1 / 0')`);
+  const lines: string[] = [];
+  const precautions = { backupDir: scratchFolder(), authSecret: null, log: (line: string) => void lines.push(line) };
+  await Promise.all([applyMigrations(url, precautions), applyMigrations(url, precautions)]);
+  const built = `select indexrelid::regclass::text as id from pg_index where indisvalid and indexrelid::regclass::text ~ 'later' order by 1`;
+  expect(await sql(built)).toEqual([{ id: 'pgboss.later_one' }, { id: 'pgboss.later_two' }]);
+  expect(lines).toContainEqual(expect.stringMatching(/migration three \(.*division by zero\) failed/));
 });

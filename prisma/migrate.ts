@@ -23,7 +23,9 @@ export const applyMigrations = (databaseUrl: string, precautions: Precautions | 
     const applied = await withSchemaEngine(databaseUrl, (engine) =>
       engine.applyMigrations({ migrationsList, filters: noFilter }),
     );
-    await installQueues(databaseUrl);
+    const failed = await installQueues(databaseUrl, () => lock.query('select pg_advisory_unlock($1)', [migrationLock]));
+    for (const step of failed)
+      precautions?.log(`The job queue’s migration ${step} failed. The next start tries again.`);
     return applied.appliedMigrationNames;
   });
 
