@@ -39,9 +39,8 @@ export default {
   serverExternalPackages: ['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
   // `npm test` checks all types, so an operator's build need not.
   typescript: { ignoreBuildErrors: true, tsconfigPath },
-  // A source of 1 MB is accepted and recorded (app/_server/submission/hand-in.ts); as JSON, a character may take six
-  // bytes.
-  experimental: { serverActions: { bodySizeLimit: '6.5mb' } },
+  // The largest limit that a page has in contract/access/body-limits.ts. Our server enforces each page's own.
+  experimental: { serverActions: { bodySizeLimit: '2mb' } },
   headers: async () => [
     {
       source: '/:path*',

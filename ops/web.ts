@@ -4,6 +4,7 @@
  * This is a custom server because `next start` trusts a client's X-Forwarded-For: it fills in the header only when it
  * is missing, and application code cannot see the socket. A client could then claim any address and evade the
  * per-address rate limits. This server rewrites the forwarding headers before Next reads them (ops/request-headers.ts).
+ * It also limits every request's body before Next parses it (contract/access/body-limits.ts).
  */
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -17,7 +18,7 @@ import { contentSecurityPolicy, keepEventStreamPlain, normaliseForwarding } from
 import { readSettings } from './settings.ts';
 import { sendConsoleTo } from './web/console-to-log.ts';
 import { isFromThisMachine } from './web/from-this-machine.ts';
-import { refusalOf } from './web/refusal.ts';
+import { turnAway } from './web/turn-away.ts';
 import { requestContext, watchRequests } from './web/watch-requests.ts';
 
 /** How long open requests may continue after a stop. Event streams never end by themselves. */
@@ -45,24 +46,20 @@ async function main(): Promise<void> {
   await site.prepare();
   const handle = site.getRequestHandler();
 
-  const answer = (request: IncomingMessage, response: ServerResponse): void => {
+  const answer = async (arrived: IncomingMessage, response: ServerResponse): Promise<void> => {
     // Only for this host, because we must not bind the operator's other hosts.
     if (settings.publicUrl.startsWith('https:')) response.setHeader('Strict-Transport-Security', 'max-age=31536000');
-    request.headers[fromThisMachineHeader] = isFromThisMachine(request, settings) ? '1' : '0';
-    normaliseForwarding(request, settings);
-    const refusal = refusalOf(request);
-    if (refusal !== null) {
-      response.writeHead(refusal.status, { 'Content-Type': 'text/plain; charset=utf-8', ...refusal.headers });
-      response.end(refusal.text);
-      return;
-    }
+    arrived.headers[fromThisMachineHeader] = isFromThisMachine(arrived, settings) ? '1' : '0';
+    normaliseForwarding(arrived, settings);
+    const request = await turnAway(arrived, response);
+    if (request === null) return;
     keepEventStreamPlain(request);
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), development);
     request.headers['content-security-policy'] = policy; // Where Next looks for the nonce.
     response.setHeader('Content-Security-Policy', policy);
-    void handle(request, response);
+    await handle(request, response);
   };
-  const server = createServer((request, response) => watch(request, response, () => answer(request, response)));
+  const server = createServer((request, response) => watch(request, response, () => void answer(request, response)));
   server.keepAliveTimeout = keepAliveMs;
   const upgrade = site.getUpgradeHandler();
   server.on('upgrade', (request, socket, head) => void upgrade(request, socket, head));

@@ -55,3 +55,13 @@ it('lets an action choose its own answers to invalid input and to a signed-out u
 it('lets an action mention the session before the input', async () => {
   expect(await answerJson({ ...borrow, signedOutFirst: true }, null, {})).toEqual(signedOut);
 });
+
+it('refuses input that repeats one value until it is huge, before the schema sees it', async () => {
+  const check = vi.fn(() => true);
+  const checked = { schema: z.unknown().refine(check), act: async () => 'done' };
+  const circular: unknown[] = [];
+  circular.push(circular);
+  for (const given of [Array<string>(900).fill('x'.repeat(100_000)), circular])
+    expect(await answerJson(checked, null, given)).toMatchObject({ message: expect.stringContaining('too large') });
+  expect(check).not.toHaveBeenCalled();
+});

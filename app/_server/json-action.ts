@@ -2,9 +2,11 @@
  * Answers a server action that a page's script calls. Every refusal is a value, even for a signed-out user: a redirect
  * would lose the work on the page.
  */
+import { bodyTooLarge } from '../../contract/access/body-limits.ts';
 import type { Actor } from './account/actor.ts';
 import { runSteps } from './action-steps.ts';
 import type { Steps } from './action-steps.ts';
+import { isInflated } from './inflated.ts';
 import { refused, signedOut } from './refusal.ts';
 import type { Refused } from './refusal.ts';
 
@@ -24,6 +26,7 @@ export async function answerJson<Input, Subject, Answer>(
   given: unknown,
 ): Promise<Answer | Refused> {
   if (actor === null && steps.signedOutFirst) return steps.signedOut ?? signedOut;
+  if (isInflated(given)) return refused(bodyTooLarge);
   return runSteps(steps, {
     given,
     who: () => actor,

@@ -1,5 +1,6 @@
 /** Requests that Next would answer with 500 and a stack in the log, although the fault is the client's. */
 import type { IncomingMessage } from 'node:http';
+import { bodyTooLarge } from '../../contract/access/body-limits.ts';
 import { isWellFormed } from '../request-headers.ts';
 
 export interface Refusal {
@@ -7,9 +8,6 @@ export interface Refusal {
   text: string;
   headers?: Record<string, string>;
 }
-
-/** `bodySizeLimit` in next.config.mjs. */
-export const formBytesMax = 6.5 * 2 ** 20;
 
 const methods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'];
 
@@ -24,13 +22,22 @@ export function refusalOf({
   if (!isWellFormed(url)) return { status: 400, text: 'Bad request.' };
   if (!methods.includes(method))
     return { status: 405, text: 'Method not allowed.', headers: { Allow: methods.join(', ') } };
-  // Routes under /api check origin and size themselves, each with its own limit and answer.
+  // Routes under /api check the origin themselves, each with its own answer.
   if (method !== 'POST' || url.startsWith('/api/')) return null;
   const host = String(headers['x-forwarded-host'] ?? headers.host)
     .split(',')[0]!
     .trim();
   if (headers.origin !== undefined && URL.parse(headers.origin)?.host !== host)
     return { status: 403, text: 'This form was sent from another site.' };
-  if (Number(headers['content-length']) > formBytesMax) return { status: 413, text: 'This form is too large.' };
   return null;
 }
+
+/** Routes under /api refuse in JSON. Next shows a page's script only an answer in plain text. */
+export const tooLarge = ({ url }: Pick<IncomingMessage, 'url'>): Refusal =>
+  url?.startsWith('/api/')
+    ? {
+        status: 413,
+        text: JSON.stringify({ kind: 'refused', message: bodyTooLarge }),
+        headers: { 'Content-Type': 'application/json' },
+      }
+    : { status: 413, text: bodyTooLarge };

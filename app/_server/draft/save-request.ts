@@ -1,14 +1,10 @@
 /** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
 import type { DraftAnswer } from '../../../contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
-import { boundedBody } from '../bounded-body.ts';
 import { isSameOrigin } from '../same-origin.ts';
 import { targetOf, type DraftAddress } from './address.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './store.ts';
-
-/** JSON may escape one byte as six, and a draft holds both source and prose. */
-const bodyLimitBytes = 4 * 1024 * 1024;
 
 const statuses = {
   malformed: 400,
@@ -46,9 +42,7 @@ export async function answerDraftSave(
   try {
     const actor = await who();
     if (actor === null) return refused(401, 'You’re signed out. Sign in from another tab, then continue here.');
-    const body = await boundedBody(request, bodyLimitBytes);
-    if (body === null) return refused(413, 'This draft is too large to save. It’s kept only in this browser.');
-    const given = parseJson(body);
+    const given = parseJson(await request.text());
     const target = targetOf(address, given);
     return answerOf('because' in target ? target : await saveDraft(actor, target, given));
   } catch (error) {

@@ -121,10 +121,9 @@ describe.each([
   });
 
   it('keeps the previous revision if a save is too large', async () => {
-    const { put, save, newest } = await begin();
+    const { save, newest } = await begin();
     await save('small');
     expect(await save('é'.repeat(150_000), { base: 1 })).toMatchObject({ status: 413 });
-    expect(await put('x'.repeat(5_000_000))).toMatchObject({ status: 413 });
     expect(await newest()).toMatchObject({ prose: { text: 'small' } });
   });
 

@@ -1,7 +1,8 @@
 /** The result of reading a saved report, and the limits on it. The browser imports this file, too. */
+import { reportLimit } from '../../../contract/access/body-limits.ts';
 
 /** A single-file page carries all its images. */
-export const fileLimitBytes = 50 * 1024 * 1024;
+export const fileLimitBytes = reportLimit.bytes;
 /** The site searches the whole text for each quotation. */
 export const textLimitBytes = 2 * 1024 * 1024;
 /** A file with fewer words is the wrong file, or the shell of a page that a script would have filled. */

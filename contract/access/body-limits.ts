@@ -1,0 +1,51 @@
+/**
+ * How large a request's body may be. The server enforces this before the site parses anything (ops/web/admit-body.ts).
+ * A test checks that every route that takes a body has a row.
+ */
+
+export type BodyLimit =
+  /**
+   * The server reads the body first. Parsing costs time per value rather than per byte, so `values` limits the array
+   * items and object members in a body of JSON.
+   */
+  | { kind: 'parsed'; bytes: number; values: number }
+  /** A file. Its route reads it after checking who sent it, so that a visitor cannot fill the site's memory. */
+  | { kind: 'file'; bytes: number };
+
+const kibibyte = 1024;
+const mebibyte = 1024 * kibibyte;
+
+/** For every address without a row, known or not, and for a form at any address but a file's. */
+export const usualLimit = { kind: 'parsed', bytes: 32 * kibibyte, values: 1000 } as const satisfies BodyLimit;
+
+/** A draft holds 256 KiB each of source and prose, and JSON may escape one byte as six. */
+export const draftLimit = { ...usualLimit, bytes: 4 * mebibyte } as const satisfies BodyLimit;
+
+/** The same from one of our pages, whose prose is no larger in a request than in a draft. */
+export const workLimit = { ...usualLimit, bytes: 2 * mebibyte } as const satisfies BodyLimit;
+
+/** A list of 1 MB, or 2,000 rows of five values and the invitations that they replace. */
+export const rosterLimit = { ...workLimit, values: 15_000 } as const satisfies BodyLimit;
+
+export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satisfies BodyLimit;
+
+/** Keyed as `addresses` is. A page's row applies to the server actions that the page calls. */
+export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
+  'POST /api/auth/[...nextauth]': usualLimit,
+  'PUT /api/drafts/[attempt]': draftLimit,
+  'PUT /api/drafts/leisure/[kind]/[of]': draftLimit,
+  'POST /api/publications/[incident]': reportLimit,
+
+  '/katas/[slug]': workLimit,
+  '/katas/outage-postmortem/[incident]': workLimit,
+  '/explanations/[kata]': workLimit,
+  '/writings/[id]/again': workLimit,
+  '/reviews/[id]': workLimit,
+  '/cohorts/[id]/people': rosterLimit,
+};
+
+/** The refusal. It is ASCII, because Next passes it on to a page only if its media type names no character set. */
+export const bodyTooLarge = 'This is too large to send, so nothing was changed. Shorten it and try again.';
+
+/** Whether a server action failed because its request was over the limit. */
+export const isTooLarge = (error: unknown): boolean => error instanceof Error && error.message === bodyTooLarge;
