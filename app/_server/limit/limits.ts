@@ -32,6 +32,8 @@ export const limits = {
   runs: createLimiter('run', 60, minute),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
+  /** Lists read for a preview, each in a process of its own. */
+  rosters: createLocalLimiter('roster', 60, minute),
   /** Enough for one learner typing non-stop in twenty tabs. */
   drafts: createLocalLimiter('draft', 600, minute),
   /** Drafts from a learner who has used up their daily quota. */

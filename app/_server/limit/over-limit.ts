@@ -20,6 +20,7 @@ const reasons = {
   passwordRequestsByAddress: requests,
   quotations: requests,
   records: requests,
+  rosters: 'Too many lists.',
   runs: 'Too many runs.',
   setUpByAddress: tries,
   signUpByAddress: 'Too many accounts were created from your network.',

@@ -14,46 +14,49 @@ import { importRoster } from './import-roster.ts';
 import type { Imported } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation } from './invitation.ts';
 import type { Invitation } from './invitation.ts';
-import { readFile, readText } from './reading/read-roster.ts';
+import { readApart } from './reading/read-apart.ts';
 import type { Read } from './reading/read-roster.ts';
-import { fileBytesMax, legacyEncodings, rowsMax } from './row.ts';
+import { fileBytesMax, legacyEncodings, rowsMax, textTooLarge } from './row.ts';
 
 const managedCohort = {
   subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),
   orSay: missing.cohort,
 };
 
+const encodingSchema = z.enum(Object.keys(legacyEncodings) as [keyof typeof legacyEncodings]);
 const readingSchema = z.object({
   cohort: z.string(),
-  what: z.union([
-    z.string().max(fileBytesMax, 'The text is larger than 1 MB.'),
-    z.instanceof(File, { message: 'Choose a file.' }),
+  list: z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('text'), text: z.string().max(fileBytesMax, textTooLarge) }),
+    z.object({ kind: z.literal('file'), base64: z.string(), encoding: encodingSchema.optional() }),
   ]),
-  encoding: z.enum(Object.keys(legacyEncodings) as [keyof typeof legacyEncodings]).optional(),
 });
 
-/** Fields `cohort`, `what` (a file or pasted text) and, for a file that is not Unicode, `encoding`. Stores nothing. */
-export async function readRoster(data: FormData): Promise<Read> {
+/** Reads the people in `list`, a file or pasted text, for the instructor to check. Stores nothing. */
+export async function readRoster(given: unknown): Promise<Read> {
   return answerJson(
     {
       schema: readingSchema,
       signedOutFirst: true,
       find: managedCohort,
-      act: async (_actor, { what, encoding }) =>
-        typeof what === 'string' ? readText(what) : readFile(new Uint8Array(await what.arrayBuffer()), encoding),
+      limit: 'rosters',
+      act: (_actor, { list }) => readApart(list),
     },
     await currentActor(),
-    Object.fromEntries(data),
+    given,
   );
 }
 
 const field = z.string().max(1000, 'A name or email address is too long.');
+const rowSchema = z.object({ row: z.int(), name: field, email: field, namesake: z.boolean().optional() });
 const rosterSchema = z.object({
   cohort: z.string(),
+  // Counted first, because zod would describe every fault in every row before it looked at their number.
   rows: z
-    .array(z.object({ row: z.int(), name: field, email: field, namesake: z.boolean().optional() }))
+    .array(z.unknown())
     .min(1, 'There’s no one to invite.')
-    .max(rowsMax, `A roster can have at most ${rowsMax} rows.`),
+    .max(rowsMax, `A roster can have at most ${rowsMax} rows.`)
+    .pipe(z.array(rowSchema)),
   gone: z.array(z.uuid()),
 });
 

@@ -14,7 +14,7 @@ import { nameFromAddress } from './name-from-address.ts';
 import type { Person } from './person.ts';
 import { findProblems } from './problems.ts';
 import { listPeople } from './queries.ts';
-import type { RosterRow } from './row.ts';
+import { invitationsMax, type RosterRow } from './row.ts';
 
 export interface Roster {
   cohortId: string;
@@ -43,14 +43,18 @@ export const importRoster = (by: string, { cohortId, rows, gone }: Roster): Prom
       if (problem !== null) return refused(problem);
 
       const { known, missing } = compareRoster(rows, people);
-      const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, rows));
-      const made = changes.flatMap((change) => (change.kind === 'make' ? { ...change.data, cohortId } : []));
-      await transaction.invitation.createMany({ data: made });
+      const emails = new Set(rows.map(({ email }) => plainEmail(email)));
+      const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, emails));
+      const made = changes.flatMap((change) => (change.kind === 'make' ? change.data : []));
+      const invitations = people.filter(({ invitation }) => invitation !== null).length + made.length;
+      if (made.length > 0 && invitations > invitationsMax) return refused(tooMany(invitations));
+      await insert(transaction, cohortId, made);
       await update(
         transaction,
         changes.filter((change) => change.kind === 'update'),
       );
-      const unlisted = missing.flatMap(({ invitation }) => (invitation && gone.includes(invitation) ? invitation : []));
+      const shown = new Set(gone);
+      const unlisted = missing.flatMap(({ invitation }) => (invitation && shown.has(invitation) ? invitation : []));
       await transaction.invitation.updateMany({ where: { id: { in: unlisted } }, data: { unlistedAt: now() } });
 
       const detail = { added: made.length, updated: changes.length - made.length, unlisted: unlisted.length };
@@ -62,11 +66,22 @@ export const importRoster = (by: string, { cohortId, rows, gone }: Roster): Prom
     { timeout: 60_000 },
   );
 
+const tooMany = (invitations: number): string =>
+  `No one was invited. This list would bring the cohort to ${invitations} invitations, and it can have at most ${invitationsMax}. Remove some, or create another cohort.`;
+
 function firstProblem(rows: readonly RosterRow[], people: readonly Person[]): string | null {
   const instructors = people.filter(({ place }) => place === 'instructor').map(({ account }) => account!.email);
   const problems = findProblems(rows, new Set(instructors));
   const at = problems.findIndex((problem) => problem !== null);
   return at === -1 ? null : `No one was invited. Row ${rows[at]!.row}: ${problems[at]!.message}`;
+}
+
+/** Prisma's `createMany` would hold up the site for half a second with 2,000 rows. */
+async function insert(transaction: Prisma.TransactionClient, cohortId: string, made: readonly Made[]) {
+  await transaction.$executeRaw`
+    insert into "Invitation" (id, "cohortId", name, email, code, "invitedAt", "accountId", "joinedAt")
+    select gen_random_uuid(), ${cohortId}::uuid, given.* from json_to_recordset(${JSON.stringify(made)}::json)
+      as given(name text, email text, code text, "invitedAt" timestamptz, "accountId" uuid, "joinedAt" timestamptz)`;
 }
 
 /** One statement for all rows, because hundreds of statements would be noticeably slow. */
@@ -81,16 +96,14 @@ async function update(transaction: Prisma.TransactionClient, changes: readonly E
 }
 
 type Kept = { name: string; email: string };
-type Change =
-  | { kind: 'make'; data: Kept & { code: string; invitedAt: Date; accountId?: string; joinedAt?: Date } }
-  | { kind: 'update'; id: string; data: Kept };
+type Made = Kept & { code: string; invitedAt: Date; accountId?: string; joinedAt?: Date };
+type Change = { kind: 'make'; data: Made } | { kind: 'update'; id: string; data: Kept };
 
 /** The change that a row causes, if any. Someone who is already in the cohort gets an invitation marked as used. */
-function changeOf(row: RosterRow, person: Person | null, rows: readonly RosterRow[]): [] | Change {
+function changeOf(row: RosterRow, person: Person | null, emails: ReadonlySet<string>): [] | Change {
   const email = plainEmail(row.email);
   // The roster lists them twice, under their earlier roster email and their account's. The former wins.
-  if (person !== null && person.email !== email && rows.some((other) => plainEmail(other.email) === person.email))
-    return [];
+  if (person !== null && person.email !== email && emails.has(person.email)) return [];
   const name = row.name.trim() === '' ? (person?.name ?? madeName(email)) : nameSchema.parse(row.name);
   if (person?.invitation) {
     const same = person.name === name && person.email === email && person.listed;

@@ -230,3 +230,16 @@ it('lets nobody into an archived cohort, nor invites anybody to it', async () =>
   expect(await joinInvited(await linkOf('Ada Lovelace'), await someActor())).toMatchObject({ kind: 'refused' });
   expect(await invite(rowsOf(grace))).toMatchObject({ message: expect.stringContaining('archived') });
 });
+
+it('invites nobody if the cohort would have more than 3,000 invitations', async () => {
+  const { invite, cohortId } = await someCohort();
+  const many = (from: number, length: number) =>
+    rowsOf(...Array.from({ length }, (_, index) => `Ada ${from + index} <ada${from + index}@example.test>`));
+  expect(await invite(many(0, 2000))).toMatchObject({ added: 2000 });
+  expect(await invite(many(2000, 1001))).toMatchObject({
+    kind: 'refused',
+    message: expect.stringContaining('to 3001 invitations, and it can have at most 3000'),
+  });
+  expect(await invite(many(1000, 2000))).toMatchObject({ added: 1000, unlisted: 1000 });
+  expect(await countInvitations(cohortId)).toEqual({ invited: 3000, joined: 0 });
+}, 60_000);

@@ -21,7 +21,18 @@ export interface Reading {
 
 /** A longer list is the wrong file, not a cohort. */
 export const rowsMax = 2000;
+/** A cohort keeps the invitations of people who left its roster, so this leaves room for them. */
+export const invitationsMax = 3000;
 export const fileBytesMax = 1_000_000;
+
+export const fileTooLarge = 'The file is larger than 1 MB. Keep only the name and email columns, then try again.';
+export const textTooLarge = 'The text is larger than 1 MB. Keep only the names and emails, then try again.';
+
+/** A list as the browser sends it. A file's bytes are in Base64, because only JSON may be this large. */
+export type GivenList =
+  | { kind: 'text'; text: string }
+  /** `encoding` is the user's choice for a file that is not Unicode and whose letters came out wrong. */
+  | { kind: 'file'; base64: string; encoding?: LegacyEncoding };
 
 /** The non-Unicode encodings in which spreadsheets around the world save "CSV", by their iconv-lite names. */
 export const legacyEncodings = {

@@ -13,5 +13,5 @@ it('refuses a file over 50 MB', async () => {
 });
 
 it('does not blame the file if the reader cannot start', async () => {
-  await expect(readApart(odd, { root: import.meta.dirname })).rejects.toThrow('The report reader failed.');
+  await expect(readApart(odd, { root: import.meta.dirname })).rejects.toThrow('A file’s reader failed.');
 });

@@ -1,9 +1,9 @@
 /**
  * Reads a file in a child process. Some markup costs a parser minutes or gigabytes, and the site must keep answering.
  */
-import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { runReader } from '../../file/run-reader.ts';
 import { fileLimitBytes, fileTooLarge, printable, refused, textLimitBytes } from './report.ts';
 import type { Reading, SavedFile } from './report.ts';
 
@@ -27,17 +27,7 @@ export async function readApart(
 ): Promise<Reading> {
   if (bytes.byteLength > fileLimitBytes) return fileTooLarge;
   const reader = join(/* turbopackIgnore: true */ root, 'records/publication/reading/reader.ts');
-  const args = [`--max-old-space-size=${heapLimitMiB}`, reader, printable(name)];
-  const options = { timeout: timeLimitMs, killSignal: 'SIGKILL', maxBuffer: 4 * textLimitBytes } as const;
-  const printed = await new Promise<string | null>((resolve, reject) => {
-    const child = execFile(process.execPath, args, options, (error, stdout, stderr) => {
-      if (error === null) resolve(stdout);
-      // Both limits end the child with a signal, and a full call stack with a RangeError. Any other failure is our bug.
-      else if (error.signal || stderr.includes('RangeError')) resolve(null);
-      else reject(new Error('The report reader failed.', { cause: error }));
-    });
-    // The pipe breaks if the child ends early, and the callback reports why.
-    child.stdin?.on('error', () => {}).end(bytes);
-  });
+  const limits = { timeLimitMs, heapLimitMiB, outputLimitBytes: 4 * textLimitBytes };
+  const printed = await runReader([reader, printable(name)], bytes, limits);
   return printed === null ? tooComplex : readingSchema.parse(JSON.parse(printed));
 }

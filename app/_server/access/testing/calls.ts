@@ -117,7 +117,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     return post(cohort.stepDownByForm, { cohort: id });
   },
   'cohort/archiveCohortByForm': ({ cohort: id }) => post(cohort.archiveCohortByForm, { cohort: id, archived: 'yes' }),
-  'roster/readRoster': ({ cohort: id }) => roster.readRoster(form({ cohort: id, what: 'new@example.test' })),
+  'roster/readRoster': ({ cohort: id }) =>
+    roster.readRoster({ cohort: id, list: { kind: 'text', text: 'new@example.test' } }),
   'roster/inviteRoster': ({ cohort: id }) =>
     roster.inviteRoster({ cohort: id, rows: [{ row: 1, name: 'New', email: 'new@example.test' }], gone: [] }),
   'roster/correctInvitationByForm': ({ invitation }) =>

@@ -23,7 +23,7 @@ export function readLine(cells: readonly string[], separator: string): Entry[] {
   const found: Entry[] = [];
   let names: string[] = [];
   const leave = () => {
-    found.push(...names.map((name) => ({ name, email: '' })));
+    for (const name of names) found.push({ name, email: '' });
     names = [];
   };
   for (const { name, email, mark } of leads ? entries.toReversed() : entries) {

@@ -1,7 +1,8 @@
 /** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes give the same people. */
 import { refused, type Refused } from '../../refusal.ts';
-import { fileBytesMax, legacyEncodings, rowsMax } from '../row.ts';
+import { fileBytesMax, fileTooLarge, legacyEncodings, rowsMax } from '../row.ts';
 import type { LegacyEncoding, Reading } from '../row.ts';
+import { isBlank } from './cells.ts';
 import { decode } from './decode.ts';
 import { foreignFile, notText } from './foreign-file.ts';
 import { pairLines } from './pair-lines.ts';
@@ -17,8 +18,7 @@ const tooMany = (rows: number) => `This list has ${rows} rows. A roster can have
 
 /** `encoding` is the user's choice for a file that is not Unicode and whose letters came out wrong. */
 export function readFile(bytes: Uint8Array, encoding?: LegacyEncoding): Read {
-  if (bytes.length > fileBytesMax)
-    return refused('The file is larger than 1 MB. Keep only the name and email columns, then try again.');
+  if (bytes.length > fileBytesMax) return refused(fileTooLarge);
   const foreign = foreignFile(bytes);
   if (foreign !== null) return refused(foreign);
   const { text, guessed } = decode(bytes, encoding);
@@ -35,9 +35,9 @@ export function readText(given: string, guessed: LegacyEncoding | null = null): 
     .replaceAll(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
     .replace(/^\ufeff/, '')
     .replaceAll(bullet, '');
-  const lines = text.match(/^.*\S/gm)?.length ?? 0;
+  const lines = text.split('\n').filter((line) => !isBlank(line)).length;
   if (lines === 0) return refused('The list is empty.');
-  // Multi-line cells cannot account for this many lines, and parsing them all would block other requests.
+  // Multi-line cells cannot account for this many lines, so they need not be parsed.
   if (lines > 5 * rowsMax) return refused(tooMany(lines));
   const table = readTable(pairLines(text));
   const { rows } = table;

@@ -20,7 +20,7 @@ export interface TableRead {
 
 /** Skips empty rows and repeated headings, but counts them in the row numbers. */
 export function readTable(text: string): TableRead {
-  const { rows: cells, separator } = separate(text);
+  const { rows: cells, numbers, separator } = separate(text);
   const headingRows = findHeadings(cells);
   const [top = -1] = headingRows;
   const headings = columnsNamed(cells[top] ?? []);
@@ -29,22 +29,19 @@ export function readTable(text: string): TableRead {
   // Headings further down start another list, and a person without an address may appear above them.
   const titles = Math.max(0, top < rows.findIndex((row) => row.some(holdsAddress)) ? top : 0);
   const people = rows.map((row, index) =>
-    index < titles || isEmpty(row) || headingRows.includes(index) ? [] : readRow(row, columns, separator),
+    index < titles || headingRows.includes(index) ? [] : readRow(row, columns, separator),
   );
   const isRegular = (row: readonly string[]) =>
     columns !== null && (columns.headed || !row.some(holdsAddress) || isAddress(row[columns.email] ?? ''));
   const regular =
     rows.some((row) => row.length > 1) && rows.every(isRegular) && people.every((found) => found.length <= 1);
-  const found = people.flatMap((entries, index) => entries.map((entry) => ({ row: index + 1, ...entry })));
+  const found = people.flatMap((entries, index) => entries.map((entry) => ({ row: numbers[index]!, ...entry })));
   return {
     rows: regular ? found : found.map((entry, index) => ({ ...entry, row: index + 1 })),
     separator: regular ? separator : null,
-    headings: top === -1 ? null : { row: top + 1, titled: !rows.slice(0, titles).every(isEmpty) },
+    headings: top === -1 ? null : { row: numbers[top]!, titled: titles > 0 },
   };
 }
-
-/** A row of dashes or dots is a divider. */
-const isEmpty = (row: readonly string[]): boolean => !/[\p{L}\p{N}@\ufffd]/u.test(row.join(''));
 
 /** "Name, E-mail" names no columns if the lines below use a different separator. */
 const columnsNamed = (headings: string[]): string[] =>

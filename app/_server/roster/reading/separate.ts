@@ -1,11 +1,13 @@
 /** Splits text into rows and cells, and detects the separator. */
 import Papa from 'papaparse';
-import { isAddress, tidy } from './cells.ts';
+import { isAddress, isBlank, tidy } from './cells.ts';
 import { isHeading } from './headings.ts';
 
 export interface Cells {
-  /** Every row of the file, including empty ones, so that an index gives the row number. */
+  /** The rows that are not blank. A spreadsheet may add a million that are. */
   rows: string[][];
+  /** Each row's number in the file, from 1. */
+  numbers: number[];
   separator: Separator;
 }
 
@@ -18,20 +20,24 @@ export function separate(text: string): Cells {
   const [line, told] = /^sep=(.)\n/i.exec(text) ?? ['', ''];
   const rest = text.slice(line.length);
   const known = separators.filter((separator) => separator === told);
-  const tries = (known.length > 0 ? known : separators).map((separator) => ({
-    rows: parse(rest, separator),
-    separator,
-  }));
+  const tries = (known.length > 0 ? known : separators).map((separator) => parse(rest, separator));
   return tries.reduce((best, next) => (standing(next.rows) > standing(best.rows) ? next : best));
 }
 
-function parse(text: string, delimiter: Separator): string[][] {
-  const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
+function parse(text: string, separator: Separator): Cells {
+  const { data, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
   // A lone quotation mark would swallow the following rows, and a mail program's `"Hopper, Grace" <grace@…>` is not
   // CSV.
   const broken = errors.some(({ type }) => type === 'Quotes');
-  const rows = broken ? text.split('\n').map((line) => splitLine(line, delimiter).map(({ cell }) => cell)) : data;
-  return rows.map((row) => row.map((cell) => (cell === '' ? '' : tidy(cell))));
+  const split = (line: string) => (isBlank(line) ? [] : splitLine(line, separator).map(({ cell }) => cell));
+  const cells: Cells = { rows: [], numbers: [], separator };
+  for (const [index, raw] of (broken ? text.split('\n').map(split) : data).entries()) {
+    const row = raw.map((cell) => (cell === '' ? '' : tidy(cell)));
+    if (row.every(isBlank)) continue;
+    cells.rows.push(row);
+    cells.numbers.push(index + 1);
+  }
+  return cells;
 }
 
 /**

@@ -1,10 +1,11 @@
 'use client';
 /** Turns a list into invitations: reads it, shows it for checking, and imports it. Edits survive errors and reloads. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
+import { bodyTooLarge, isTooLarge } from '../../../../../../contract/access/body-limits.ts';
 import { inviteRoster, readRoster } from '../../../../../_server/roster/actions.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
-import { fileBytesMax } from '../../../../../_server/roster/row.ts';
-import type { LegacyEncoding } from '../../../../../_server/roster/row.ts';
+import { fileBytesMax, fileTooLarge, textTooLarge } from '../../../../../_server/roster/row.ts';
+import type { GivenList, LegacyEncoding } from '../../../../../_server/roster/row.ts';
 import { Told } from '../../../../../_ui/told.tsx';
 import { useRefresh } from '../../../../../_ui/use-refresh.ts';
 import { importedWords } from './imported-words.ts';
@@ -27,6 +28,12 @@ interface PeopleDeskProps {
 
 const unreachable = 'Couldn’t reach the server. Nothing was lost. Try again in a moment.';
 
+async function listOf(what: File | string, encoding?: LegacyEncoding): Promise<GivenList> {
+  if (typeof what === 'string') return { kind: 'text', text: what };
+  const bytes = new Uint8Array(await what.arrayBuffer());
+  return { kind: 'file', base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')), encoding };
+}
+
 export function PeopleDesk({ cohort, account, people: json, links, aside }: PeopleDeskProps) {
   const people = useMemo(() => JSON.parse(json) as Person[], [json]);
   const [{ typed, sheet }, keep] = useKept<{ typed: string; sheet: Sheet | null }>(`people ${cohort} ${account}`, {
@@ -45,7 +52,10 @@ export function PeopleDesk({ cohort, account, people: json, links, aside }: Peop
       setBusy(true);
       setRefusal(null);
       setDone(null);
-      const answered = await answer.catch(() => ({ kind: 'refused' as const, message: unreachable }));
+      const answered = await answer.catch((error: unknown) => ({
+        kind: 'refused' as const,
+        message: isTooLarge(error) ? bodyTooLarge : unreachable,
+      }));
       setBusy(false);
       if (answered.kind !== 'refused') return answered as Answer;
       setRefusal((answered as { message: string }).message);
@@ -57,13 +67,8 @@ export function PeopleDesk({ cohort, account, people: json, links, aside }: Peop
   const read = useCallback(
     async (what: File | string, encoding?: LegacyEncoding) => {
       const isFile = typeof what !== 'string';
-      if (isFile && what.size > fileBytesMax)
-        return setRefusal('The file is larger than 1 MB. Keep only the name and email columns, then try again.');
-      const data = new FormData();
-      data.set('cohort', cohort);
-      data.set('what', what);
-      if (encoding) data.set('encoding', encoding);
-      const answer = await ask(readRoster(data));
+      if ((isFile ? what.size : what.length) > fileBytesMax) return setRefusal(isFile ? fileTooLarge : textTooLarge);
+      const answer = await ask(listOf(what, encoding).then((list) => readRoster({ cohort, list })));
       if (answer?.kind !== 'read') return;
       file.current = isFile ? what : null;
       keep({ typed: isFile ? typed : what, sheet: openSheet(isFile ? what.name : null, answer.reading, people) });
