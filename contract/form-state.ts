@@ -9,3 +9,9 @@ export type FormState =
   | { kind: 'done'; message: string; link?: { path: string; expiresAtMs: number } };
 
 export const idle: FormState = { kind: 'idle' };
+
+/**
+ * The most characters that a field takes, and that a refusal gives back. No valid value is nearly as long, so a pasted
+ * essay is still refused with the field's own reason, and never makes the form too large to send.
+ */
+export const fieldLengthMax = 1000;

@@ -85,8 +85,25 @@ test('a request that the site will not take gets its reason and an id', async ({
     await request.get('/metrics', { headers: { 'x-forwarded-for': '192.0.2.7', 'x-from-this-machine': '1' } }),
     await request.post('/sign-in', { headers: { origin: 'https://elsewhere.example' } }),
     await request.post('/sign-in', { data: Buffer.alloc(7_000_000) }),
+    await request.post('/api/auth/callback/credentials', { data: Array<object>(20_000).fill({}) }),
     await request.fetch('/', { method: 'TRACE' }),
   ];
-  expect(answers.map((answer) => answer.status())).toEqual([403, 403, 413, 405]);
+  expect(answers.map((answer) => answer.status())).toEqual([403, 403, 413, 413, 405]);
   for (const answer of answers) expect(answer.headers()['x-request-id']).toMatch(/^[\w-]{36}$/);
+});
+
+test('a form that is too large to send says so, and leads back', async ({ signedIn: page }) => {
+  await page.goto('/settings');
+  const name = page.getByRole('textbox', { name: 'New name' });
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Change name' }).click();
+    await expect(name).toBeVisible({ timeout: 500 });
+  }).toPass();
+  // Neither typing nor pasting gets past a field's length.
+  await name.evaluate((input: HTMLInputElement) => void (input.value = 'x'.repeat(5_000_000)));
+  await name.press('Enter');
+  await expect(page.getByRole('main')).toContainText('This is too large to send, so nothing was changed.');
+  await takeScreenshots(page, 'form-too-large', expectAccessible);
+  await page.getByRole('button', { name: 'Back to the form' }).click();
+  await expect(page.getByRole('button', { name: 'Change name' })).toBeVisible();
 });

@@ -63,3 +63,8 @@ it('refuses an invalid form before it identifies the sender', async () => {
   await answerForm(steps({ who }), form([]));
   expect(who).not.toHaveBeenCalled();
 });
+
+it('gives back only as much of a refused value as its field can hold', async () => {
+  const answer = await answerForm(steps(), form(Object.entries({ name: '', email: 'e'.repeat(30_000) })));
+  expect(answer).toMatchObject({ kind: 'refused', values: { email: 'e'.repeat(1000) } });
+});

@@ -1,5 +1,5 @@
 /** Answers a server action that an HTML form posts to, with or without JavaScript. */
-import type { FormField, FormState } from '../../contract/form-state.ts';
+import { fieldLengthMax, type FormField, type FormState } from '../../contract/form-state.ts';
 import type { Actor } from './account/actor.ts';
 import type { Visitor } from './account/visitor.ts';
 import { runSteps } from './action-steps.ts';
@@ -32,7 +32,8 @@ export async function answerForm<Input, Who extends Actor | Visitor, Subject>(
     invalid: ({ message, path }) => ({ ...refused(message), field: path[0] as FormField | undefined }),
   });
   if (outcome.kind === 'done') return outcome;
-  return { ...outcome, values: Object.fromEntries(Object.entries(fields).filter(([name]) => !secrets.has(name))) };
+  const typed = Object.entries(fields).filter(([name]) => !secrets.has(name));
+  return { ...outcome, values: Object.fromEntries(typed.map(([name, text]) => [name, text.slice(0, fieldLengthMax)])) };
 }
 
 /** Our forms send neither files nor repeated fields, so this drops both and the schema reports them as missing. */

@@ -32,3 +32,8 @@ test.each([
   answers(answer);
   expect(await signIn('a@b.c', 'x')).toMatchObject({ kind: 'refused' });
 });
+
+test('a sign-in that is too large says so', async () => {
+  answers(() => json({}, 413));
+  expect(await signIn('a@b.c', 'x')).toEqual({ kind: 'refused', message: expect.stringContaining('too large') });
+});

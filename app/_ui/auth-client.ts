@@ -3,6 +3,7 @@
  * a request fails, and so loses the typed text.
  */
 import { z } from 'zod';
+import { bodyTooLarge, isTooLarge } from '../../contract/access/body-limits.ts';
 
 const csrfSchema = z.object({ csrfToken: z.string() });
 const answerSchema = z.object({ url: z.string() });
@@ -17,8 +18,8 @@ export async function signIn(email: string, password: string): Promise<SignInAns
     const { url } = await post('callback/credentials', { email, password });
     const message = new URL(url, window.location.href).searchParams.get('error');
     return message === null ? { kind: 'signed-in' } : { kind: 'refused', message };
-  } catch {
-    return { kind: 'refused', message: unreachable };
+  } catch (error) {
+    return { kind: 'refused', message: isTooLarge(error) ? bodyTooLarge : unreachable };
   }
 }
 
@@ -37,5 +38,6 @@ async function post(path: string, fields: Record<string, string>): Promise<{ url
     method: 'POST',
     body: new URLSearchParams({ ...fields, csrfToken, json: 'true' }),
   });
+  if (answer.status === 413) throw new Error(bodyTooLarge);
   return answerSchema.parse(await answer.json());
 }

@@ -2,6 +2,7 @@
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
+import { fieldLengthMax } from '../../../contract/form-state.ts';
 import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
 import { icon } from '../../_ui/icon.ts';
 
@@ -26,6 +27,7 @@ export function Field({ label, hint, refusal, className = '', children, ...input
           className={`input ${className}`}
           aria-invalid={refusal ? true : undefined}
           aria-describedby={note ? `${id}-note` : undefined}
+          maxLength={fieldLengthMax}
           {...input}
         />
         {children}

@@ -2,6 +2,7 @@
 /** Connects a job to the network: a server action accepts it, and an event stream reports its progress. */
 import { useCallback, useEffect, useReducer, useRef } from 'react';
 import type { ZodType } from 'zod';
+import { bodyTooLarge, isTooLarge } from '../../../contract/access/body-limits.ts';
 import type { Language } from '../../../contract/languages.ts';
 import { followStream } from '../event-stream.ts';
 import { follow, type Followed, isUnderWay, type Job, type JobEvent, type JobState } from './job.ts';
@@ -57,8 +58,8 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
       if (answer.kind === 'refused') return dispatch({ kind: 'unsent', message: answer.message });
       const subject = { id: answer.id, language: request.language, source: request.source, createdAt: Date.now() };
       dispatch({ kind: 'accepted', subject, state: wires.current.queued });
-    } catch {
-      dispatch({ kind: 'unreachable' });
+    } catch (error) {
+      dispatch(isTooLarge(error) ? { kind: 'unsent', message: bodyTooLarge } : { kind: 'unreachable' });
     } finally {
       busy.current = false;
     }

@@ -2,6 +2,7 @@
 /** Appoints an instructor by email, after showing whose account that is. */
 import { useId, useState, useTransition } from 'react';
 import { visibleText } from '../../../../content/words/visible-text.ts';
+import { fieldLengthMax } from '../../../../contract/form-state.ts';
 import { appointInstructorByForm } from '../../../_server/cohort/actions.ts';
 import { type Found, findAppointeeByEmail } from '../../../_server/cohort/find-appointee.ts';
 import { Question } from '../../../_ui/ask-first.tsx';
@@ -31,6 +32,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
             className="input"
             type="email"
             required
+            maxLength={fieldLengthMax}
             autoComplete="off"
             placeholder="Their account email"
             value={email}

@@ -1,7 +1,7 @@
 'use client';
 /** Creates a cohort from a name. Its dates use this browser's time zone until someone chooses another. */
 import { useActionState, useId } from 'react';
-import { idle } from '../../../../contract/form-state.ts';
+import { fieldLengthMax, idle } from '../../../../contract/form-state.ts';
 import { makeCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
 
@@ -26,6 +26,7 @@ export function MakeCohort() {
           className="input"
           name="name"
           required
+          maxLength={fieldLengthMax}
           autoComplete="off"
           placeholder="Distributed systems, autumn"
           defaultValue={refused?.values['name']}

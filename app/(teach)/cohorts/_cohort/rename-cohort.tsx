@@ -1,7 +1,7 @@
 'use client';
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
-import { type FormState, idle } from '../../../../contract/form-state.ts';
+import { fieldLengthMax, type FormState, idle } from '../../../../contract/form-state.ts';
 import { renameCohortByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { Held } from '../../../_ui/status.tsx';
@@ -28,6 +28,7 @@ export function RenameCohort({ cohort, name }: { cohort: string; name: string })
           className="input"
           name="name"
           required
+          maxLength={fieldLengthMax}
           autoComplete="off"
           defaultValue={shown}
           key={shown}

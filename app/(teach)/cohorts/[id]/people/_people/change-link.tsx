@@ -2,7 +2,7 @@
 /** Asks before changing an invitation, because its link may already have been sent. */
 import { type ReactNode, useState } from 'react';
 import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import type { FormState } from '../../../../../../contract/form-state.ts';
+import { fieldLengthMax, type FormState } from '../../../../../../contract/form-state.ts';
 import {
   correctInvitationByForm,
   removeInvitationByForm,
@@ -92,6 +92,7 @@ function CorrectFields({ person }: { person: Person }) {
           className="input"
           name="name"
           required
+          maxLength={fieldLengthMax}
           autoComplete="off"
           value={name}
           onChange={({ target }) => setName(target.value)}
@@ -107,6 +108,7 @@ function CorrectFields({ person }: { person: Person }) {
           autoCapitalize="none"
           spellCheck={false}
           required
+          maxLength={fieldLengthMax}
           autoComplete="off"
           value={email}
           onChange={({ target }) => setEmail(target.value)}
