@@ -5,13 +5,14 @@
 import { z } from 'zod';
 import { ends } from './attempt.ts';
 import { languageSchema } from './languages.ts';
-import { sourceLimitBytes } from './request.ts';
 
-/** The limit for prose, in bytes of UTF-8. Older drafts may hold this much source, too. */
+/**
+ * The limit for a draft's source and for its prose, each in bytes of UTF-8. It exceeds a submission's, so that code
+ * is safe while its author shortens it.
+ */
 export const draftLimitBytes = 256 * 1024;
 
-/** A draft's source has the same limit as a submission. The editor keeps a larger one locally, and says so at once. */
-export const sourceTooLarge = `This draft is over the ${sourceLimitBytes / 1024} KiB limit, so it can’t be submitted and is saved only in this browser.`;
+export const draftTooLarge = `This draft is over the ${draftLimitBytes / 1024} KiB limit. It’s kept only in this browser until you shorten it.`;
 
 /**
  * The prose that a kata wants beside its code or instead of it: a flat object in the kata's own shape. Fields are

@@ -187,6 +187,12 @@ test.describe('beside what TypeScript says', () => {
   }) => {
     const workbench = new Workbench(page);
     await workbench.open('/katas/logical-clocks', 'timed');
+    // Too large to submit, but not to save.
+    await workbench.paste(`// ${'x'.repeat(60)}\n`.repeat(1_600));
+    await expect(page.locator('.types-line')).toContainText(
+      'Your code is 100.0 KiB, over the 64 KiB submission limit.',
+    );
+    await workbench.expectSaved('saved');
     await workbench.paste(`// ${'x'.repeat(60)}\n`.repeat(4_400));
     await workbench.expectSaved('too-large');
     const cut = () =>
@@ -208,7 +214,7 @@ test.describe('beside what TypeScript says', () => {
     ]) {
       await page.setViewportSize(size);
       await expect(page.locator('.offline-bar')).toHaveText(
-        'Too large. This draft is over the 64 KiB limit, so it can’t be submitted and is saved only in this browser. The clock is still running.',
+        'Too large. This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it. The clock is still running.',
       );
       await expect(page.locator('.offline-bar')).toBeInViewport({ ratio: 1 });
       await expect(page.locator('.types-line')).toContainText(

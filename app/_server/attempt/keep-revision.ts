@@ -1,11 +1,12 @@
 /** Adds a revision to an attempt's history, beside the previous one or in its place. */
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import { sourceLimitBytes } from '../../../contract/request.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { Attempt, Draft, Prisma } from '../../../prisma/generated/client.ts';
 import { sizeOf, type NewDraft } from '../../../records/attempt/stored-draft.ts';
 import { tell } from '../../../records/queue.ts';
-import { keptPerMinute, mergedUnsavedMs, replaces, type Surroundings } from './merging.ts';
+import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './merging.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '../../../records/attempt/pasted-percent.ts';
 import { untouched } from '../../../records/attempt/untouched.ts';
@@ -52,9 +53,9 @@ async function mergeInto(
         order by revision desc offset ${keptPerMinute - 1} limit 1) as "fullSince"`;
   const [older, newer] = [decodeText(last.source), decodeText(next.source)];
   const oldest = before ? decodeText(before.source) : await textAtStart(attempt, last.language);
-  const saved = { ...next, bytes: sizeOf(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
+  const saved = { ...next, ...measured(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
   const atOnce = mayHaveArrivedAtOnce(oldest, { ...last, text: older });
-  const replaced = { ...last, bytes: sizeOf(last), atOnce, unsavedMs: last.unsavedMs ?? 0 };
+  const replaced = { ...last, ...measured(last), atOnce, unsavedMs: last.unsavedMs ?? 0 };
   const surroundings = {
     since: before?.savedAt ?? attempt.startedAt,
     lastSubmissionAt: times!.lastSubmissionAt,
@@ -63,6 +64,11 @@ async function mergeInto(
   };
   return replaces(saved, replaced, surroundings) ? { unsavedMs: mergedUnsavedMs(saved, replaced) } : null;
 }
+
+const measured = (draft: Draft | NewDraft): Pick<Saved, 'bytes' | 'fits'> => ({
+  bytes: sizeOf(draft),
+  fits: draft.source.byteLength <= sourceLimitBytes,
+});
 
 /** The text that the first draft is compared with. */
 async function textAtStart({ kata, mode }: Attempt, language: string | null): Promise<string> {

@@ -7,6 +7,7 @@ const saved = (seconds: number, over: Partial<Saved> = {}): Saved => ({
   tab: 'a',
   language: 'typescript',
   bytes: 1000,
+  fits: true,
   savedAt: at(seconds),
   atOnce: false,
   unsavedMs: 1000,
@@ -99,4 +100,11 @@ it('a program that saves forty times a second, each time as a new tab, leaves te
   expect(kept.length).toBeLessThanOrEqual(5 * keptPerMinute);
   for (const [index, { savedAt }] of kept.entries())
     expect(savedAt.getTime() - (kept[index - keptPerMinute]?.savedAt.getTime() ?? 0)).toBeGreaterThanOrEqual(60_000);
+});
+
+it('keeps the last revision that could be submitted, even if the minute is full', () => {
+  const full: Surroundings = { ...surroundings, fullSince: at(5) };
+  expect(replaces(saved(12, { fits: false }), saved(10), full)).toBe(false);
+  expect(replaces(saved(12, { fits: false }), saved(10, { fits: false }), full)).toBe(true);
+  expect(replaces(saved(12), saved(10, { fits: false }), full)).toBe(true);
 });

@@ -9,6 +9,8 @@ export interface Saved {
   tab: string;
   language: string | null;
   bytes: number;
+  /** Its source is within a submission's limit. */
+  fits: boolean;
   savedAt: Date;
   /** It adds more text than anyone could type in that time: a paste. */
   atOnce: boolean;
@@ -37,11 +39,12 @@ const minuteMs = 60_000;
 
 /**
  * Whether `newer` replaces `older`, the revision just before it. It does if the learner simply kept typing, or if the
- * minute is full. A late revision never replaces one that was in time, because the deadline submits that one.
+ * minute is full. A late or oversized revision never replaces one that the deadline would submit.
  */
 export function replaces(newer: Saved, older: Saved, surroundings: Surroundings): boolean {
   const { deadlineAt, fullSince } = surroundings;
   if (arrivedInTime(deadlineAt, older.savedAt) !== arrivedInTime(deadlineAt, newer.savedAt)) return false;
+  if (older.fits && !newer.fits) return false;
   const isFull = fullSince !== null && newer.savedAt.getTime() - fullSince.getTime() < minuteMs;
   return isFull || isTypedOn(newer, older, surroundings);
 }

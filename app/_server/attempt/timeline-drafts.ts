@@ -2,6 +2,7 @@
  * Measures how much each draft of an attempt changed. Reads a few sources at a time, because a long attempt may have
  * tens of megabytes of them.
  */
+import { setImmediate } from 'node:timers/promises';
 import { findKata } from '../../../content/catalogue.ts';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
@@ -43,6 +44,8 @@ export async function measureDrafts(
         last.get(language) ?? (await sourceBefore(attempt.id, revision, language)) ?? openings[language ?? ''] ?? '';
       changes.set(revision, measure(before, text));
       last.set(language, text);
+      // The largest drafts take tens of milliseconds each, so let other requests in between them.
+      await setImmediate();
     }
   }
   return changes;

@@ -108,18 +108,18 @@ describe('a save', () => {
     expect((await listDrafts(actor, attempt.id)).map(({ revision }) => revision)).toEqual([1, 2]);
   });
 
-  it('keeps as much source as can be submitted; a larger save leaves the previous draft', async () => {
+  it('keeps 256 KiB of source; a larger save leaves the previous draft', async () => {
     const { actor, attempt } = await learnerWith();
     const save = (bytes: number, base: number, over = {}) =>
       saveDraft(actor, { attempt: attempt.id }, content('é'.repeat(bytes / 2), { base, ...over }));
-    expect(await save(65_536, 0)).toMatchObject({ kind: 'saved' });
-    expect(await save(65_538, 1)).toMatchObject({
+    expect(await save(262_144, 0)).toMatchObject({ kind: 'saved' });
+    expect(await save(262_146, 1)).toMatchObject({
       kind: 'refused',
       because: 'too-large',
-      message: expect.stringContaining('64 KiB'),
+      message: expect.stringContaining('256 KiB'),
     });
     expect(await save(10, 1, { prose: { argument: 'é'.repeat(150_000) } })).toMatchObject({ because: 'too-large' });
-    expect((await listDrafts(actor, attempt.id)).map(({ bytes }) => bytes)).toEqual([65_536]);
+    expect((await listDrafts(actor, attempt.id)).map(({ bytes }) => bytes)).toEqual([262_144]);
   });
 
   it('keeps U+0000, a byte order mark and carriage returns, and half a character as U+FFFD', async () => {
@@ -213,6 +213,14 @@ describe('over HTTP', () => {
     const large = JSON.stringify(content('b'.repeat(300_000), { base: 1 }));
     expect(await put(actor, attempt.id.toUpperCase(), small)).toMatchObject({ status: 200, kind: 'saved' });
     expect(await put(actor, attempt.id, large)).toMatchObject({ status: 413 });
+  });
+
+  it('stores the largest draft as the first release’s pages send it', async () => {
+    const { actor, attempt } = await learnerWith();
+    const source = '\u0001'.repeat(262_144);
+    const body = JSON.stringify({ tab: crypto.randomUUID(), base: 0, language: 'typescript', source });
+    expect(await put(actor, attempt.id, body)).toMatchObject({ status: 200, kind: 'saved', revision: 1 });
+    expect((await selectOptionalDraft(actor, attempt.id, 1))?.source).toBe(source);
   });
 
   const noDrafts = [

@@ -3,8 +3,7 @@
  * counts once.
  */
 import { arrivedInTime } from '../../../contract/attempt.ts';
-import { draftLimitBytes, sourceTooLarge, type LeisureText } from '../../../contract/draft.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
+import { draftLimitBytes, draftTooLarge, type LeisureText } from '../../../contract/draft.ts';
 import { encodeText } from '../../../contract/text/codec.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '../../../records/attempt/stored-draft.ts';
@@ -23,8 +22,6 @@ export type DraftTarget = AttemptTarget | { leisure: LeisureText };
 
 const storeOf = (target: DraftTarget): DraftStore =>
   'leisure' in target ? leisureStore(target.leisure) : attemptStore(target);
-
-const proseTooLarge = 'This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it.';
 
 /**
  * Parses `given` and saves it as the next revision of the actor's draft, or says why not. Throws only if the database
@@ -63,8 +60,7 @@ export async function saveDraft(actor: Actor, target: DraftTarget, given: unknow
 
 /** Enforces the size limits and the rate limit; null if the save is within them. */
 async function refusalOf(actor: Actor, { source, prose }: NewDraft): Promise<Refused | null> {
-  if (source.byteLength > sourceLimitBytes) return refused('too-large', sourceTooLarge);
-  if (prose !== null && prose.byteLength > draftLimitBytes) return refused('too-large', proseTooLarge);
+  if (Math.max(source.byteLength, prose?.byteLength ?? 0) > draftLimitBytes) return refused('too-large', draftTooLarge);
   const taken = await limits.drafts.take(actor.id);
   return taken.kind === 'exceeded'
     ? refused('too-often', `Too many saves. Saving resumes in ${inWords(taken.retryInMs)}.`)

@@ -34,7 +34,8 @@ test('a refusal carries the server’s message, and an oversized draft is not te
     kind: 'failed',
     trouble: { kind: 'refused', message: 'You’re signed out.' },
   });
-  expect(read(413, { kind: 'refused', message: 'Too large.' })).toEqual({ kind: 'too-large', message: 'Too large.' });
+  for (const body of [{ kind: 'refused', message: 'Too large.' }, null])
+    expect(read(413, body)).toEqual({ kind: 'too-large', message: expect.stringContaining('over the 256 KiB limit') });
   expect(read(410, { kind: 'ended', end: 'expired', endedAt: savedAt, current: null })).toEqual({ kind: 'ended' });
 });
 

@@ -1,7 +1,12 @@
 /** Sends one save to the server, and interprets the answer for the editor. */
-import { draftAnswerSchema, leisureName, sourceTooLarge, type DraftSave } from '../../../contract/draft.ts';
+import {
+  draftAnswerSchema,
+  draftLimitBytes,
+  draftTooLarge,
+  leisureName,
+  type DraftSave,
+} from '../../../contract/draft.ts';
 import type { Language } from '../../../contract/languages.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
 import { byteLength } from '../../../contract/text/codec.ts';
 import type { DraftContent, ServerDraft, Trouble } from './draft-sync.ts';
 import type { CopyOwner } from './local-copy.ts';
@@ -31,6 +36,7 @@ export type SaveAnswer =
 /** An answer that takes longer than this is not coming. */
 const patienceMs = 10_000;
 const unreachable: SaveAnswer = { kind: 'failed', trouble: { kind: 'unreachable' } };
+const tooLarge: SaveAnswer = { kind: 'too-large', message: draftTooLarge };
 
 /** The URL for saving and reading this work's drafts. */
 export const draftAddress = (owner: CopyOwner): string =>
@@ -42,7 +48,7 @@ export const draftAddress = (owner: CopyOwner): string =>
  */
 export async function saveDraft(address: string, { tab, base, content, unsavedMs }: SentDraft): Promise<SaveAnswer> {
   const { language, source, prose } = content;
-  if (byteLength(source) > sourceLimitBytes) return { kind: 'too-large', message: sourceTooLarge };
+  if (byteLength(source) > draftLimitBytes) return tooLarge;
   const body = JSON.stringify({ tab, base, language, source, prose, unsavedMs } satisfies DraftSave);
   try {
     const response = await fetch(address, {
@@ -60,6 +66,8 @@ export async function saveDraft(address: string, { tab, base, content, unsavedMs
 
 /** Interprets the server's answer. Treats an unknown answer as temporary trouble. */
 export function readAnswer(status: number, body: unknown, language: Language | null): SaveAnswer {
+  // The route, the server or a proxy may have refused it, each in its own words.
+  if (status === 413) return tooLarge;
   const parsed = draftAnswerSchema.safeParse(body);
   if (!parsed.success) return unreachable;
   const answer = parsed.data;
@@ -71,8 +79,6 @@ export function readAnswer(status: number, body: unknown, language: Language | n
     case 'diverged':
       return { kind: 'diverged', theirs: draftFor(language, answer.theirs) };
     case 'refused':
-      return status === 413
-        ? { kind: 'too-large', message: answer.message }
-        : { kind: 'failed', trouble: { kind: 'refused', message: answer.message } };
+      return { kind: 'failed', trouble: { kind: 'refused', message: answer.message } };
   }
 }

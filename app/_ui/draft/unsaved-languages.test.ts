@@ -34,11 +34,16 @@ test('a save takes its language off the list, unless that text changed after it 
 });
 
 test('a text that is too large to be saved holds up neither the one that is written now nor itself', () => {
-  const large = typed(begun, 'typescript', 'x'.repeat(65_537), false);
+  const large = typed(begun, 'typescript', 'x'.repeat(262_145), false);
   expect(nextUnsaved(large).language).toBe('typescript');
   const both = typed(large, 'javascript', 'js 2');
   expect(nextUnsaved(both).source).toBe('js 2');
   expect(afterSave(both, nextUnsaved(both)).beside).toEqual(['typescript']);
   const smaller = typed(typed(both, 'typescript', 'ts 3'), 'javascript', 'js 3');
   expect(nextUnsaved(smaller).source).toBe('ts 3');
+});
+
+test('a text that is too large to submit is still saved in its turn', () => {
+  const large = typed(begun, 'typescript', 'x'.repeat(262_144), false);
+  expect(nextUnsaved(typed(large, 'javascript', 'js 2')).language).toBe('typescript');
 });

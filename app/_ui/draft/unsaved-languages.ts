@@ -2,9 +2,9 @@
  * Tracks text in several languages, although a draft holds only one. A learner who switches language before a save has
  * unsaved text in both. Pure.
  */
+import { draftLimitBytes } from '../../../contract/draft.ts';
 import type { Language } from '../../../contract/languages.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
 import { byteLength } from '../../../contract/text/codec.ts';
 import type { DraftContent } from './draft-sync.ts';
 
@@ -48,7 +48,7 @@ export const unsavedIn = (writing: EditorWork): DraftContent[] =>
 
 /** The next text to save. An oversized text in another language stays in this browser, and blocks nothing. */
 export const nextUnsaved = (writing: EditorWork): DraftContent =>
-  unsavedIn(writing).find(({ source }) => byteLength(source) <= sourceLimitBytes) ?? contentIn(writing);
+  unsavedIn(writing).find(({ source }) => byteLength(source) <= draftLimitBytes) ?? contentIn(writing);
 
 /** Marks the language of `sent` as saved, unless the learner has written in it since. */
 export const afterSave = (writing: EditorWork, sent: DraftContent): EditorWork =>

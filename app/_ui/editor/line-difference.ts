@@ -1,4 +1,4 @@
-/** Compares two sources line by line: how much changed, and where an old line is now. Sources are at most 64 KiB. */
+/** Compares two sources line by line: how much changed, and where an old line is now. */
 import { diffArrays } from 'diff';
 
 /** The default work limit. A learner who changed more than it covers needs no exact figure. */

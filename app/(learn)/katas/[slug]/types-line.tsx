@@ -49,7 +49,7 @@ function obstacleTo({ pasteRefused, source, recovered, draft }: Solution, vimFai
   if (vimFailed) return 'Couldn’t load vim keys. Check your connection and reload.';
   const bytes = byteLength(source ?? '');
   if (bytes > sourceLimitBytes)
-    return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit.`;
+    return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit. A deadline submits the last draft that fitted.`;
   if (recovered && draft.kept.sync.kind !== 'diverged') return 'Restored unsaved changes from this browser.';
   return null;
 }
