@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { bodyTooLarge, draftLimit, reportLimit } from '../../contract/access/body-limits.ts';
 import { captures, root } from '../manual/testing/pages.ts';
 import { environment, readSettings } from '../settings.ts';
 
@@ -32,4 +33,20 @@ test('nginx passes requests to where the site listens by default', () => {
   expect(new Set(captures(read('ops/deploy/nginx.conf'), /proxy_pass (\S+);/g))).toEqual(
     new Set([`http://${host}:${port}`]),
   );
+});
+
+test('nginx lets a report through only at its own address, and refuses in the site’s words', () => {
+  const conf = read('ops/deploy/nginx.conf');
+  const [draft, report] = [draftLimit, reportLimit].map(({ bytes }) => `${bytes / 2 ** 20}m`);
+  expect(captures(conf, /client_max_body_size (\w+)/g)).toEqual([draft, report]);
+  expect(captures(conf, /location \/api\/publications\/ \{[^}]*client_max_body_size (\w+)/g)).toEqual([report]);
+  expect(conf).toContain(`return 413 "${bodyTooLarge}";`);
+});
+
+test('nginx logs no addresses, because some are secret links', () => {
+  const servers = read('ops/deploy/nginx.conf')
+    .split(/^server /m)
+    .slice(1);
+  expect(servers.map((server) => captures(server, /access_log (\S+);/g))).toEqual([['off'], ['off']]);
+  expect(captures(servers[1]!, /error_log \S+ (\w+);/g)).toEqual(['crit']);
 });

@@ -8,6 +8,7 @@ import { standard } from '../../content/standing/standard.ts';
 import { stuckRules } from '../../content/trouble/stuck-words.ts';
 import { exitCodes } from '../grade/exit-code.ts';
 import { graceMs } from '../../contract/attempt.ts';
+import { draftLimit, reportLimit, rosterLimit, usualLimit, workLimit } from '../../contract/access/body-limits.ts';
 import { draftLimitBytes } from '../../contract/draft.ts';
 import { sourceLimitBytes } from '../../contract/request.ts';
 import { budgetMs } from '../../contract/turns.ts';
@@ -69,11 +70,21 @@ test('the quotas and the grace period are those that the site enforces', () => {
   expect(sectionOf('docs/learning.md', 'Attempts')).toContain(`grace period of ${seconds(graceMs)}`);
 });
 
+test('the table of request sizes has the limits that the server enforces', () => {
+  const limits = [usualLimit, workLimit, rosterLimit, draftLimit, reportLimit];
+  expect(tableOf('docs/capacity.md', 'Request sizes').map((row) => row.slice(1))).toEqual(
+    limits.map((limit) => [
+      limit.bytes < 2 ** 20 ? kib(limit.bytes) : mib(limit.bytes / 2 ** 20),
+      limit.kind === 'parsed' ? limit.values.toLocaleString('en-GB') : 'any',
+    ]),
+  );
+});
+
 test('nginx lets through the largest report that the site accepts', () => {
   const size = fileLimitBytes / 2 ** 20;
   expect(textOf('docs/reviewing.md')).toContain(`up to ${size} MB`);
   for (const page of ['ops/deploy/nginx.conf', 'docs/troubleshooting.md'])
-    expect(captures(textOf(page), /client_max_body_size (\w+)/g)).toEqual([`${size}m`]);
+    expect(captures(textOf(page), /client_max_body_size (\w+)/g)).toContain(`${size}m`);
 });
 
 test('the table of verdicts has every kind, resource and reason for rejection', () => {
