@@ -71,7 +71,9 @@ const tooMany = (invitations: number): string =>
 
 function firstProblem(rows: readonly RosterRow[], people: readonly Person[]): string | null {
   const instructors = people.filter(({ place }) => place === 'instructor').map(({ account }) => account!.email);
-  const problems = findProblems(rows, new Set(instructors));
+  // Text can grow many times over as it is normalised, and checking 2,000 such emails would hold up the site.
+  const overlong = rows.findIndex(({ email }) => plainEmail(email).length > 254);
+  const problems = findProblems(overlong === -1 ? rows : rows.slice(0, overlong + 1), new Set(instructors));
   const at = problems.findIndex((problem) => problem !== null);
   return at === -1 ? null : `No one was invited. Row ${rows[at]!.row}: ${problems[at]!.message}`;
 }
