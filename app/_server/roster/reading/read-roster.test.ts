@@ -255,6 +255,8 @@ it('reads 2,000 people with empty rows between them', () => {
   expect(people(readText(rows.join('')))).toHaveLength(2000);
 });
 
-it('refuses a line with more names than a call can take arguments', () => {
-  expect(how(readText(`${'a b;'.repeat(150_000)}ada@example.test;grace@example.test`))).toContain('at most 2000');
-}, 60_000);
+it('refuses a line with far more names than a roster has', () => {
+  expect(how(readText(`${'a b;'.repeat(150_000)}ada@example.test;grace@example.test`))).toBe(
+    'A line of this list has too many entries. A roster can have at most 2000.',
+  );
+});

@@ -14,7 +14,11 @@ export type Read = { kind: 'read'; reading: Reading } | Refused;
 /** A list marker from a document: a dash, a checkbox or a number. A number in its own column does not match. */
 const bullet = /^ *(?:[-*•–—☐☑✓]|\[[ x]?\]|\d{1,4}[.)]) +(?=[^ ;,|\t])/gm;
 
-const tooMany = (rows: number) => `This list has ${rows} rows. A roster can have at most ${rowsMax}.`;
+const atMost = `A roster can have at most ${rowsMax}.`;
+const tooMany = (rows: number) => `This list has ${rows} rows. ${atMost}`;
+
+/** A mail program puts everyone on one line, but nobody takes ten cells. */
+const isOverfull = (line: string): boolean => (line.match(/[^;,|\t]+/g)?.length ?? 0) > 10 * rowsMax;
 
 /** `encoding` is the user's choice for a file that is not Unicode and whose letters came out wrong. */
 export function readFile(bytes: Uint8Array, encoding?: LegacyEncoding): Read {
@@ -35,10 +39,11 @@ export function readText(given: string, guessed: LegacyEncoding | null = null): 
     .replaceAll(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
     .replace(/^\ufeff/, '')
     .replaceAll(bullet, '');
-  const lines = text.split('\n').filter((line) => !isBlank(line)).length;
-  if (lines === 0) return refused('The list is empty.');
+  const lines = text.split('\n').filter((line) => !isBlank(line));
+  if (lines.length === 0) return refused('The list is empty.');
   // Multi-line cells cannot account for this many lines, so they need not be parsed.
-  if (lines > 5 * rowsMax) return refused(tooMany(lines));
+  if (lines.length > 5 * rowsMax) return refused(tooMany(lines.length));
+  if (lines.some(isOverfull)) return refused(`A line of this list has too many entries. ${atMost}`);
   const table = readTable(pairLines(text));
   const { rows } = table;
   if (!rows.some(({ email }) => email.includes('@')))
