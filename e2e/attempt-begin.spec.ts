@@ -98,7 +98,7 @@ test('on a slow network a press before the page’s scripts are there begins the
   await expect(signedIn).toHaveURL('/katas/logical-clocks?language=javascript');
   await expect(signedIn.getByRole('timer')).toContainText('left of 20:00');
   expect((await newestOf(database, account)).mode).toBe('timed');
-  await signedIn.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  await signedIn.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
   await expect(workbench.start).toContainText('You gave up');
 
@@ -113,7 +113,7 @@ test('on a slow network a press before the page’s scripts are there begins the
   await signedIn.getByRole('region', { name: 'Start' }).getByRole('button', { name: 'Practise' }).click();
   await expect(signedIn.getByRole('region', { name: 'Analysis' })).toBeVisible();
   arrive();
-  await expect(signedIn.getByRole('button', { name: 'End attempt' }).first()).toBeVisible();
+  await expect(signedIn.getByRole('button', { name: 'Give up' }).first()).toBeVisible();
   await expect(answersOf(signedIn).first()).toBeFocused();
   expect((await newestOf(database, account)).incident).toBe('github-2012-12-22');
 });
@@ -129,7 +129,7 @@ test('by the keyboard alone an attempt is begun and ended, and the focus is alwa
   await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();
   await page.keyboard.type('// at once ');
   await expect(workbench.text).toContainText('// at once');
-  await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).focus();
+  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');

@@ -5,8 +5,9 @@ import { expect, test } from './harness/test.ts';
 import { passMinutes, tellOf } from './harness/time.ts';
 import { Workbench } from './harness/workbench.ts';
 
-test('a timed attempt is passed in time, says how long it took, and is ended', async ({
+test('a timed attempt is passed in time, says how long it took, and is finished', async ({
   signedIn,
+  context,
   account,
   database,
 }) => {
@@ -18,6 +19,16 @@ test('a timed attempt is passed in time, says how long it took, and is ended', a
   const bar = signedIn.getByRole('banner');
   await expect(bar).toContainText('Timed, first attempt');
   await expect(bar.getByRole('timer')).toContainText(/^(20:00|19:\d\d)left of 20:00$/);
+
+  const dialog = signedIn.getByRole('dialog');
+  await bar.getByRole('button', { name: 'End attempt' }).click();
+  await expect(dialog.getByRole('button')).toHaveText(['Submit and end', 'Cancel']);
+  await takeScreenshots(signedIn, 'attempt-end', expectAccessible);
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await bar.getByRole('button', { name: 'Give up' }).click();
+  await expect(dialog).toContainText('The attempt ends and doesn’t count');
+  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await signedIn.keyboard.press('Enter');
 
   await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
   await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
@@ -33,13 +44,13 @@ test('a timed attempt is passed in time, says how long it took, and is ended', a
   expect([before.mode, before.end]).toEqual(['timed', null]);
   expect(await database.hintUse.count({ where: { attemptId: before.id } })).toBe(1);
 
-  await bar.getByRole('button', { name: 'End attempt' }).click();
-  const dialog = signedIn.getByRole('dialog');
-  await expect(dialog).toContainText('This attempt has a passing submission.');
-  await expect(dialog).toContainText('nothing in this attempt counts, not even its pass');
-  await expect(dialog.getByRole('button').first()).toHaveText('Keep working');
-  await takeScreenshots(signedIn, 'attempt-end', expectAccessible);
-  await dialog.getByRole('button', { name: 'Submit and end' }).click();
+  await expect(bar.getByRole('button')).toHaveText([/^Run/, /^Submit/, 'Finish']);
+  await context.setOffline(true);
+  await bar.getByRole('button', { name: 'Finish' }).click();
+  await expect(dialog).toContainText('Couldn’t reach the server.');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await context.setOffline(false);
+  await bar.getByRole('button', { name: 'Finish' }).click();
   await expect(signedIn.getByRole('heading', { level: 1 })).toHaveText('Lamport and vector clocks, passed');
   await signedIn.getByRole('link', { name: 'Back to the kata' }).click();
   await expect(workbench.start).toContainText(
@@ -76,8 +87,7 @@ test('an attempt that runs out with the browser closed is handed in, and may be 
   await expect(again.page.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft submitted$/);
   await expect(again.verdict.getByRole('link', { name: 'See what comes next' })).toBeVisible();
   await takeScreenshots(again.page, 'attempt-overtime', expectAccessible);
-  await again.page.getByRole('banner').getByRole('button', { name: 'Start again' }).click();
-  await expect(again.page.getByRole('dialog')).toContainText('This ends overtime.');
+  await again.endPassed();
 });
 
 test('an attempt that runs out with nothing written says that nothing was handed in, and its page wakes as it was sent', async ({
@@ -98,6 +108,8 @@ test('an attempt that runs out with nothing written says that nothing was handed
   await expect(workbench.start).toContainText('Time ran out, and nothing was submitted.');
   await workbench.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await workbench.untilReady();
+  await page.getByRole('banner').getByRole('button', { name: 'Start again' }).click();
+  await expect(page.getByRole('dialog')).toContainText('This ends overtime.');
   expect(complaints).toEqual([]);
 });
 
@@ -168,7 +180,7 @@ test('while the page that follows an end is on its way, it says that the attempt
     await arrived;
     await route.continue().catch(() => undefined);
   });
-  await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).focus();
+  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');

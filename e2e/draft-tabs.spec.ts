@@ -140,7 +140,7 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   await other.goto('/katas/logical-clocks');
   await expect(other.getByRole('region', { name: 'Kept in this browser' })).toHaveCount(0);
   await other.close();
-  await again.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  await again.page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
   await again.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
 
   await kept.getByRole('button', { name: 'Reuse' }).click();
@@ -150,7 +150,7 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   const newest = await newestOf(database, account);
   const [draft] = await database.draft.findMany({ where: { attemptId: newest.id } });
   expect(Buffer.from(draft!.source).toString()).toContain('// never left this browser');
-  await again.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  await again.page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
   await again.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
   await expect(again.start).toContainText('You gave up');
   await expect(kept).toHaveCount(0);
@@ -163,7 +163,7 @@ test('what this browser kept is discarded after a question', async ({ workbench,
   await workbench.expectSaved('offline');
   const second = new Workbench(await context.newPage());
   await second.open();
-  await second.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  await second.page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
   await second.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
   await page.bringToFront();
   const kept = workbench.start.getByRole('region', { name: 'Kept in this browser' });

@@ -77,14 +77,14 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
 
   await pass('idempotent-payments', correctPayments);
   await expect(workbench.verdict).toContainText('You still need to finish the argument');
-  await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  await page.getByRole('banner').getByRole('button', { name: 'Finish' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Without it, a pass doesn’t count');
   await takeScreenshots(page, 'end-without-argument');
-  await expect(page.locator('.btn-primary:visible')).toHaveText([/^Submit /, 'Keep working']);
-  await dialog.getByRole('button', { name: 'Keep working' }).click();
-  await workbench.editor.getByRole('button', { name: 'Argument' }).click();
-  await workbench.editor.getByRole('textbox', { name: /Argument/ }).fill(argument);
+  await expect(page.locator('.btn-primary:visible')).toHaveText([/^Submit /, 'Write the argument']);
+  await dialog.getByRole('button', { name: 'Write the argument' }).click();
+  await expect(workbench.editor.getByRole('textbox', { name: /Argument/ })).toBeFocused();
+  await page.keyboard.insertText(argument);
   await end(2);
   await expect(page.getByRole('main')).toContainText('Bonus missed');
   await takeScreenshots(page, 'passed-payments', expectAccessible);

@@ -1,3 +1,4 @@
+import { newestOf } from './harness/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
@@ -9,6 +10,8 @@ const [code, sentence] = ['private advance(lamport', 'Each event builds a new ve
 
 test('the kata’s solutions are refused before a pass and during timed and from-memory attempts', async ({
   signedIn: page,
+  account,
+  database,
 }) => {
   const workbench = new Workbench(page);
   const main = page.getByRole('main');
@@ -20,7 +23,7 @@ test('the kata’s solutions are refused before a pass and during timed and from
     }
   };
   const giveUp = async () => {
-    await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+    await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
     await expect(workbench.start).toContainText('You gave up');
   };
@@ -36,7 +39,10 @@ test('the kata’s solutions are refused before a pass and during timed and from
     await expect(workbench.verdict).toContainText('The submission below didn’t pass, but your pass stands.');
     await takeScreenshots(page, 'passed-then-failed', expectAccessible);
     await expectServed(false);
-    await giveUp();
+    // Released versions let a learner give up after a pass.
+    const { id } = await newestOf(database, account);
+    await database.attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'abandoned' } });
+    await page.reload();
     await expect(workbench.start).toContainText('Its pass doesn’t count.');
     await expectServed(false);
   });

@@ -107,20 +107,16 @@ export class Workbench {
 
   /** Ends an attempt that has no pass. */
   async end(): Promise<void> {
-    await this.submitAndEnd();
+    await this.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+    await this.page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
     await expect(this.start).toContainText('You ended the attempt');
   }
 
-  /** Ends an attempt that has passed, which leads to the page after a pass. */
+  /** Finishes an attempt that has passed, which leads to the page after a pass. */
   async endPassed(): Promise<void> {
     await expect(this.verdict.locator('[data-result=passed]')).toBeVisible();
-    await this.submitAndEnd();
+    await this.page.getByRole('banner').getByRole('button', { name: 'Finish' }).click();
     await expect(this.page.getByRole('heading', { level: 1 })).toHaveText(/, passed$/);
-  }
-
-  private async submitAndEnd(): Promise<void> {
-    await this.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
-    await this.page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
   }
 
   async choose(language: Language): Promise<void> {

@@ -35,6 +35,8 @@ export const addPass = (database: PrismaClient, id: string): Promise<boolean> =>
  * stays abandoned.
  */
 async function keepAttempt(transaction: Prisma.TransactionClient, submissionId: string, attemptId: string) {
+  // If the learner is giving up right now, either we see that they have, or they see this pass and are refused.
+  await transaction.$queryRaw`select id from "Attempt" where id = ${attemptId}::uuid for update`;
   const { count } = await transaction.attempt.updateMany({
     where: {
       id: attemptId,

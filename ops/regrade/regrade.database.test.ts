@@ -124,7 +124,9 @@ it('an attempt that was given up after a wrong verdict counts, and one that was 
     const { id: attempt } = await started(actor, 'timed');
     if (passedBefore) await failed(actor, wrong, { ...oldVerdict, kind: 'passed' });
     await failed(actor, right);
-    await withClock(after(startedAt, 7 * minuteMs), () => end(actor, { attempt, as: 'abandoned' }));
+    // Released versions let a learner give up after a pass.
+    const givenUp = { endedAt: after(startedAt, 7 * minuteMs), end: 'abandoned' } as const;
+    await database().attempt.update({ where: { id: attempt }, data: givenUp });
     return actor;
   };
   const [misled, deliberate] = [await giveUp(false), await giveUp(true)];

@@ -1,6 +1,8 @@
 /** Ends an attempt, either by submitting its remaining work or by giving up. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
+import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
+import { allowed, type Decision } from '../../../records/decision.ts';
 import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
@@ -11,8 +13,12 @@ import { enqueue } from '../submission/queue.ts';
 import { lockAttempt } from './current.ts';
 import { attemptDetail, detailIncludes } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
+import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
 import { handInRest } from '../../../records/attempt/hand-in-rest.ts';
 import { attemptState } from '../../../records/attempt/state.ts';
+import { decodeProse } from '../../../records/attempt/stored-prose.ts';
+
+type Transaction = Prisma.TransactionClient;
 
 export const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 'abandoned']) });
 export type EndRequest = z.infer<typeof endSchema>;
@@ -34,6 +40,8 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
     if (attempt.endedAt !== null) return nothing;
     if (attemptState(attempt, at).kind === 'expiring')
       return refused('Time is up. Your last draft is being submitted.');
+    const decision = await mayEnd(transaction, attempt, as, at);
+    if (decision.kind === 'denied') return refused(decision.message);
     if (as === 'abandoned') {
       await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'abandoned' } });
       await tell(transaction, { kind: 'attempt', id });
@@ -53,4 +61,35 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
   if (outcome.kind === 'refused') return outcome;
   const row = await database().attempt.findUniqueOrThrow({ where: { id }, include: detailIncludes });
   return { ...outcome, attempt: await attemptDetail(row) };
+}
+
+/** Call it under the attempt's lock, which a new submission and a regrade's pass also take. */
+async function mayEnd(transaction: Transaction, attempt: Attempt, as: EndRequest['as'], at: Date): Promise<Decision> {
+  // A pass in practice is kept however the attempt ends.
+  if (attempt.mode === 'practice') return allowed;
+  if (as === 'abandoned') return mayGiveUp(await stakeOf(transaction, attempt));
+  if (findKata(attempt.kata)?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at)))
+    return allowed;
+  return mayEndWithoutArgument(await stakeOf(transaction, attempt));
+}
+
+/** One statement reads both, so a verdict that arrives meanwhile is seen as one or the other. */
+async function stakeOf(transaction: Transaction, { id }: Attempt): Promise<Stake> {
+  const rows = await transaction.submission.findMany({
+    where: { attemptId: id, OR: [{ outcome: 'passed' }, { state: { not: 'done' } }] },
+    select: { outcome: true },
+  });
+  if (rows.length === 0) return null;
+  return rows.some(({ outcome }) => outcome === 'passed') ? 'pass' : 'awaited-verdict';
+}
+
+/** `handInRest` refuses an argument that is too short, but skips a blank one. */
+async function hasBegunArgument(transaction: Transaction, { id }: Attempt, at: Date): Promise<boolean> {
+  const draft = await transaction.draft.findFirst({
+    where: { attemptId: id, savedAt: { lte: at } },
+    orderBy: { revision: 'desc' },
+    select: { prose: true },
+  });
+  const argument = decodeProse(draft?.prose ?? null)?.['argument'];
+  return typeof argument === 'string' && argument.trim() !== '';
 }

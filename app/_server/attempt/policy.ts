@@ -1,5 +1,6 @@
 /** Access rules for attempts, as pure functions. Every action and query checks them. */
 import type { Kata } from '../../../content/kata.ts';
+import { argumentLeastWords } from '../../../content/prose/argument.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied } from '../../../records/decision.ts';
@@ -60,6 +61,37 @@ export function maySeeOldWork(
 /** Hints are available in every mode except from memory. */
 export function mayOpenHint(mode: Mode): Decision {
   return mode === 'from-memory' ? denied('Hints aren’t available in a from-memory attempt.') : allowed;
+}
+
+/**
+ * What ending an attempt the wrong way could throw away: a pass that counts, or a submission that may turn out to be
+ * one. Null if there is neither.
+ */
+export type Stake = 'pass' | 'awaited-verdict' | null;
+
+/** A pass is final. Nothing counts in a given-up attempt, so it must never come to hold one. */
+export function mayGiveUp(stake: Stake): Decision {
+  switch (stake) {
+    case 'pass':
+      return denied('This attempt has passed, so you can’t give it up. Reload the page, then choose Finish.');
+    case 'awaited-verdict':
+      return denied('A submission is still being judged, and may pass. Wait for its verdict, then try again.');
+    case null:
+      return allowed;
+  }
+}
+
+/** If a kata asks for an argument, its pass counts only with one from the same attempt. */
+export function mayEndWithoutArgument(stake: Stake): Decision {
+  const advice = `Write an argument of at least ${argumentLeastWords} words first.`;
+  switch (stake) {
+    case 'pass':
+      return denied(`Your pass counts only with an argument. ${advice}`);
+    case 'awaited-verdict':
+      return denied(`A submission is still being judged, and a pass counts only with an argument. ${advice}`);
+    case null:
+      return allowed;
+  }
 }
 
 /** `instructs`: the actor instructs the learner in an open cohort. */

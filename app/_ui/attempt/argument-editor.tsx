@@ -3,7 +3,7 @@
  * The editor for the argument beside the code. It takes Markdown, previews it as the reviewer will see it, and counts
  * words as the server does.
  */
-import { useState } from 'react';
+import { useState, type Ref } from 'react';
 import ReactMarkdown from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { argumentLeastWords, checkArgument } from '../../../content/prose/argument.ts';
@@ -18,9 +18,10 @@ interface ArgumentEditorProps {
   readOnly: boolean;
   onChange(value: string): void;
   onPasteRefused(): void;
+  ref: Ref<HTMLTextAreaElement>;
 }
 
-export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRefused }: ArgumentEditorProps) {
+export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRefused, ref }: ArgumentEditorProps) {
   const [preview, setPreview] = useState(false);
   const check = checkArgument({ argument: value });
   const refuse = (event: { preventDefault(): void }) => {
@@ -51,6 +52,7 @@ export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRef
         </div>
       ) : (
         <textarea
+          ref={ref}
           className="argument-text"
           aria-label="Argument for effectively-once processing"
           spellCheck

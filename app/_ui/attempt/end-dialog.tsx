@@ -1,59 +1,52 @@
 'use client';
-/** Asks before an attempt ends: submit, give up or keep working. */
-import { useId } from 'react';
+/**
+ * Asks before an attempt ends. Each way to end has a dialog of its own, so that giving up never stands beside
+ * submitting.
+ */
+import { useId, type ReactNode } from 'react';
 import { Button } from '../button.tsx';
 import { RefusalNote } from './refusal-text.tsx';
 import { Modal } from '../shell/modal.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';
 
+/** The confirming button's label, and its label while the request is under way. */
+export const endings = {
+  submit: { act: 'Submit and end', underWay: 'Submitting' },
+  giveUp: { act: 'Give up', underWay: 'Giving up' },
+  finish: { act: 'Finish', underWay: 'Finishing' },
+} as const;
+
 interface EndDialogProps {
-  /** Says whether the work has passed and what it still lacks. */
-  standing: string | null;
-  practice: boolean;
-  passed: boolean;
-  /** Nothing is left to do, so ending is the expected answer. */
-  finished: boolean;
-  /** The request in progress. */
-  ending: EndAs | null;
+  question: string;
+  /** The consequences. */
+  children: ReactNode;
+  labels: { act: string; underWay: string };
+  /** Confirming is the expected answer, so its button is the filled one. */
+  expected: boolean;
+  busy: boolean;
   refusal: string | null;
-  onEnd(as: EndAs): void;
+  onConfirm(): void;
   onClose(): void;
 }
 
-export function EndDialog({ standing, practice, passed, finished, ending, refusal, onEnd, onClose }: EndDialogProps) {
+export function EndDialog({ question, children, labels, expected, busy, refusal, onConfirm, onClose }: EndDialogProps) {
   const id = useId();
-  const leaving = leavingWords(practice, passed);
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[32rem]">
       <div className="p-5">
-        <h2 id={id}>End this attempt?</h2>
-        {standing && <p className="mt-2">{standing}</p>}
-        <p className="mt-2 text-ink-2">
-          Submitting {!practice && 'stops the clock and '}sends your current code to the judge, unless it’s already been
-          judged. {leaving.means} Either way, this can’t be undone.
-        </p>
+        <h2 id={id}>{question}</h2>
+        <div className="mt-2 grid gap-2">{children}</div>
         <RefusalNote message={refusal} className="mt-3" />
         <p className="mt-4 flex flex-wrap gap-2">
-          <Button look={finished ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
-            Keep working
+          <Button look={expected ? 'primary' : 'plain'} aria-disabled={busy} onClick={busy ? undefined : onConfirm}>
+            {busy ? labels.underWay : labels.act}
           </Button>
-          <Button look="ghost" className="wide:mr-auto" disabled={ending !== null} onClick={() => onEnd('abandoned')}>
-            {ending === 'abandoned' ? leaving.underWay : leaving.act}
-          </Button>
-          <Button look={finished ? 'primary' : 'plain'} disabled={ending !== null} onClick={() => onEnd('handed-in')}>
-            {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
+          <Button look={expected ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
+            Cancel
           </Button>
         </p>
       </div>
     </Modal>
   );
-}
-
-/** What ending without a submission means. A pass in practice cannot be given up: it never counted. */
-function leavingWords(practice: boolean, passed: boolean): Record<'act' | 'underWay' | 'means', string> {
-  if (practice && passed)
-    return { act: 'Just end', underWay: 'Ending', means: 'If you just end it, your drafts and your pass are kept.' };
-  const counts = passed ? 'nothing in this attempt counts, not even its pass' : 'the attempt doesn’t count';
-  return { act: 'Give up', underWay: 'Giving up', means: `If you give up, your drafts are kept but ${counts}.` };
 }

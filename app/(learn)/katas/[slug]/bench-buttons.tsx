@@ -1,19 +1,20 @@
 'use client';
-/** Run, Submit and End: in the top bar of a wide window, and in the footer of a small one. */
+/** Run, Submit and the ways to end: in the top bar of a wide window, and in the footer of a small one. */
 import { Play } from 'lucide-react';
+import { endings } from '../../../_ui/attempt/end-dialog.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
-import type { Asking } from './attempt-dialogs.tsx';
 import type { BenchCommands } from './use-bench-commands.ts';
 import type { BenchState } from './use-bench.ts';
+import type { Ending } from './use-ending.ts';
 
 interface ButtonsProps {
   bench: BenchState;
   commands: BenchCommands;
-  onAsk(asking: Asking): void;
+  ending: Ending;
 }
 
-export function BarButtons({ bench, commands, onAsk }: ButtonsProps) {
+export function BarButtons({ bench, commands, ending }: ButtonsProps) {
   return (
     <>
       <Button disabled={!commands.canRun} onClick={commands.run} aria-keyshortcuts="Control+'">
@@ -29,16 +30,16 @@ export function BarButtons({ bench, commands, onAsk }: ButtonsProps) {
         Submit <kbd translate="no">Ctrl ↵</kbd>
       </Button>
       {bench.controls.attempt?.mode === 'practice' && (
-        <Button look="ghost" onClick={() => onAsk('start')}>
+        <Button look="ghost" onClick={() => ending.ask('start')}>
           Start the clock
         </Button>
       )}
-      <EndButton bench={bench} onAsk={onAsk} />
+      <EndButtons bench={bench} ending={ending} endLabel="End attempt" />
     </>
   );
 }
 
-export function ActionBar({ bench, commands, onAsk }: ButtonsProps) {
+export function ActionBar({ bench, commands, ending }: ButtonsProps) {
   return (
     <footer className="actionbar wide:hidden">
       <Button disabled={!commands.canRun} onClick={commands.run}>
@@ -48,16 +49,36 @@ export function ActionBar({ bench, commands, onAsk }: ButtonsProps) {
       <Button look={bench.finished ? 'plain' : 'primary'} disabled={!commands.canSubmit} onClick={commands.submit}>
         Submit
       </Button>
-      <EndButton bench={bench} onAsk={onAsk} />
+      <EndButtons bench={bench} ending={ending} endLabel="End" />
     </footer>
   );
 }
 
-function EndButton({ bench, onAsk }: Omit<ButtonsProps, 'commands'>) {
-  const isOpen = bench.controls.phase === 'open';
+function EndButtons({ bench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
+  if (bench.passed)
+    return (
+      <Button
+        look={bench.finished ? 'primary' : 'plain'}
+        aria-disabled={ending.busy}
+        onClick={() => void ending.finish()}
+      >
+        {ending.busy ? endings.finish.underWay : endings.finish.act}
+      </Button>
+    );
+  if (bench.controls.phase !== 'open')
+    return (
+      <Button look="ghost" onClick={() => ending.ask('start')}>
+        Start again
+      </Button>
+    );
   return (
-    <Button look={bench.finished ? 'primary' : 'ghost'} onClick={() => onAsk(isOpen ? 'end' : 'start')}>
-      {isOpen ? 'End attempt' : 'Start again'}
-    </Button>
+    <>
+      <Button look="ghost" onClick={() => ending.ask('end')}>
+        {endLabel}
+      </Button>
+      <Button look="ghost" onClick={() => ending.ask('give-up')}>
+        Give up
+      </Button>
+    </>
   );
 }

@@ -1,7 +1,7 @@
 'use client';
 /** The editor, with its language choice, reset button, menu, argument and status line. */
 import { ChevronDown, RotateCcw } from 'lucide-react';
-import { useState } from 'react';
+import { useState, type Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageSchema, type Language, fileNameIn, languageRecords } from '../../../../contract/languages.ts';
 import { ArgumentEditor } from '../../../_ui/attempt/argument-editor.tsx';
@@ -16,18 +16,26 @@ import { TypesLine } from './types-line.tsx';
 import { useEditorMenu } from './use-editor-menu.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
 
+/** A kata with an argument switches the pane between that and the code. */
+export interface EditorTabs {
+  shown: 'code' | 'argument';
+  onShow(tab: 'code' | 'argument'): void;
+  argumentField: Ref<HTMLTextAreaElement>;
+}
+
 interface EditorPaneProps {
   solution: Solution;
   kata: Kata;
   /** The starter for the current language. */
   starter: string;
+  tabs: EditorTabs;
 }
 
-export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
+export function EditorPane({ solution, kata, starter, tabs }: EditorPaneProps) {
   const { language, editor, ready } = solution;
   const [asking, setAsking] = useState(false);
   const [wasReset, setWasReset] = useState<Language | null>(null);
-  const [tab, setTab] = useState<'code' | 'argument'>('code');
+  const { shown, onShow, argumentField } = tabs;
   const reset = () => {
     editor.current?.replace(language, starter);
     setWasReset(language);
@@ -38,7 +46,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
     setWasReset(null);
     editor.current?.focus();
   };
-  const inCode = tab === 'code';
+  const inCode = shown === 'code';
   const beginning = solution.pasteOff ? 'signatures' : 'starter';
   const { settings, changeSettings, format, vim } = useEditorMenu(solution, inCode);
   const canUndoReset = wasReset === language && solution.source === starter;
@@ -49,7 +57,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
   return (
     <section className="pane h-full" aria-label="Editor" id="editor">
       <div className="pane-head pane-head-tight">
-        {kata.prose === 'argument' && <TabPair shown={tab} onShow={setTab} />}
+        {kata.prose === 'argument' && <TabPair shown={shown} onShow={onShow} />}
         {inCode && <LanguageSelect languages={kata.languages} solution={solution} />}
         <span className="grow truncate text-12 text-ink-3">
           <span className="max-wide:hidden" translate="no">
@@ -78,6 +86,7 @@ export function EditorPane({ solution, kata, starter }: EditorPaneProps) {
       </div>
       {!inCode && (
         <ArgumentEditor
+          ref={argumentField}
           value={argumentOf(solution.prose)}
           pasteOff={solution.pasteOff}
           readOnly={!ready}
@@ -122,7 +131,7 @@ function LanguageSelect({ languages, solution }: { languages: readonly Language[
   );
 }
 
-function TabPair({ shown, onShow }: { shown: 'code' | 'argument'; onShow(tab: 'code' | 'argument'): void }) {
+function TabPair({ shown, onShow }: Omit<EditorTabs, 'argumentField'>) {
   return (
     <span className="segmented" role="group" aria-label="Content to edit">
       {(['code', 'argument'] as const).map((name) => (

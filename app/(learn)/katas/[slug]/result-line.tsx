@@ -56,7 +56,7 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
         {sentence}
         {open && check?.kind === 'too-short' && ` You still need to finish the argument (${check.message}).`}
         {open && check?.kind === 'too-long' && ` ${check.message}`}
-        {open && (check === null || check.kind === 'ready') && ' End the attempt to see what comes next.'}
+        {open && (check === null || check.kind === 'ready') && ' Choose Finish to see what comes next.'}
         {onward?.shortfall && ` ${onward.shortfall}`}
         {row.state.kind === 'ended' && onward?.solutions && (
           <Link className={buttonClass({}, 'mt-2 flex w-fit')} href={`/katas/${kata.slug}/passed`} prefetch={false}>

@@ -1,10 +1,12 @@
 'use client';
-/** Run, submit and jump to a line. Each command also brings the right pane to the front. */
+/** Run, submit, show the argument and jump to a line. Each command also brings the right pane to the front. */
 import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { Front } from '../../../_ui/desk/desk.tsx';
 import { useShortcuts } from '../../../_ui/desk/use-shortcuts.ts';
 import { unsavedFor } from '../../../_ui/draft/draft-sync.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
+import type { EditorTabs } from './editor-pane.tsx';
 import type { LinksOf } from './job-view.tsx';
 import type { PaneName } from './panes.tsx';
 import type { BenchState } from './use-bench.ts';
@@ -14,6 +16,8 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const { solution, jobs, active } = bench;
   const { language, draft, editor } = solution;
   const [tab, setTab] = useState<VerdictTab>('verdict');
+  const [editorTab, setEditorTab] = useState<EditorTabs['shown']>('code');
+  const argumentField = useRef<HTMLTextAreaElement>(null);
   const promptBody = useRef<HTMLDivElement>(null);
   const verdictBody = useRef<HTMLDivElement>(null);
   const canRun = active !== null && solution.ready && !jobs.isRunning;
@@ -48,8 +52,26 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
     front.showNow((['prompt', 'code', 'verdict'] as const)[index]!);
     [promptBody, editor, verdictBody][index]?.current?.focus();
   };
+  const showArgument = () => {
+    flushSync(() => setEditorTab('argument'));
+    front.showNow('code');
+    argumentField.current?.focus();
+  };
+  const editorTabs: EditorTabs = { shown: editorTab, onShow: setEditorTab, argumentField };
   useShortcuts({ submit, run, focusPane });
-  return { canRun, run, canSubmit, submit, tab, setTab, promptBody, verdictBody, linksOf: linksInto(bench, front) };
+  return {
+    canRun,
+    run,
+    canSubmit,
+    submit,
+    tab,
+    setTab,
+    editorTabs,
+    showArgument,
+    promptBody,
+    verdictBody,
+    linksOf: linksInto(bench, front),
+  };
 }
 
 export type BenchCommands = ReturnType<typeof useBenchCommands>;

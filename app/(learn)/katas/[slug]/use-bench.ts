@@ -51,6 +51,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
   useEndFocus(isWorking);
   const hintNotes = useHintNotes(account, attempt, actions.openHint);
   const row = props.attempts.find(({ id }) => id === attempt?.id) ?? null;
+  const passed = row?.passed != null;
   return {
     solution,
     controls,
@@ -58,10 +59,11 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     /** Null while the start panel replaces the editor. */
     active: isWorking ? { attempt, clock, kept: draft.kept } : null,
     hintNotes: isWorking ? hintNotes : null,
-    /** The attempt's row in the history, which says whether it has passed. */
+    /** The attempt's row in the history. */
     row,
-    /** The attempt has passed, so it only remains to end it. */
-    finished: phase === 'open' && row?.passed != null && !lacksArgument(kata, solution.prose),
+    passed,
+    /** It only remains to choose Finish. In overtime it is too late for a missing argument. */
+    finished: passed && (phase !== 'open' || !lacksArgument(kata, solution.prose)),
     continueInOvertime: phase === 'overtime' ? () => setMayContinue(true) : null,
   };
 }

@@ -1,13 +1,14 @@
 'use client';
 /** The desk for coding katas: prompt, editor and verdict. */
 import { useRef, useState, type RefObject } from 'react';
+import { flushSync } from 'react-dom';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
 import { Desk, useFront } from '../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../_ui/desk/pane-switch.tsx';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
-import { AttemptDialogs, type Asking } from './attempt-dialogs.tsx';
+import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './bench-buttons.tsx';
 import { EditorPane } from './editor-pane.tsx';
 import { Panes, useSidePane, type PaneName } from './panes.tsx';
@@ -16,6 +17,7 @@ import { ResultLine } from './result-line.tsx';
 import { StartPanel } from './start-panel.tsx';
 import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
 import { useBench, type BenchState } from './use-bench.ts';
+import { useEnding } from './use-ending.ts';
 import { VerdictPane } from './verdict-pane.tsx';
 import type { WorkbenchProps } from './workbench-props.ts';
 
@@ -28,13 +30,18 @@ export function Workbench(props: WorkbenchProps) {
 
 function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<number> }) {
   const { kata, extraMinutes } = page;
-  const [asking, setAsking] = useState<Asking>(null);
   const front = useFront<PaneName>('code');
   const side = useSidePane(front.pane);
   const bench = useBench(page, arrivals);
   const commands = useBenchCommands(kata.slug, bench, front);
   const { active } = bench;
-  const buttons = { bench, commands, onAsk: setAsking };
+  const ending = useEnding(kata, bench);
+  const buttons = { bench, commands, ending };
+  const argue = () => {
+    // While a dialog is open, nothing behind it can take the focus.
+    flushSync(ending.close);
+    commands.showArgument();
+  };
   return (
     <div className="app">
       <Desk
@@ -48,7 +55,7 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
         <BenchPanes page={page} bench={bench} commands={commands} front={front.pane} side={side} />
       </Desk>
       {active && <TabTitle attempt={active.attempt} clock={active.clock} followed={bench.jobs.submission.followed} />}
-      <AttemptDialogs asking={asking} onAsk={setAsking} kata={kata} extraMinutes={extraMinutes} bench={bench} />
+      <AttemptDialogs kata={kata} extraMinutes={extraMinutes} bench={bench} ending={ending} onArgue={argue} />
     </div>
   );
 }
@@ -86,7 +93,12 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
     />
   );
   const code = bench.active ? (
-    <EditorPane solution={solution} kata={kata} starter={page.starters[solution.language] ?? ''} />
+    <EditorPane
+      solution={solution}
+      kata={kata}
+      starter={page.starters[solution.language] ?? ''}
+      tabs={commands.editorTabs}
+    />
   ) : (
     <StartPanel page={page} controls={controls} onOvertime={bench.continueInOvertime} />
   );

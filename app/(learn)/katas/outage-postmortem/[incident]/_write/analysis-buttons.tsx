@@ -1,5 +1,5 @@
 'use client';
-/** Submit and End: in the top bar of a wide window, and in the footer of a small one. */
+/** Submit and Give up: in the top bar of a wide window, and in the footer of a small one. */
 import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { count } from '../../../../../_ui/verdict/words.ts';
@@ -8,15 +8,15 @@ interface ButtonsProps {
   /** Nothing blocks submitting. */
   ready: boolean;
   onHandIn(): void;
-  onEnd(): void;
+  onGiveUp(): void;
 }
 
 export function BarButtons(props: ButtonsProps) {
   return (
     <>
       <HandInButton {...props} withKey />
-      <Button look="ghost" onClick={props.onEnd}>
-        End attempt
+      <Button look="ghost" onClick={props.onGiveUp}>
+        Give up
       </Button>
     </>
   );
@@ -31,8 +31,8 @@ export function ActionBar({ findings, ...props }: ButtonsProps & { findings: rea
         <b>{count(words)}</b> words, {answered} of 6 answered
       </span>
       <HandInButton {...props} />
-      <Button look="ghost" className="flex-none" onClick={props.onEnd}>
-        End
+      <Button look="ghost" className="flex-none" onClick={props.onGiveUp}>
+        Give up
       </Button>
     </footer>
   );

@@ -1,6 +1,7 @@
 'use client';
 /** The desk for the fourth kata: the incident, the six answers and the checks. */
 import { useRef, useState, type RefObject } from 'react';
+import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
 import { TabTitle } from '../../../../../_ui/attempt/tab-title.tsx';
 import { focusMain, useArrivalFocus } from '../../../../../_ui/attempt/use-arrival-focus.ts';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
@@ -28,16 +29,16 @@ export function AnalysisDesk(props: AnalysisDeskProps) {
 }
 
 function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: RefObject<number> }) {
-  const [asking, setAsking] = useState(false);
+  const [asking, setAsking] = useState<EndAs | null>(null);
   const state = useAnalysisAttempt(page);
   const { work, controls, active, findings } = state;
-  const commands = useAnalysisCommands(state, () => setAsking(true));
+  const commands = useAnalysisCommands(state, () => setAsking('handed-in'));
   useArrivalFocus(arrivals, work.ready || !active, () => (active ? commands.sheet.current?.focus() : focusMain()));
   const isOpen = controls.phase === 'open';
   const buttons = {
     ready: state.isWriting && holds(findings),
     onHandIn: commands.submit,
-    onEnd: () => setAsking(true),
+    onGiveUp: () => setAsking('abandoned'),
   };
   const bar = { title: page.kata.title, href: '/katas/outage-postmortem', active };
   return (
@@ -55,13 +56,15 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
       <ProseDiverged draft={work.draft} what="analysis" shape={analysisShape(page.incident.slug)} hasHistory />
       {asking && isOpen && work.draft.kept.sync.kind !== 'diverged' && (
         <EndAnalysis
+          as={asking}
+          timed={controls.attempt?.mode !== 'practice'}
           findings={findings}
-          ending={controls.ending}
+          busy={controls.ending !== null}
           refusal={controls.refusal}
-          onEnd={(as) => void state.end(as, () => setAsking(false))}
+          onConfirm={() => void state.end(asking, () => setAsking(null))}
           onClose={() => {
             controls.clearRefusal();
-            setAsking(false);
+            setAsking(null);
           }}
         />
       )}

@@ -1,52 +1,45 @@
 'use client';
-/** Asks before an attempt ends: submit, give up or keep working. */
-import { useId } from 'react';
-import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
-import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
-import { Button } from '../../../../../_ui/button.tsx';
+/** Asks before an analysis is submitted, or before its attempt is given up. */
+import { leastWordsForReview, type Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { EndDialog, endings, type EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
 import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
-import { flagged, holds } from '../../../../../_ui/prose/live-findings.ts';
-import { Modal } from '../../../../../_ui/shell/modal.tsx';
+import { flagged } from '../../../../../_ui/prose/live-findings.ts';
 
 interface EndAnalysisProps {
+  as: EndAs;
+  timed: boolean;
   findings: readonly Finding[];
-  /** The request in progress. */
-  ending: EndAs | null;
+  busy: boolean;
   refusal: string | null;
-  onEnd(as: EndAs): void;
+  onConfirm(): void;
   onClose(): void;
 }
 
-export function EndAnalysis({ findings, ending, refusal, onEnd, onClose }: EndAnalysisProps) {
-  const id = useId();
-  const ready = holds(findings);
-  const worthSaying = ready ? flagged(findings) : findings.filter(({ blocks }) => blocks);
+export function EndAnalysis({ as, timed, findings, ...dialog }: EndAnalysisProps) {
+  if (as === 'abandoned')
+    return (
+      <EndDialog question="Give up this attempt?" labels={endings.giveUp} expected={false} {...dialog}>
+        <p>
+          Your analysis won’t be reviewed
+          {timed && ' and doesn’t count. Another timed attempt starts with empty answers'}.
+        </p>
+        <p className="text-ink-2">Your drafts stay in your history. This can’t be undone.</p>
+        {timed && (
+          <p className="text-ink-2">
+            If you let the time run out instead, an analysis of {leastWordsForReview} words or more is reviewed as it
+            stands.
+          </p>
+        )}
+      </EndDialog>
+    );
+  const flags = flagged(findings);
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[34rem]">
-      <div className="p-5">
-        <h2 id={id}>{ready ? 'Submit this analysis?' : 'End this attempt?'}</h2>
-        <p className="mt-2 text-ink-2">
-          {ready
-            ? 'Submitting stops the clock and ends the attempt. You can’t edit the analysis afterwards unless it’s returned to you.'
-            : 'Your analysis isn’t ready to submit. If you give up, your drafts are kept but the attempt doesn’t count. This can’t be undone.'}
-        </p>
-        {worthSaying.length > 0 && <CheckList findings={worthSaying} />}
-        <RefusalNote message={refusal} className="mt-3" />
-        <p className="mt-4 flex flex-wrap gap-2">
-          <Button look={ready ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
-            Keep working
-          </Button>
-          <Button look="ghost" className="wide:mr-auto" disabled={ending !== null} onClick={() => onEnd('abandoned')}>
-            Give up
-          </Button>
-          {ready && (
-            <Button look="primary" disabled={ending !== null} onClick={() => onEnd('handed-in')}>
-              {ending === 'handed-in' ? 'Submitting' : 'Submit and end'}
-            </Button>
-          )}
-        </p>
-      </div>
-    </Modal>
+    <EndDialog question="Submit this analysis?" labels={endings.submit} expected {...dialog}>
+      <p className="text-ink-2">
+        Submitting {timed && 'stops the clock and '}ends the attempt. You can’t edit the analysis afterwards unless it’s
+        returned to you.
+      </p>
+      {flags.length > 0 && <CheckList findings={flags} />}
+    </EndDialog>
   );
 }

@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+import { addPass } from '../../../ops/regrade/add-pass.ts';
+import { eventually } from '../../../prisma/testing/eventually.ts';
+import { withClock } from '../../../records/clock.ts';
+import type { Actor } from '../account/actor.ts';
+import { database } from '../database.ts';
+import { selectStanding } from '../standing/queries.ts';
+import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { end } from './end.ts';
+
+withServerDatabase();
+
+const [raft, payments] = ['raft-election', 'idempotent-payments'];
+const second = (count: number): Date => after(startedAt, count * 1000);
+const verdictOf = (kind: string) => ({ kind, suite: 'a', seed: 1, schedules: 1, traceHash: '', bonus: [] });
+
+const judge = (id: string, kind: string) =>
+  database().submission.update({ where: { id }, data: { state: 'done', verdict: verdictOf(kind) } });
+const ended = (actor: Actor, attempt: string, as: string) => withClock(second(60), () => end(actor, { attempt, as }));
+const endOf = async (id: string) => (await database().attempt.findUniqueOrThrow({ where: { id } })).end;
+const met = async (actor: Actor) => (await selectStanding(actor)).met;
+const refusal = (words: string) => ({ kind: 'refused', message: expect.stringContaining(words) as string });
+
+/** An open attempt with one submission, which is still queued. */
+async function waiting(kata = raft, mode = 'timed') {
+  const actor = await someActor();
+  const { id: attempt } = await started(actor, mode, startedAt, { kata });
+  const { id: submission } = await submitted(actor, second(1), { kata });
+  return { actor, attempt, submission };
+}
+
+describe('giving up', () => {
+  it.each(['timed', 'from-memory'])('is refused after a pass in a %s attempt', async (mode) => {
+    const { actor, attempt, submission } = await waiting(raft, mode);
+    await judge(submission, 'passed');
+    await judge((await submitted(actor, second(2), { kata: raft })).id, 'failed');
+    expect(await ended(actor, attempt, 'abandoned')).toMatchObject(refusal('has passed'));
+    expect([await endOf(attempt), await met(actor)]).toEqual([null, 1]);
+  });
+
+  it.each(['queued', 'running'] as const)('is refused while a submission is %s, so its pass counts', async (state) => {
+    const { actor, attempt, submission } = await waiting();
+    await database().submission.update({ where: { id: submission }, data: { state } });
+    expect(await ended(actor, attempt, 'abandoned')).toMatchObject(refusal('still being judged'));
+    await judge(submission, 'passed');
+    expect(await met(actor)).toBe(1);
+  });
+
+  it.each(['failed', 'internal-error'])('is allowed after the verdict %s', async (kind) => {
+    const { actor, attempt, submission } = await waiting();
+    await judge(submission, kind);
+    await ended(actor, attempt, 'abandoned');
+    expect(await endOf(attempt)).toBe('abandoned');
+  });
+
+  it('ends practice at any time, because practice keeps its pass', async () => {
+    const { actor, attempt, submission } = await waiting(raft, 'practice');
+    await judge(submission, 'passed');
+    expect(await ended(actor, attempt, 'abandoned')).toMatchObject({ kind: 'ended' });
+  });
+
+  it('changes nothing in overtime, and nor does starting again', async () => {
+    const { actor, attempt, submission } = await waiting();
+    await judge(submission, 'passed');
+    await database().attempt.update({ where: { id: attempt }, data: { endedAt: second(30), end: 'expired' } });
+    await ended(actor, attempt, 'abandoned');
+    await started(actor, 'timed', second(90), { kata: raft });
+    expect([await endOf(attempt), await met(actor)]).toEqual(['expired', 1]);
+  });
+
+  it('does not cost the pass that a regrade adds at the same moment', async () => {
+    const { actor, attempt, submission } = await waiting();
+    await judge(submission, 'failed');
+    await database().regrade.create({
+      data: { submissionId: submission, suite: 'b', at: second(2), outcome: 'passed', pass: verdictOf('passed') },
+    });
+    const { adding } = await database().$transaction(async (transaction) => {
+      // The learner's request has found no pass, but has not committed yet.
+      await transaction.attempt.update({ where: { id: attempt }, data: { endedAt: second(3), end: 'abandoned' } });
+      let added = false;
+      const adding = addPass(database(), submission).finally(() => (added = true));
+      await eventually(async () => expect(added || (await someoneAwaitsALock())).toBe(true));
+      return { adding };
+    });
+    await adding;
+    expect([await endOf(attempt), await met(actor)]).toEqual(['handed_in', 1]);
+  });
+});
+
+const someoneAwaitsALock = async (): Promise<boolean> =>
+  (
+    await database().$queryRaw<unknown[]>`
+      select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`
+  ).length > 0;
+
+it('a pass stands although the draft that Finish submits fails', async () => {
+  const { actor, attempt, submission } = await waiting();
+  await judge(submission, 'passed');
+  await saved(actor, attempt, second(2));
+  const outcome = await ended(actor, attempt, 'handed-in');
+  await judge((outcome.kind === 'ended' && outcome.submission) || '', 'failed');
+  expect(await met(actor)).toBe(1);
+});
+
+it('an attempt that a released version gave up after its pass stays given up', async () => {
+  const { actor, attempt, submission } = await waiting();
+  await judge(submission, 'passed');
+  await database().attempt.update({ where: { id: attempt }, data: { endedAt: second(30), end: 'abandoned' } });
+  await ended(actor, attempt, 'handed-in');
+  expect([await endOf(attempt), await met(actor)]).toEqual(['abandoned', 0]);
+});
+
+describe('a payments attempt without an argument', () => {
+  it('stays open after a pass, until the argument is written', async () => {
+    const { actor, attempt, submission } = await waiting(payments);
+    expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('still being judged'));
+    await judge(submission, 'passed');
+    await saved(actor, attempt, second(2), { prose: { argument: ' \n' } });
+    expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('counts only with an argument'));
+    expect(await database().submission.count({ where: { attemptId: attempt } })).toBe(1);
+    await saved(actor, attempt, second(3), { prose: { argument: 'word '.repeat(50) } });
+    await ended(actor, attempt, 'handed-in');
+    expect([await endOf(attempt), await met(actor)]).toEqual(['handed_in', 1]);
+  });
+
+  it.each([
+    ['timed', 'failed'],
+    ['practice', 'passed'],
+  ])('may end if it is %s and has %s', async (mode, kind) => {
+    const { actor, attempt, submission } = await waiting(payments, mode);
+    await judge(submission, kind);
+    expect(await ended(actor, attempt, 'handed-in')).toMatchObject({ kind: 'ended' });
+  });
+});
