@@ -109,7 +109,7 @@ describe('the editor opens', () => {
     const timed = await started(actor, 'timed', after(startedAt, 2000));
     expect(timed.work).toEqual({ language: 'typescript', sources: starters, prose: null });
     await submitted(actor, after(startedAt, 3000), { source: 'in time' });
-    await withClock(after(startedAt, 3500), () => end(actor, { attempt: timed.id, as: 'abandoned' }));
+    await withClock(after(startedAt, 3500), () => end(actor, { attempt: timed.id, as: 'handed-in' }));
     const memory = await started(actor, 'from-memory', after(startedAt, 4000));
     expect(memory.work.sources).toEqual(signatures);
     await withClock(after(startedAt, 4500), () => end(actor, { attempt: memory.id, as: 'abandoned' }));
