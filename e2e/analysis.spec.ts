@@ -56,6 +56,9 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await page.keyboard.press('Backspace');
     await page.keyboard.press('Backspace');
     await expect(first).toHaveValue('The network is reliable, they thought. ');
+    await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
+    await expect(page.getByRole('dialog')).toContainText('Your analysis won’t be reviewed and doesn’t count.');
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.locator('[data-check=words]')).toContainText('6 words (400 to 1,200 required): 394 to go.');
@@ -95,7 +98,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
   });
 });
 
-test('an analysis that is not finished at its deadline is handed in as it stands, and that is said', async ({
+test('an analysis of a few words at its deadline is saved but not reviewed, and the page says so', async ({
   signedIn: page,
   database,
 }) => {
@@ -104,35 +107,39 @@ test('an analysis that is not finished at its deadline is handed in as it stands
   await expect(savedOf(page)).toBeVisible();
   await passMinutes(database, await openAttempt(page), 61);
   const over = page.locator('[data-over=expired]');
-  await expect(over).toContainText('submitted unfinished. It’s saved but won’t be reviewed.');
+  await expect(over).toContainText('fewer than 200 words, so it’s saved but won’t be reviewed.');
   await expect(answersOf(page).first()).not.toBeEditable();
   await takeScreenshots(page, 'analysis-over', expectAccessible);
   await over.getByRole('link', { name: 'View analysis' }).click();
   await expect(page.getByText('Not finished in time')).toBeVisible();
   await expect(page.getByText('The network is reliable, and then the time')).toBeVisible();
   await page.goto(desk);
-  await expect(page.locator('[data-last=expired]')).toContainText('submitted unfinished and won’t be reviewed');
+  await expect(page.locator('[data-last=expired]')).toContainText('fewer than 200 words');
 });
 
-test('an analysis with a text longer than its field at the deadline is no writing, and the page leads to what was written', async ({
+test('an unfinished analysis of 200 words is in time at its deadline, and is marked with what is missing', async ({
   signedIn: page,
   database,
 }) => {
   await start(page);
   await answersOf(page)
     .first()
-    .fill(`The network is reliable. ${'x'.repeat(10_000)}`);
+    .fill(`The failure detectors were wrong. ${'It was down. '.repeat(65)}`);
+  await expect(page.locator('[data-check=concepts]')).toContainText('1 of 15 concepts cited.');
+  await expect(page.locator('[data-concept=failure-detectors]')).toContainText('Q1');
   await expect(savedOf(page)).toBeVisible();
   await passMinutes(database, await openAttempt(page), 61);
   const over = page.locator('[data-over=expired]');
-  await expect(over).toContainText('couldn’t be submitted. Any saved drafts are in your history.');
-  await takeScreenshots(page, 'analysis-over-long', expectAccessible);
-  await page.goto(desk);
-  const last = page.locator('[data-last=expired]');
-  await expect(last).toContainText('couldn’t be submitted. Any saved drafts are in your history');
-  await last.getByRole('link', { name: /View/ }).click();
-  await page.waitForURL(/\/attempts\//);
-  await expect(page.getByText('Draft', { exact: false }).first()).toBeVisible();
+  await expect(over).toContainText('submitted in time');
+  await over.getByRole('link', { name: 'View analysis' }).click();
+  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
+  await expect(page.locator('[data-flag=shortcomings]').getByRole('listitem')).toHaveText([
+    'Answers 2, 3, 4, 5 and 6 have fewer than 20 words.',
+    'It has 200 words instead of 400 to 1,200.',
+    'The quotation is missing.',
+  ]);
+  await expect(page.getByText('Cites: Failure detectors')).toBeVisible();
+  await takeScreenshots(page, 'writing-unfinished', expectAccessible);
 });
 
 test('the page counts words as the server does, so that what is saved comes back as it was', async ({

@@ -170,9 +170,18 @@ export const failureModes: FailureMode[] = [];
     expect(writing).toMatchObject({ kind: 'analysis', incident: 'github-2018-10-21', complete: false });
   });
 
+  it('cuts an argument that is too long, so that it cannot cost the pass', async () => {
+    const { actor, id } = await timed({ kata: payments });
+    await save(actor, id, after(startedAt, 1000), 'code', { argument: 'word '.repeat(4001) });
+    await expireAt(after(startedAt, 3_000_000), id);
+    expect(await database().writing.findMany({ where: { attemptId: id } })).toMatchObject([
+      { words: 4000, complete: true },
+    ]);
+  });
+
   it('ends even if its prose cannot be stored: the draft keeps it, and the log says so', async () => {
     const { actor, id } = await timed({ kata: payments });
-    await save(actor, id, after(startedAt, 1000), 'code', { argument: 'x'.repeat(30_000) });
+    await save(actor, id, after(startedAt, 1000), 'code', { argument: ['not', 'a', 'text'] });
     const log = vi.fn();
     const late = await expiring(after(startedAt, 3_000_000), { log });
     expect(await expire({ attempt: id }, late)).toMatchObject({ kind: 'expired', writing: null });

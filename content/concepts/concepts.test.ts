@@ -72,7 +72,15 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
 });
 
 test('the files of the folder and the list agree', () => {
-  const own = ['accuracy.ts', 'concept.ts', 'concept-ids.ts', 'concepts.ts', 'eight-fallacies.ts', 'missed.ts'];
+  const own = [
+    'accuracy.ts',
+    'concept.ts',
+    'concept-ids.ts',
+    'concepts.ts',
+    'eight-fallacies.ts',
+    'missed.ts',
+    'named-in.ts',
+  ];
   const files = readdirSync(import.meta.dirname).filter((file) => !own.includes(file) && !file.endsWith('.test.ts'));
   expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
 });

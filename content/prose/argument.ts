@@ -3,10 +3,10 @@ import { z } from 'zod';
 import { countWords } from './prose.ts';
 
 /** In UTF-16 code units. */
-const limit = 20_000;
+export const argumentLimit = 20_000;
 const tooLong = 'Keep your argument to 20,000 characters or fewer.';
 
-export const argumentSchema = z.object({ argument: z.string().max(limit, tooLong) });
+export const argumentSchema = z.object({ argument: z.string().max(argumentLimit, tooLong) });
 export type Argument = z.infer<typeof argumentSchema>;
 
 export const argumentLeastWords = 50;
@@ -16,7 +16,7 @@ export type ArgumentCheck = { kind: 'ready' | 'too-short' | 'too-long'; words: n
 
 export function checkArgument({ argument }: Argument): ArgumentCheck {
   const words = countWords(argument);
-  if (argument.length > limit) return { kind: 'too-long', words, message: tooLong };
+  if (argument.length > argumentLimit) return { kind: 'too-long', words, message: tooLong };
   const message = `${words} of ${argumentLeastWords} words`;
   return { kind: words >= argumentLeastWords ? 'ready' : 'too-short', words, message };
 }

@@ -12,6 +12,7 @@ import type { JudgingJob } from '../../contract/queue.ts';
 import { decodeText, encodeText } from '../../contract/text/codec.ts';
 import type { Attempt, Prisma } from '../../prisma/generated/client.ts';
 import { handInWriting } from '../writing/hand-in.ts';
+import { withinLimits } from '../writing/within-limits.ts';
 import { isFormerStarter } from './former-starters.ts';
 import { measureArrival } from './measure-arrival.ts';
 import { modeOf } from './mode.ts';
@@ -92,8 +93,9 @@ function handInProse(
   { kind, prose }: NonNullable<LeftToHandIn['prose']>,
   { by, at }: Ending,
 ) {
+  const fitted = by === 'deadline' ? withinLimits(prose) : prose;
   // An analysis is about the incident chosen at the start, even if the draft names another.
-  const text = kind === 'analysis' ? { ...prose, incident } : prose;
+  const text = kind === 'analysis' ? { ...fitted, incident } : fitted;
   return handInWriting(transaction, { accountId, kind, kata, incident, attemptId: id, by, prose: text, at });
 }
 

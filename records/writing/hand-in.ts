@@ -1,6 +1,7 @@
 /**
  * Submits prose: at the end of an attempt, at a deadline, or again after a review returned it. It only ever adds rows.
  */
+import { leastWordsForReview } from '../../content/katas/outage-postmortem/findings.ts';
 import type { Prisma } from '../../prisma/generated/client.ts';
 import { parseText, encodeWriting } from './texts.ts';
 import type { WritingKind } from './texts.ts';
@@ -29,7 +30,7 @@ export type WritingHandedIn =
 
 /**
  * Writes the row as part of `transaction`. A learner's submission must be complete. A deadline's submission is kept as
- * it is, and marked incomplete if necessary.
+ * it is. The row's `complete` says whether it goes to review, which an analysis of enough words does whatever it lacks.
  */
 export async function handInWriting(
   transaction: Prisma.TransactionClient,
@@ -37,10 +38,11 @@ export async function handInWriting(
 ): Promise<WritingHandedIn> {
   const parsed = parseText(given.kind, prose);
   if (parsed.kind === 'refused') return parsed;
-  const { text, words, complete, lacks } = parsed;
+  const { text, words, lacks } = parsed;
   if (text.kind === 'analysis' && text.analysis.incident !== given.incident)
     return { kind: 'refused', message: 'This analysis doesn’t match the attempt’s incident.' };
-  if (!complete && given.by === 'learner') return { kind: 'incomplete', lacks };
+  if (!parsed.complete && given.by === 'learner') return { kind: 'incomplete', lacks };
+  const complete = parsed.complete || (text.kind === 'analysis' && words >= leastWordsForReview);
   const { kind, accountId, kata, incident, attemptId, by, at } = given;
   const row = await transaction.writing.create({
     data: { accountId, kind, kata, incident, attemptId, by, text: encodeWriting(text), words, complete, createdAt: at },

@@ -66,7 +66,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
               onChange={(text) => onChange((before) => withAnswer(before, index, text))}
               onFocus={() => (last.current = index)}
               readOnly={readOnly}
-              placeholder={`At least ${leastWordsPerAnswer} words. Type @ to cite a concept.`}
+              placeholder={`At least ${leastWordsPerAnswer} words. To cite a concept, name it or type @.`}
             />
             {index === 0 && (
               <label className="quotation-field">

@@ -1,5 +1,7 @@
 /** Displays a submitted writing of any kind, with its citations, its quotation, and remarks beside their subjects. */
 import type { ReactNode } from 'react';
+import { concepts } from '../../../content/concepts/concepts.ts';
+import { citedIn } from '../../../content/katas/outage-postmortem/citations.ts';
 import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
 import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
 import { wordsPerAnswer } from '../../../content/katas/outage-postmortem/structure.ts';
@@ -71,6 +73,7 @@ function AnalysisText({ analysis, quoted, remarks = [], current, beside }: Writi
             <p className="answer-meta">
               {counted(words[index]!, 'word')}
               {index === 0 && quoted && quoted.state !== 'not-found' && <QuotationState state={quoted.state} />}
+              <Cited answer={answer} />
             </p>
             <div className="margin">
               <Remarks remarks={remarks.filter((remark) => remark.line === line)} />
@@ -83,6 +86,13 @@ function AnalysisText({ analysis, quoted, remarks = [], current, beside }: Writi
       {beside?.('')}
     </div>
   );
+}
+
+function Cited({ answer }: { answer: string }) {
+  const ids = citedIn([answer]);
+  // Some names contain commas.
+  const names = concepts.flatMap(({ id, name }) => (ids.includes(id) ? [name] : [])).join('; ');
+  return names && <span>Cites: {names}</span>;
 }
 
 function PlainText({

@@ -29,3 +29,8 @@ it('counts no citation as a word', () => {
 it('numbers the concepts as the glossary does', () => {
   expect([conceptNumber('fallacies'), conceptNumber('blast-radius')]).toEqual([1, 15]);
 });
+
+it('counts a concept that is named in words as cited', () => {
+  expect(citedIn(['It lost its quorum. [[overload]]', 'Quorums again.'])).toEqual(['quorums', 'overload']);
+  expect(citedIn(['It ends with a vector', 'Clocks were not involved.'])).toEqual([]);
+});

@@ -1,8 +1,9 @@
 /**
- * Finds the concepts that an answer cites, written as `[[failure-detectors]]`. The page uses it while the learner
+ * Finds the concepts that an answer cites, as `[[failure-detectors]]` or by name. The page uses it while the learner
  * writes, and so does code that later shows or counts an analysis. Pure.
  */
 import { conceptIds, isConceptId, type ConceptId } from '../../concepts/concept-ids.ts';
+import { namedIn } from '../../concepts/named-in.ts';
 
 /** Matches anything shaped like an id. Callers then check that it is one. */
 const citation = /\[\[([a-z-]{1,40})\]\]/g;
@@ -38,7 +39,9 @@ export const withoutCitations = (text: string): string =>
 /** Each concept once, in the order of the glossary. */
 export function citedIn(texts: readonly string[]): ConceptId[] {
   const cited = new Set(
-    texts.flatMap((text) => piecesOf(text).flatMap((piece) => (piece.kind === 'citation' ? [piece.concept] : []))),
+    texts.flatMap((text) =>
+      piecesOf(text).flatMap((piece) => (piece.kind === 'citation' ? [piece.concept] : namedIn(piece.text))),
+    ),
   );
   return conceptIds.filter((id) => cited.has(id));
 }

@@ -10,6 +10,12 @@ import { standsIn } from './quotation.ts';
 export const totalWords = { least: 400, most: 1200 } as const;
 
 /**
+ * At the deadline, an analysis of this many words is reviewed whatever else it lacks. Outside a cohort that shows the
+ * key, which a few lines must not buy.
+ */
+export const leastWordsForReview = 200;
+
+/**
  * “No” with a reason takes two short sentences, about twenty words, while a bare verdict takes fewer than ten. Six such
  * answers make only 120 words, so the total still demands more on the questions that matter.
  */
@@ -40,8 +46,8 @@ export type Finding = { blocks: boolean; message: string } & (
   | { check: 'concepts'; state: 'held' | 'missing' | 'unknown'; cited: number }
 );
 
-const figure = new Intl.NumberFormat('en');
-const listed = new Intl.ListFormat('en', { type: 'conjunction' });
+export const figure = new Intl.NumberFormat('en');
+export const listed = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 
 /** The finding for a field that is too long. `unit` is plural. */
 export const tooLong = (field: string, size: number, limit: number, unit = 'characters'): string =>
@@ -81,7 +87,12 @@ export function quotationFinding(words: number): Finding {
   const { least, most } = quotationWords;
   const about = { check: 'quotation', words } as const;
   if (words === 0)
-    return { ...about, state: 'missing', blocks: true, message: 'Quote one line of the report, word for word.' };
+    return {
+      ...about,
+      state: 'missing',
+      blocks: true,
+      message: 'Copy one line of the report into the quotation field, word for word.',
+    };
   const has = `The quotation has ${counted(words, 'word')}`;
   if (words < least) return { ...about, state: 'too-short', blocks: true, message: `${has}: quote ${least} or more.` };
   if (words > most)
@@ -121,6 +132,6 @@ export function conceptsFinding(ids: readonly string[]): Finding {
     return { ...about, state: 'unknown', blocks: true, message };
   }
   if (about.cited === 0)
-    return { ...about, state: 'missing', blocks: true, message: 'Cite at least one of the fifteen concepts.' };
+    return { ...about, state: 'missing', blocks: true, message: 'Name at least one of the fifteen concepts.' };
   return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts cited.` };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { countWords } from '../../prose/prose.ts';
 import { readKataTexts } from '../../kata-files/read-kata.ts';
 import { readExample } from '../../testing/prompt-example.ts';
-import { leastWordsPerAnswer, quotationWords, totalWords } from './findings.ts';
+import { leastWordsForReview, leastWordsPerAnswer, quotationWords, totalWords } from './findings.ts';
 import { incidents } from './incidents/incidents.ts';
 import { questions } from './questions.ts';
 import { fieldLimits } from './structure.ts';
@@ -18,6 +18,7 @@ test('the prompt asks the same questions as the form', () => {
 test('the prompt states the limits that are enforced', () => {
   expect(prompt).toContain(`${totalWords.least} to ${figure(totalWords.most)} words`);
   expect(prompt).toContain(`${leastWordsPerAnswer} words, at most ${figure(fieldLimits.answer)} characters`);
+  expect(prompt).toContain(`With ${leastWordsForReview} words or more`);
   const { least, most } = quotationWords;
   expect(prompt).toContain(`${least} to ${most} words, at most ${figure(fieldLimits.quotation)} characters`);
 });

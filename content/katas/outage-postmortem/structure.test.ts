@@ -28,7 +28,8 @@ describe('a complete analysis', () => {
       expect.stringMatching(/^4\d\d words \(400 to 1,200 required\)\.$/),
       'Quotation added.',
       'Not checked: the report is not stored here.',
-      '6 of 15 concepts cited.',
+      // It lists six, and names three more in words.
+      '9 of 15 concepts cited.',
     ]);
   });
 
@@ -95,8 +96,23 @@ describe('words', () => {
   });
 });
 
+const naming = (text: string): Analysis['answers'] => [
+  words(80),
+  words(80),
+  words(80),
+  words(80),
+  words(80),
+  `${words(20)} ${text}`,
+];
+
+test('concepts that are named in words are enough to submit', () => {
+  const answers = naming('I would cite failure detectors, replication and leader election.');
+  expect(blocking({ ...good, answers, concepts: [] })).toEqual([]);
+  expect(messages({ ...good, answers, concepts: [] })).toContain('3 of 15 concepts cited.');
+});
+
 test('the same concept twice is one', () => {
-  const found = checkAnalysis({ ...good, concepts: ['quorums', 'quorums'] }).at(-1);
+  const found = checkAnalysis({ ...good, answers: naming('A quorum.'), concepts: ['quorums', 'quorums'] }).at(-1);
   expect(found).toMatchObject({ state: 'held', cited: 1, message: '1 of 15 concepts cited.' });
   expect(checkAnalysis({ ...good, concepts: [...conceptIds] }).at(-1)).toMatchObject({ state: 'held', cited: 15 });
 });

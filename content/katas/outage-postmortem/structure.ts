@@ -5,7 +5,7 @@
  */
 import { z } from 'zod';
 import { countWords } from '../../prose/prose.ts';
-import { withoutCitations } from './citations.ts';
+import { citedIn, withoutCitations } from './citations.ts';
 import {
   answersFinding,
   compareQuotation,
@@ -73,7 +73,8 @@ export function checkAnalysis(analysis: Analysis, { publisherText }: { publisher
     wordsFinding(words.reduce((sum, count) => sum + count, 0)),
     quotation,
     ...(quotation.blocks ? [] : [verbatimFinding(compareQuotation(analysis.quotation, publisherText))]),
-    conceptsFinding(analysis.concepts),
+    // A draft from an older page lists only the concepts that were cited with @.
+    conceptsFinding([...analysis.concepts, ...citedIn(analysis.answers)]),
   ];
 }
 

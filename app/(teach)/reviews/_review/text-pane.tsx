@@ -7,6 +7,7 @@ import type { WritingDetail } from '../../../_server/review/queries.ts';
 import { Pane } from '../../../_ui/desk/desk.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
+import { ShortcomingsNote } from '../../../_ui/prose/shortcomings-note.tsx';
 import { usedText } from '../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../_ui/prose/writing-text.tsx';
 
@@ -44,6 +45,7 @@ export function TextPane({ writing, name, quoted, changes, current, beside }: Te
         )}
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Submitted work">
+        <ShortcomingsNote writing={writing} />
         {shown === 'whole' ? (
           <WritingText text={writing.text} quoted={quoted} remarks={remarks} current={current} beside={beside} />
         ) : (

@@ -7,6 +7,7 @@ import { MarkingHead } from '../../../../_ui/desk/marking-head.tsx';
 import { Moment } from '../../../../_ui/moment.tsx';
 import { ProseDiverged } from '../../../../_ui/prose/prose-diverged.tsx';
 import { assessmentShape } from '../../../../_ui/prose/review-prose.ts';
+import { ShortcomingsNote } from '../../../../_ui/prose/shortcomings-note.tsx';
 import { usedText } from '../../../../_ui/prose/used-text.ts';
 import { WritingText } from '../../../../_ui/prose/writing-text.tsx';
 import { MarksPane } from './marks-pane.tsx';
@@ -56,6 +57,7 @@ function TextPane({ page: { writing, name, quoted }, current }: { page: WritingD
         </span>
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Submitted text">
+        <ShortcomingsNote writing={writing} />
         <WritingText text={writing.text} quoted={quoted} remarks={remarks} current={current} />
       </div>
     </Pane>

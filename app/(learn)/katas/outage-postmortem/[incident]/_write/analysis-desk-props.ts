@@ -22,7 +22,7 @@ export interface AnalysisDeskProps {
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
   /** The analysis that the expired attempt submitted, or else the last attempt. */
-  handedIn: Pick<WritingRow, 'id' | 'state'> | null;
+  handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null;
   /** The standard's next step after an attempt, unless that is another analysis. */
   step: NextBestStep | null;
   /** Another analysis of this incident would not count. */

@@ -28,7 +28,7 @@ export function ChecksPane({ bodyRef, findings, answers, onCite, said }: ChecksP
           <h3 className="quiet-h flex items-center">
             <span className="grow">Concepts</span>
             <span>
-              type <kbd translate="no">@</kbd> or select one to cite
+              to cite: name, select or type <kbd translate="no">@</kbd>
             </span>
           </h3>
         )}

@@ -22,13 +22,18 @@ it('links to the drafts of an abandoned attempt', () => {
 });
 
 it.each<[WritingState, RegExp]>([
-  [{ kind: 'incomplete' }, /won’t be reviewed/],
+  [{ kind: 'incomplete' }, /fewer than 200 words.*won’t be reviewed/],
   [{ kind: 'waiting' }, /not assessed yet/],
   [{ kind: 'returned', review }, /resubmit/],
   [{ kind: 'accepted', review: { ...review, outcome: 'accepted' } }, /Accepted/],
 ])('leads to what was handed in, %j', (state, sentence) => {
-  expect(howItEnded(ended('handed-in'), { id: 'w1', state })).toEqual({
+  expect(howItEnded(ended('handed-in'), { id: 'w1', state, words: 199 })).toEqual({
     sentence: expect.stringMatching(sentence) as string,
     see: '/writings/w1',
   });
+});
+
+it('does not blame the length of a long analysis that a released version left unreviewed', () => {
+  const { sentence } = howItEnded(ended('expired'), { id: 'w1', state: { kind: 'incomplete' }, words: 429 });
+  expect(sentence).toBe('Time ran out. Your analysis was unfinished, so it’s saved but won’t be reviewed.');
 });

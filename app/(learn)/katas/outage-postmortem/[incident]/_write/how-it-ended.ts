@@ -1,14 +1,14 @@
 /** Says how an incident's last attempt ended and where to find its text. Pure. */
+import { leastWordsForReview } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
-import type { WritingState } from '../../../../../_server/review/state.ts';
 
 /** `see` is the path of the submitted analysis or, if there is none, of the attempt with its drafts. */
 export function howItEnded(
   { id, state }: Pick<AttemptRow, 'id' | 'state'>,
-  handedIn: Pick<WritingRow, 'id' | 'state'> | null,
+  handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null,
 ): { sentence: string; see: string } {
-  if (handedIn !== null) return { sentence: handedInSentence(handedIn.state), see: `/writings/${handedIn.id}` };
+  if (handedIn !== null) return { sentence: handedInSentence(handedIn), see: `/writings/${handedIn.id}` };
   const sentence =
     state.kind === 'ended' && state.end === 'abandoned'
       ? 'You gave up. Your drafts are in your history.'
@@ -16,10 +16,14 @@ export function howItEnded(
   return { sentence, see: `/attempts/${id}` };
 }
 
-function handedInSentence(state: WritingState): string {
+/** Released versions reviewed no unfinished analysis, however long. */
+export const notReviewedSentence = (words: number): string =>
+  `Your analysis ${words < leastWordsForReview ? `has fewer than ${leastWordsForReview} words` : 'was unfinished'}, so it’s saved but won’t be reviewed.`;
+
+function handedInSentence({ state, words }: Pick<WritingRow, 'state' | 'words'>): string {
   switch (state.kind) {
     case 'incomplete':
-      return 'Time ran out. Your analysis was submitted unfinished and won’t be reviewed.';
+      return `Time ran out. ${notReviewedSentence(words)}`;
     case 'waiting':
       return 'Submitted, but not assessed yet.';
     case 'accepted':

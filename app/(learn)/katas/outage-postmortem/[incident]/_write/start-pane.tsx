@@ -1,6 +1,7 @@
 'use client';
 /** Replaces the answers while this incident has no open attempt: how the last one ended, and the two ways to start. */
 import Link from 'next/link';
+import { leastWordsForReview } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import { compareCopy, postStart } from '../../../../../_server/attempt/actions.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import { attemptName, extraText } from '../../../../../_ui/attempt/mode-words.ts';
@@ -29,7 +30,11 @@ export function StartPane({ page, controls }: { page: AnalysisDeskProps; control
             <h3>
               Timed <Limit text={`${limitMinutes} min`} />
             </h3>
-            <p>Your analysis counts towards the standard if it’s submitted within the time limit and accepted.</p>
+            <p>
+              Your analysis counts towards the standard if it’s submitted within the time limit and accepted. If time
+              runs out, an analysis of {leastWordsForReview} words or more is reviewed as it stands. A shorter one isn’t
+              reviewed and shows no key.
+            </p>
             <StartForm
               mode="timed"
               post={post}

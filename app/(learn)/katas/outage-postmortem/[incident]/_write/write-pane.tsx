@@ -8,6 +8,7 @@ import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { AnalysisSheet, type AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
 import { QuotationState } from '../../../../../_ui/prose/quotation-state.tsx';
 import type { QuotationKnown } from '../../../../../_ui/prose/use-quotation-check.ts';
+import { notReviewedSentence } from './how-it-ended.ts';
 import type { AnalysisInHand } from './use-analysis.ts';
 
 interface WritePaneProps {
@@ -20,7 +21,7 @@ interface WritePaneProps {
    * Set if the attempt ended while the page was open. Once the page knows the outcome, `handedIn` is the submitted
    * analysis, or `drafts` is the path of the drafts if nothing could be submitted.
    */
-  over: { expired: boolean; handedIn: Pick<WritingRow, 'id' | 'state'> | null; drafts: string | null } | null;
+  over: { expired: boolean; handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null; drafts: string | null } | null;
 }
 
 export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }: WritePaneProps) {
@@ -68,10 +69,11 @@ function Over({ expired, handedIn, drafts, unsaved }: NonNullable<WritePaneProps
   );
 }
 
-function whatBecame(expired: boolean, handedIn: Pick<WritingRow, 'state'> | null, lost: boolean): string {
+function whatBecame(expired: boolean, handedIn: Pick<WritingRow, 'state' | 'words'> | null, lost: boolean): string {
   if (lost) return 'Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.';
   if (handedIn === null) return expired ? 'Submitting your last saved draft.' : '';
-  return handedIn.state.kind === 'incomplete'
-    ? 'Your analysis was submitted unfinished. It’s saved but won’t be reviewed.'
+  if (handedIn.state.kind === 'incomplete') return notReviewedSentence(handedIn.words);
+  return expired
+    ? 'Your analysis was submitted in time, as last saved. It goes to review with a note of anything that’s missing.'
     : 'Your analysis was submitted as last saved.';
 }
