@@ -39,9 +39,10 @@ export const withoutCitations = (text: string): string =>
 /** Each concept once, in the order of the glossary. */
 export function citedIn(texts: readonly string[]): ConceptId[] {
   const cited = new Set(
-    texts.flatMap((text) =>
-      piecesOf(text).flatMap((piece) => (piece.kind === 'citation' ? [piece.concept] : namedIn(piece.text))),
-    ),
+    texts.flatMap((text) => [
+      ...piecesOf(text).flatMap((piece) => (piece.kind === 'citation' ? [piece.concept] : [])),
+      ...namedIn(withoutCitations(text)),
+    ]),
   );
   return conceptIds.filter((id) => cited.has(id));
 }
