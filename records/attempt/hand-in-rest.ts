@@ -16,6 +16,7 @@ import { withinLimits } from '../writing/within-limits.ts';
 import { isFormerStarter } from './former-starters.ts';
 import { measureArrival } from './measure-arrival.ts';
 import { modeOf } from './mode.ts';
+import { isOversized, lastFittingRevision, oversizedWords } from './oversized.ts';
 import { decodeProse } from './stored-prose.ts';
 import { untouched } from './untouched.ts';
 
@@ -37,13 +38,18 @@ export type HandedInRest =
    * stored even unfinished; the draft still holds it.
    */
   | { kind: 'handed-in'; submission: string | null; writing: string | null; refused: string | null }
-  /** The learner's prose is not complete yet, so nothing was submitted. */
+  /** The learner's prose is not complete yet, or their code is too large, so nothing was submitted. */
   | { kind: 'incomplete'; message: string };
 
 /** Call it with the attempt's row locked in `transaction`. Submits nothing if the kata has left the catalogue. */
 export async function handInRest(transaction: Transaction, attempt: Attempt, ending: Ending): Promise<HandedInRest> {
   const kata = findKata(attempt.kata);
   const left = kata ? await whatIsLeft(transaction, attempt, kata, ending.upTo) : { code: null, prose: null };
+  if (kata && isOversized(left.code)) {
+    if (ending.by === 'learner') return { kind: 'incomplete', message: oversizedWords };
+    const revision = await lastFittingRevision(transaction, attempt.id, ending.upTo);
+    left.code = (await whatIsLeft(transaction, attempt, kata, ending.upTo, revision)).code;
+  }
   // Prose goes first: if it is refused, nothing has been written yet.
   const written = left.prose === null ? null : await handInProse(transaction, attempt, left.prose, ending);
   if (ending.by === 'learner') {
@@ -58,10 +64,17 @@ export async function handInRest(transaction: Transaction, attempt: Attempt, end
   };
 }
 
-async function whatIsLeft(transaction: Transaction, attempt: Attempt, kata: Kata, upTo: Date): Promise<LeftToHandIn> {
+/** Looks at the last draft, or at `revision` if it is given. */
+async function whatIsLeft(
+  transaction: Transaction,
+  attempt: Attempt,
+  kata: Kata,
+  upTo: Date,
+  revision?: number,
+): Promise<LeftToHandIn> {
   const attemptId = attempt.id;
   const draft = await transaction.draft.findFirst({
-    where: { attemptId, savedAt: { lte: upTo } },
+    where: { attemptId, revision, savedAt: { lte: upTo } },
     orderBy: { revision: 'desc' },
   });
   if (draft === null) return { code: null, prose: null };
