@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import { OperatorError } from '../contract/command/failure.ts';
-import { processEnvironment, proxyWarning, readSettings } from './settings.ts';
+import { processEnvironment, proxyWarning, readSettings, settingWarnings } from './settings.ts';
 
 const secret = 's'.repeat(32);
 const refusal = (env: Record<string, string>) => {
@@ -104,4 +104,35 @@ it('warns of an https address without a trusted proxy, as all visitors then shar
   expect(warning({ PUBLIC_URL: 'https://dojo.example.org' })).toContain('TRUST_PROXY=1');
   expect(warning({ PUBLIC_URL: 'https://dojo.example.org', TRUST_PROXY: '1' })).toBeNull();
   expect(warning({})).toBeNull();
+});
+
+describe('a variable that the first release ignored stops no command', () => {
+  it.each([
+    [{ LOG_LEVEL: 'INFO' }, { logLevel: 'info' }],
+    [{ LOG_LEVEL: 'Warning\r' }, { logLevel: 'warn' }],
+    [{ LOG_LEVEL: 'trace' }, { logLevel: 'debug' }],
+    [
+      { LOG_LEVEL: '', DAILY_BACKUPS: '0' },
+      { logLevel: 'info', dailyBackups: 0 },
+    ],
+  ])('%j means %j', (env, meant) => {
+    expect(readSettings(env)).toMatchObject(meant);
+    expect(settingWarnings(env)).toEqual([]);
+  });
+
+  it.each([
+    ['LOG_LEVEL', '30', { logLevel: 'info' }],
+    ['LOG_LEVEL', 'app=debug,sql=off', { logLevel: 'info' }],
+    ['METRICS_TOKEN', 'hunter2', { metricsToken: undefined }],
+    // Falling back to 7 would delete 23 backups of an operator who meant 30.
+    ['DAILY_BACKUPS', '3O', { dailyBackups: Infinity }],
+    ['DAILY_BACKUPS', '-1', { dailyBackups: Infinity }],
+  ])('%s=%s gets a warning and a harmless value, also in the site and the worker', (name, value, meant) => {
+    const settings = readSettings({ [name]: value });
+    const resolved = { databaseUrl: 'postgresql://127.0.0.1/dojo', authSecret: secret, builtInDatabase: true };
+    for (const read of [settings, readSettings(processEnvironment(settings, resolved))])
+      expect(read).toMatchObject(meant);
+    expect(settingWarnings({ [name]: value })).toEqual([expect.stringMatching(`^${name} `)]);
+    expect(settingWarnings({ [name]: value })[0]).not.toContain(value);
+  });
 });

@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { OperatorError } from '../contract/command/failure.ts';
+import { type LogLevel, logLevelOf } from '../contract/log/log-level.ts';
 
 export interface Settings {
   /** The address the site binds to. */
@@ -24,11 +25,11 @@ export interface Settings {
   judgeChildren: number;
   /** Where automatic backups go. Absolute. */
   backupDir: string;
-  /** How many daily backups are kept; 0 makes none. */
+  /** How many daily backups are kept; 0 makes none, and Infinity deletes none. */
   dailyBackups: number;
   /** What a request for /metrics must present. `undefined`: only this machine may ask. */
   metricsToken: string | undefined;
-  logLevel: 'debug' | 'info' | 'warn' | 'error';
+  logLevel: LogLevel;
 }
 
 const isHttpUrl = (text: string): boolean => /^https?:$/.test(URL.parse(text)?.protocol ?? '');
@@ -44,6 +45,34 @@ const absolute = (path: string): string => (isAbsolute(path) ? path : resolve(im
 const wholeNumber = z.coerce.number('must be a number').int('must be a whole number');
 const oneTo = (most: number) =>
   wholeNumber.min(1, `must be between 1 and ${most}`).max(most, `must be between 1 and ${most}`);
+
+/**
+ * The first release ignored these names, and other programs use them too, so no value may stop a command. Each falls
+ * back to what loses nothing and exposes nothing, and the start says so.
+ */
+const lenient = {
+  DAILY_BACKUPS: {
+    schema: wholeNumber.min(0),
+    warning: 'DAILY_BACKUPS is not a whole number of 0 or more, so every daily backup is kept.',
+  },
+  METRICS_TOKEN: {
+    schema: z.string().min(16),
+    warning: 'METRICS_TOKEN has fewer than 16 characters, so it is ignored and only this machine can read /metrics.',
+  },
+  LOG_LEVEL: {
+    schema: z
+      .string()
+      .transform(logLevelOf)
+      .pipe(z.enum(['debug', 'info', 'warn', 'error'])),
+    warning: 'LOG_LEVEL is not debug, info, warn or error, so the log uses info.',
+  },
+};
+
+/** A line for each variable that `readSettings` cannot use, and does without. */
+export const settingWarnings = (env: Record<string, string | undefined> = process.env): string[] =>
+  Object.entries(lenient)
+    .filter(([name, { schema }]) => env[name] && !schema.safeParse(env[name]).success)
+    .map(([, { warning }]) => warning);
 
 export const environment = z.object({
   HOST: z.string().default('127.0.0.1'),
@@ -63,9 +92,9 @@ export const environment = z.object({
   AUTH_SECRET: z.string().min(32, 'must be at least 32 characters').optional(),
   JUDGE_CHILDREN: oneTo(64).default(() => Math.min(availableParallelism(), 64)),
   BACKUP_DIR: z.string().optional(),
-  DAILY_BACKUPS: wholeNumber.min(0, 'must be 0 or more').default(7),
-  METRICS_TOKEN: z.string().min(16, 'must be at least 16 characters').optional(),
-  LOG_LEVEL: z.enum(['debug', 'info', 'warn', 'error'], 'must be debug, info, warn or error').default('info'),
+  DAILY_BACKUPS: lenient.DAILY_BACKUPS.schema.catch(Infinity).default(7),
+  METRICS_TOKEN: lenient.METRICS_TOKEN.schema.optional().catch(undefined),
+  LOG_LEVEL: lenient.LOG_LEVEL.schema.catch('info').default('info'),
 });
 
 /**

@@ -10,7 +10,7 @@ import { commandLine } from '../contract/command/command-line.ts';
 import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
-import { proxyWarning, readSettings } from './settings.ts';
+import { proxyWarning, readSettings, settingWarnings } from './settings.ts';
 import { siteFirst } from './site-first.ts';
 import { stopSignal, untilAborted } from './stop-signal.ts';
 
@@ -24,6 +24,7 @@ async function main(): Promise<void> {
     throw new OperatorError(
       `DATABASE_URL must be set to run the ${parts[0]} process on its own; use ${commandLine('start')} for the built-in database.`,
     );
+  for (const warning of settingWarnings()) log(warning);
   await requireReachable(settings, parts);
   await ensureGenerated(log, stopping);
   if (parts.includes('web')) await ensure(site(), log, stopping);

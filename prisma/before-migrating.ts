@@ -2,7 +2,7 @@
  * What happens under the migration lock before anything changes: refuse what we cannot migrate, back up, and say what
  * will be done.
  */
-import { mkdir } from 'node:fs/promises';
+import { access, constants, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type pg from 'pg';
 import { OperatorError } from '../contract/command/failure.ts';
@@ -14,6 +14,8 @@ import { ownSchemaVersion, readSchemaVersion, refuseNewerDatabase } from './sche
 
 export interface Precautions {
   backupDir: string;
+  /** Serves if `backupDir` is not writable: BACKUP_DIR may have been set for another program. */
+  spareDir?: string | undefined;
   /** Goes into the backup. */
   authSecret: string | null;
   log(line: string): void;
@@ -39,8 +41,21 @@ export async function beforeMigrating(lock: pg.Client, databaseUrl: string, prec
   for (const step of steps) precautions.log(`  ${step}`);
 }
 
-async function backUp(databaseUrl: string, { backupDir, authSecret, log }: Precautions): Promise<void> {
-  const now = new Date();
+/** `backupDir`, unless we cannot write there and have a spare. */
+async function chooseFolder({ backupDir, spareDir = backupDir, log }: Precautions): Promise<string> {
+  try {
+    await mkdir(backupDir, { recursive: true, mode: 0o700 });
+    await access(backupDir, constants.W_OK);
+    return backupDir;
+  } catch (error) {
+    if (spareDir !== backupDir) log(`Not using BACKUP_DIR (${backupDir}): ${reasonOf(error)}.`);
+    return spareDir;
+  }
+}
+
+async function backUp(databaseUrl: string, precautions: Precautions): Promise<void> {
+  const { authSecret, log } = precautions;
+  const [now, backupDir] = [new Date(), await chooseFolder(precautions)];
   const file = join(backupDir, `before-upgrade-${now.toISOString().replace(/:|\.\d+/g, '')}.dojo.gz`);
   log(`Backing up to ${file} before migrating …`);
   try {

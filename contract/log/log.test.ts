@@ -30,6 +30,9 @@ test('on a terminal a line is readable, and cannot steer the terminal', () => {
 test.each([
   ['debug', 3],
   ['warn', 1],
+  ['WARNING', 1],
+  ['trace', 3],
+  ['30', 2],
   ['loud', 2],
 ])('the level %s keeps %i of three lines', (level, count) => {
   const { lines, log } = recorded({ level });

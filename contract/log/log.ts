@@ -5,6 +5,7 @@
 import { Console } from 'node:console';
 import { hostname } from 'node:os';
 import { pino, type Logger } from 'pino';
+import { logLevelOf } from './log-level.ts';
 import { readableLine, withoutSecrets } from './log-text.ts';
 
 export type Log = Pick<Logger, 'debug' | 'info' | 'warn' | 'error'>;
@@ -33,9 +34,7 @@ export function createLog(name: string, options: LogOptions = {}): Log {
   const write = options.write ?? ((line: string) => output.log('%s', line));
   return pino(
     {
-      // The start command rejects an unknown level. A worker started by hand falls back instead, so that it can still
-      // judge.
-      level: ['debug', 'warn', 'error'].includes(level) ? level : 'info',
+      level: logLevelOf(level) ?? 'info',
       base: { name, hostname: hostname(), pid: process.pid },
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label) => ({ level: label }) },

@@ -1,0 +1,19 @@
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { restoreBackup } from './backup/restore.ts';
+import { beforeMigrating } from './before-migrating.ts';
+import { withConnection } from './connect.ts';
+import { scratchDatabase, scratchFolder } from './testing/scratch.ts';
+import { releasedBackup } from './testing/tables.ts';
+
+test('another program’s BACKUP_DIR does not stop an upgrade: the backup goes to the spare folder', async () => {
+  const [url, spareDir, backupDir] = [await scratchDatabase('empty'), scratchFolder(), join(scratchFolder(), 'file')];
+  await restoreBackup(url, releasedBackup);
+  writeFileSync(backupDir, ''); // Not even root can use it as a folder.
+  const lines: string[] = [];
+  const log = (line: string): void => void lines.push(line);
+  await withConnection(url, (lock) => beforeMigrating(lock, url, { backupDir, spareDir, authSecret: null, log }));
+  expect(readdirSync(spareDir)).toEqual([expect.stringMatching(/^before-upgrade-.*\.dojo\.gz$/)]);
+  expect(lines[0]).toBe(`Not using BACKUP_DIR (${backupDir}): a file is in the way.`);
+});
