@@ -2,9 +2,11 @@
  * Makes everything that a first start would, and starts nothing: for an image that is built once and run many times.
  */
 import { runCommand } from '../contract/command/failure.ts';
+import { chooseBuild, thisMachine } from '../prisma/embedded/builds/choose-build.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 await runCommand(async () => {
   await ensureGenerated(console.log);
   await ensure(site(), console.log);
+  await chooseBuild(thisMachine());
 });

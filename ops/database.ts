@@ -12,6 +12,8 @@ export interface OpenDatabase {
   authSecret: string;
   /** A description that is safe to show the operator. */
   description: string;
+  /** A line for each better build of PostgreSQL that was unfit. */
+  passedOver: readonly string[];
   /** Resolves with one line if the database stops and cannot be restarted. Never resolves for an external database. */
   ended: Promise<string>;
   close(): Promise<void>;
@@ -29,6 +31,7 @@ export async function openDatabase(
       builtIn: false,
       authSecret: settings.authSecret ?? '',
       description: `PostgreSQL at ${host}${pathname}`,
+      passedOver: [],
       ended: new Promise(() => {}),
       close: async () => {},
     };
@@ -49,7 +52,8 @@ export async function openDatabase(
       url: postgres.databaseUrl,
       builtIn: true,
       authSecret: settings.authSecret ?? keepSecret(dataDir, 'auth-secret'),
-      description: `built-in PostgreSQL on 127.0.0.1:${postgres.port}, data in ${dataDir}`,
+      description: `built-in PostgreSQL ${postgres.build.title}, on 127.0.0.1:${postgres.port}, data in ${dataDir}`,
+      passedOver: postgres.build.passedOver,
       ended: kept.failed,
       async close() {
         await kept.stop();

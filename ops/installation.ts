@@ -44,6 +44,7 @@ export async function startInstallation({
   const later = createLog('start', { level: settings.logLevel });
   const note = (line: string, level: 'info' | 'warn' | 'error' = 'error'): void => later[level](line);
   const database = await openDatabase(settings, note);
+  for (const line of database.passedOver) log(line);
   log(`Database: ${database.description}.`);
   const running: Partial<Record<'web' | 'worker', Supervised>> = {};
   let backups: { stop(): Promise<void> } | undefined;

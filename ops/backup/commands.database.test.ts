@@ -91,7 +91,7 @@ test('data of another major version of PostgreSQL is left alone, and the steps t
   const [cluster, settings] = [join(dataDir, 'postgres'), readSettings({ DATA_DIR: dataDir })];
   mkdirSync(dataDir);
   const programs = {
-    ...findPrograms(cluster),
+    ...(await findPrograms(cluster)),
     initdb: join(other.bin, 'initdb'),
     postgres: join(other.bin, 'postgres'),
   };

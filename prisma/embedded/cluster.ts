@@ -6,7 +6,10 @@ import type { Programs } from './programs.ts';
 /** The role the platform connects as, and the name of its database. Not a superuser. */
 export const role = 'quorum_dojo';
 
-/** Sorts by bytes and knows non-ASCII letters, the same on every machine regardless of its installed locales. */
+/**
+ * Sorts by bytes and knows non-ASCII letters. It uses neither the machine's locales nor a build's ICU, so indexes stay
+ * valid on every machine and in every build.
+ */
 const ownLocale = ['--encoding=UTF8', '--locale=C', '--locale-provider=builtin', '--builtin-locale=C.UTF-8'];
 
 /** The superuser cannot connect over the network. The files' owner can always use `postgres --single`. */
@@ -29,12 +32,15 @@ export async function initialiseCluster(
   const run = (program: string, args: string[], input: string) => {
     const { user, environment } = programs;
     const ran = spawnSync(program, args, { cwd: growing, env: environment, input, encoding: 'utf8', ...user });
-    if (ran.status !== 0) throw new Error(`${program} failed:\n${ran.error?.message ?? `${ran.stdout}${ran.stderr}`}`);
+    if (ran.status === 0) return;
+    rmSync(growing, { recursive: true, force: true });
+    throw new Error(`${program} failed:\n${ran.error?.message ?? `${ran.stdout}${ran.stderr}`}`);
   };
   run(programs.initdb, ['-D', inside, '--username=postgres', '--auth=reject', ...locale, '--no-instructions'], '');
+  // Without exit_on_error, a statement that fails would still end with exit code 0.
   run(
     programs.postgres,
-    ['--single', '-D', inside, 'postgres'],
+    ['--single', '-D', inside, '-c', 'exit_on_error=on', 'postgres'],
     `create role ${role} login createdb password '${options.password}'\ncreate database ${role} owner ${role}\n`,
   );
   writeFileSync(join(growing, 'pg_hba.conf'), hostBasedAccess); // Keeps its owner and mode.

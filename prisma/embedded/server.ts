@@ -1,10 +1,10 @@
 /**
- * The built-in PostgreSQL: real PostgreSQL from the npm registry, run as a child process.
+ * The built-in PostgreSQL: a real server, run as a child process. builds/choose-build.ts finds its programs.
  *
- * PostgreSQL refuses to run as root, so under root it runs as the user `postgres`, and that user may be unable to enter
- * the directories that lead to the checkout. The data stays in its place all the same: the server starts inside its
- * data directory and is told to find it at /proc/self/cwd, which needs no way in from above. Its programs are copied to
- * where everyone can run them (prisma/embedded/programs.ts).
+ * PostgreSQL refuses to run as root, so under root it runs as the cluster's owner, or for a new cluster as the user
+ * `quorum-dojo` or `postgres` (programs.ts). That user may be unable to enter the directories that lead to the data. The
+ * data stays in its place all the same: the server starts inside its data directory and is told to find it at
+ * /proc/self/cwd, which needs no way in from above.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -12,21 +12,26 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import type { Build } from './builds/choose-build.ts';
 import { initialiseCluster, role } from './cluster.ts';
 import { stopOrphan } from './orphan.ts';
 import { findPrograms, type Programs } from './programs.ts';
+import { stopServer } from './stop-server.ts';
 import { choosePort } from '../free-port.ts';
 
 export interface EmbeddedPostgres {
   /** Of the database `quorum_dojo`, password included. */
   databaseUrl: string;
   port: number;
+  build: Build;
   /** Whether this start made the cluster. */
   created: boolean;
   /** Resolves with one line once the server has stopped, for any reason. */
   ended: Promise<string>;
-  /** Disconnects everyone, writes a checkpoint and stops; about 100 ms. */
+  /** Disconnects everyone, writes a checkpoint and stops: usually in 100 ms, and by force after 10 s. */
   stop(): Promise<void>;
+  /** Stops without a checkpoint, for a cluster that is about to be deleted. */
+  abandon(): Promise<void>;
   /** Restarts the same cluster on the same port. It never creates a cluster, even if the old one has vanished. */
   startAgain(): Promise<EmbeddedPostgres>;
 }
@@ -52,6 +57,10 @@ const serverSettings = {
   log_checkpoints: 'off',
   log_timezone: 'UTC',
   timezone: 'UTC',
+  // Only some builds have a compiler and other compression methods. The data and its queries must suit them all.
+  jit: 'off',
+  default_toast_compression: 'pglz',
+  wal_compression: 'off',
 };
 
 /**
@@ -59,7 +68,7 @@ const serverSettings = {
  * come up.
  */
 export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedPostgres> {
-  const programs = findPrograms(options.directory);
+  const programs = await findPrograms(options.directory);
   await stopOrphan(options.directory);
   const created = !existsSync(options.directory);
   if (created) await initialiseCluster(programs, options);
@@ -83,16 +92,18 @@ async function run(
     const told = /^[^[]+\[\d+\] ((?:LOG|WARNING|FATAL|PANIC): .*)/.exec(line)?.[1];
     if (told !== undefined) options.log?.(`PostgreSQL: ${told}`);
   });
+  const stop = (how: 'cleanly' | 'at once') => {
+    lines.removeAllListeners('line');
+    return stopServer(server, ended, how);
+  };
   return {
     databaseUrl: `postgresql://${role}:${options.password}@127.0.0.1:${port}/${role}`,
     port,
+    build: programs.build,
     created,
     ended,
-    async stop() {
-      lines.removeAllListeners('line');
-      server.stdin!.destroy();
-      await ended;
-    },
+    stop: () => stop('cleanly'),
+    abandon: () => stop('at once'),
     startAgain: () => stopOrphan(options.directory).then(() => run(programs, options, port, false)),
   };
 }

@@ -8,6 +8,8 @@ import { join, resolve } from 'node:path';
 import { commandLine } from '../../contract/command/command-line.ts';
 import { OperatorError } from '../../contract/command/failure.ts';
 
+export const builtInMajor = '18';
+
 /** The major version that made a cluster; `undefined` if there is none. */
 function clusterMajor(directory: string): string | undefined {
   try {
@@ -21,15 +23,15 @@ function clusterMajor(directory: string): string | undefined {
  * `undefined` if the built-in programs can open the cluster. Otherwise the folder of programs that OLD_POSTGRES names,
  * or an OperatorError that says what to do. It only reads.
  */
-export function programsOfOtherMajor(directory: string, builtInVersion: string): string | undefined {
-  const [found, own] = [clusterMajor(directory), builtInVersion.split('.')[0]];
-  if (found === undefined || found === own) return undefined;
+export function programsOfOtherMajor(directory: string): string | undefined {
+  const found = clusterMajor(directory);
+  if (found === undefined || found === builtInMajor) return undefined;
   const given = process.env.OLD_POSTGRES;
   if (!given)
     throw new OperatorError(
       [
-        `${directory} holds data of PostgreSQL ${found}, which the built-in PostgreSQL ${own} cannot open. Nothing was changed. To move the data:`,
-        `  1. Install PostgreSQL ${found} (Debian: postgresql-${found}; conda-forge: postgresql=${found}), and back up with its bin folder:`,
+        `${directory} holds data of PostgreSQL ${found}, which the built-in PostgreSQL ${builtInMajor} cannot open. Nothing was changed. To move the data:`,
+        `  1. Install PostgreSQL ${found} (postgresql=${found} from conda-forge, or postgresql-${found} from apt.postgresql.org), and back up with its bin folder:`,
         `     OLD_POSTGRES=/usr/lib/postgresql/${found}/bin ${commandLine('backup', 'move.dojo.gz')}`,
         `     Skip this if you made a backup after the site last ran, and use that file in step 3.`,
         `  2. mv ${shellWord(directory)} ${shellWord(`${directory}-${found}`)}`,

@@ -32,10 +32,11 @@ export interface Ended {
   stderr: string;
 }
 
-/** Runs a module of ours with none of the caller's settings. */
+/** Runs a module of ours with none of the caller's settings, except those that lead to PostgreSQL's programs. */
 export const runModule = ([module, ...args]: [string, ...string[]], env: Record<string, string>): Promise<Ended> =>
   new Promise((resolve) => {
-    const options = { env: { PATH: process.env.PATH, ...env } as unknown as NodeJS.ProcessEnv };
+    const { PATH, HOME, QUORUM_DOJO_HOME, POSTGRES_BIN } = process.env;
+    const options = { env: { PATH, HOME, QUORUM_DOJO_HOME, POSTGRES_BIN, ...env } as unknown as NodeJS.ProcessEnv };
     execFile(
       process.execPath,
       [join(import.meta.dirname, '../..', module), ...args],

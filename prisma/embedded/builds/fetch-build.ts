@@ -1,0 +1,75 @@
+/** One fetch as the operator sees it: it says what it does, obeys Ctrl-C, ends in time, and remembers a failure. */
+import { rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { reasonOf } from '../../backup/reason.ts';
+import { builtInMajor } from '../version.ts';
+import { probe, type Probe, type User } from './probe.ts';
+import type { Environment, Source } from './source.ts';
+import { keepBuild, openStore, type Stores } from './store.ts';
+
+export interface Fetcher {
+  env: Environment;
+  stores: Stores;
+  /** The user that the server runs as. Undefined means our own. */
+  user: User | undefined;
+  say(line: string): void;
+}
+
+const limitMinutes = 15;
+const dayMs = 86_400_000;
+const stops = ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const;
+
+/** Throws only if the command is told to stop, and then an AbortError. */
+export async function fetchBuild(source: Source, fetcher: Fetcher): Promise<Probe & { bin: string }> {
+  const { env, stores, user, say } = fetcher;
+  const stopping = new AbortController();
+  const stop = () => stopping.abort();
+  for (const event of stops) process.on(event, stop);
+  const late = AbortSignal.timeout(limitMinutes * 60_000);
+  const signal = AbortSignal.any([stopping.signal, late]);
+  const began = performance.now();
+  const seconds = () => `${Math.round((performance.now() - began) / 1000)} s`;
+  const ticking = setInterval(() => say(`  … ${seconds()}`), 10_000);
+  try {
+    const store = openStore(stores);
+    const place = join(store, source.folder);
+    const bin = join(place, 'bin');
+    say(`Fetching PostgreSQL ${builtInMajor} from ${source.name} into ${place} (once) …`);
+    const fetch = (scratch: string) => source.fetch({ scratch, place, env, signal });
+    await keepBuild({ store, place }, fetch, () => probe(bin, user).kind === 'works');
+    signal.throwIfAborted();
+    const probed = probe(bin, user);
+    if (probed.kind === 'unfit') throw new Error(probed.why);
+    rmSync(failureNote(store, source), { force: true });
+    say(`  took ${seconds()}.`);
+    return { ...probed, bin };
+  } catch (error) {
+    stopping.signal.throwIfAborted();
+    noteFailure(source, stores);
+    return { kind: 'unfit', why: late.aborted ? `it took over ${limitMinutes} minutes` : reasonOf(error), bin: '' };
+  } finally {
+    clearInterval(ticking);
+    for (const event of stops) process.off(event, stop);
+  }
+}
+
+const failureNote = (store: string, source: Source): string => join(store, `${source.folder}.failed`);
+
+function noteFailure(source: Source, stores: Stores): void {
+  try {
+    writeFileSync(failureNote(openStore(stores), source), `${new Date().toISOString()}\n`);
+  } catch {
+    // The disk is full or read-only, so the next command tries again.
+  }
+}
+
+/** Whether a fetch from this source failed within the last day. */
+export function failedLately(source: Source, stores: Stores): boolean {
+  return stores.write.some((store) => {
+    try {
+      return Math.abs(Date.now() - statSync(failureNote(store, source)).mtimeMs) < dayMs;
+    } catch {
+      return false;
+    }
+  });
+}
