@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { startEmbedded } from '../prisma/embedded/server.ts';
+import { noticeUnfinishedRestore } from './backup/unfinished-restore.ts';
 import { keepSecret, openDataDirectory, readNote, writeNote } from './data-directory.ts';
 import { keepPostgres, type Note } from './keep-postgres.ts';
 import { lockDataDirectory } from './lock.ts';
@@ -40,6 +41,7 @@ export async function openDatabase(
   openDataDirectory(dataDir);
   const unlock = lockDataDirectory(dataDir);
   try {
+    noticeUnfinishedRestore(dataDir, (line) => log(line, 'warn'));
     const postgres = await startEmbedded({
       directory: join(dataDir, 'postgres'),
       password: keepSecret(dataDir, 'postgres-password'),

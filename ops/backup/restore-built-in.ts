@@ -2,8 +2,9 @@
  * Restores into a data directory. The database is built in a sibling folder and moved into place when complete, so even
  * kill -9 leaves no partial one.
  */
-import { existsSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { reasonOf } from '../../prisma/backup/reason.ts';
 import { restoreBackup } from '../../prisma/backup/restore.ts';
 import { syncFolder } from '../../prisma/backup/write.ts';
 import { stopOrphan } from '../../prisma/embedded/orphan.ts';
@@ -11,6 +12,7 @@ import { startEmbedded } from '../../prisma/embedded/server.ts';
 import { keepSecret, openDataDirectory } from '../data-directory.ts';
 import { OperatorError } from '../../contract/command/failure.ts';
 import { lockDataDirectory } from '../lock.ts';
+import { restoreFolders } from './unfinished-restore.ts';
 
 interface Restoring {
   dataDir: string;
@@ -46,22 +48,34 @@ function requireNoDatabase(dataDir: string): void {
 }
 
 async function growDatabase({ dataDir, file, authSecret, signal }: Restoring): Promise<string[]> {
-  const growing = join(dataDir, 'postgres.restoring');
+  const { growing, seed } = restoreFolders(dataDir);
   const passwordFile = join(dataDir, 'postgres-password');
   const hadPassword = existsSync(passwordFile);
   await stopOrphan(growing);
   rmSync(growing, { recursive: true, force: true });
   try {
+    mkdirSync(seed, { recursive: true }); // Marks the restore as begun, also while PostgreSQL is being fetched.
     const postgres = await startEmbedded({ directory: growing, password: keepSecret(dataDir, 'postgres-password') });
-    const foreign = await restoreBackup(postgres.databaseUrl, file, signal).finally(() => postgres.stop());
-    if (authSecret !== null)
-      writeFileSync(join(dataDir, 'auth-secret'), `${authSecret}\n`, { mode: 0o600, flush: true });
+    const foreign = await restoreBackup(postgres.databaseUrl, file, signal).catch(async (error: unknown) => {
+      await postgres.abandon(); // A full disk has no room for the checkpoint of a clean stop.
+      throw error;
+    });
+    await postgres.stop();
+    signal.throwIfAborted();
+    if (authSecret !== null) {
+      // By a rename, because a full disk would leave the file empty.
+      writeFileSync(join(growing, 'auth-secret'), `${authSecret}\n`, { flag: 'wx', mode: 0o600, flush: true });
+      renameSync(join(growing, 'auth-secret'), join(dataDir, 'auth-secret'));
+    }
     renameSync(growing, join(dataDir, 'postgres'));
     await syncFolder(dataDir);
     return foreign;
   } catch (error) {
-    for (const folder of [growing, `${growing}.new`]) rmSync(folder, { recursive: true, force: true });
-    if (!hadPassword && !existsSync(join(dataDir, 'postgres'))) rmSync(passwordFile, { force: true });
-    throw error;
+    for (const folder of [growing, seed]) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    if (existsSync(join(dataDir, 'postgres'))) throw error;
+    if (!hadPassword) rmSync(passwordFile, { force: true });
+    signal.throwIfAborted(); // Ctrl-C also ends initdb, whose complaint is then beside the point.
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    throw new OperatorError(`cannot restore ${file}: ${reasonOf(error)}. Nothing was restored.`);
   }
 }
