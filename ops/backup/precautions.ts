@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { Precautions } from '../../prisma/before-migrating.ts';
 import { readNote } from '../data-directory.ts';
 import type { Settings } from '../settings.ts';
@@ -9,6 +10,7 @@ export const secretToKeep = ({ databaseUrl, dataDir }: Settings): string | null 
 /** Where migrations back this installation up first, and where they say what they do. */
 export const precautions = (settings: Settings, log: (line: string) => void): Precautions => ({
   backupDir: settings.backupDir,
+  spareDir: settings.databaseUrl === undefined ? join(settings.dataDir, 'backups') : undefined,
   authSecret: secretToKeep(settings),
   log,
 });
