@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -22,6 +23,15 @@ test('a server whose shutdown hangs is stopped all the same, and keeps what was 
   // PostgreSQL refuses to start until the old server's children have noticed its death.
   const again = await vi.waitFor(() => postgres.startAgain(), { timeout: 100_000, interval: 200 });
   expect(await query(again.databaseUrl, 'select word from kept').finally(again.stop)).toEqual([{ word: 'committed' }]);
+});
+
+test('a plain copy of the data opens, although it belongs to the user who made it', async () => {
+  const folder = scratchFolder();
+  await (await startEmbedded({ directory: join(folder, 'original'), password: 'secret' })).stop();
+  execFileSync('cp', ['-r', 'original', 'copy'], { cwd: folder });
+  const copy = await startEmbedded({ directory: join(folder, 'copy'), password: 'secret' });
+  await copy.stop();
+  expect(copy.created).toBe(false);
 });
 
 test('the data depends on nothing that only some builds have', async () => {

@@ -6,9 +6,9 @@
  * data stays in its place all the same: the server starts inside its data directory and is told to find it at
  * /proc/self/cwd, which needs no way in from above.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -72,7 +72,14 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedP
   await stopOrphan(options.directory);
   const created = !existsSync(options.directory);
   if (created) await initialiseCluster(programs, options);
+  else handOver(options.directory, programs);
   return run(programs, options, await choosePort(options.port), created);
+}
+
+/** A copy that root made without `cp -a` belongs to root, as whom PostgreSQL does not run. */
+function handOver(directory: string, { user }: Programs): void {
+  if (user !== undefined && statSync(directory).uid === 0)
+    execFileSync('chown', ['-R', `${user.uid}:${user.gid}`, realpathSync(directory)]);
 }
 
 async function run(
