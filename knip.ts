@@ -10,6 +10,7 @@ export default {
     'ops/bench/fresh-process.ts',
     // Started or bundled by their paths.
     'records/publication/reading/reader.ts',
+    'app/_server/roster/reading/reader.ts',
     'grader/sandbox/child/{child,watch-parent}.ts',
     'grader/sandbox/testing/endless-job.ts',
     'grader/sandbox/static-checks/static-child.ts',
