@@ -24,7 +24,7 @@ export type AtWork = {
 export const listAtWork = cache(async (actor: Actor, cohortId: string): Promise<AtWork[]> => {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return [];
-  const learners = cohort.members.filter(({ role }) => role === 'learner').map(({ id }) => id);
+  const learners = cohort.members.filter(({ role, removed }) => role === 'learner' && !removed).map(({ id }) => id);
   const rows = await database().attempt.findMany({
     where: { accountId: { in: learners }, endedAt: null },
     include: {

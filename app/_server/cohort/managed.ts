@@ -31,10 +31,10 @@ export async function selectManagedCohort(actor: Actor, id: string): Promise<Man
   return { id, name: cohort.name, archived: cohort.archivedAt !== null };
 }
 
-/** Lists the learners who share their work in this cohort, by name. Empty while the cohort is archived. */
+/** Lists the learners who share their work in this cohort, by name, without removed accounts. Empty while it is archived. */
 export async function listSharing({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> {
   const rows = await database().membership.findMany({
-    where: { ...sharing, cohortId },
+    where: { ...sharing, cohortId, account: { removedAt: null } },
     select: { accountId: true, account: { select: { name: true } } },
     orderBy: [{ account: { name: 'asc' } }, { accountId: 'asc' }],
   });

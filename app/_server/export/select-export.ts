@@ -29,7 +29,7 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   const cohort = what === undefined ? null : await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return null;
   const learners = cohort.members
-    .filter(({ role }) => role === 'learner')
+    .filter(({ role, removed }) => role === 'learner' && !removed)
     // Nobody sees the work of an archived cohort.
     .map((learner) => ({ ...learner, shares: learner.shares && !cohort.archived }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
