@@ -1,17 +1,23 @@
 import { mkdirSync } from 'node:fs';
+import { signIn } from './harness/account.ts';
+import { cohortName, makeCohort, removeCohorts, sentence } from './harness/cohort.ts';
 import { meetAllButOnePass } from './harness/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
+test.afterEach(({ database }) => removeCohorts(database));
+
 test('a learner meets the last requirement, makes the record, shows it to somebody signed out, and withdraws it', async ({
   signedIn: page,
   account,
+  other,
   database,
   browser,
   installation,
 }) => {
+  test.slow();
   const actions = page.getByRole('region', { name: 'Record of completion' });
   await page.goto('/standing');
   await expect(page.getByRole('img', { name: /^0 of 5 requirements met/ })).toBeVisible();
@@ -60,6 +66,51 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await reader.reload();
     await expect(reader.locator('[data-check=differs]')).toHaveCount(1);
     await database.writing.update({ where: { id }, data: { text } });
+  });
+
+  await test.step('a cohort waits for its instructor, whose return leaves the standing and the record alone', async () => {
+    // A running attempt would be the home page's next step.
+    const running = { accountId: account.id, endedAt: null };
+    await database.attempt.updateMany({ where: running, data: { endedAt: new Date(), end: 'handed_in' } });
+    const cohort = await makeCohort(database, other, account);
+    const standing = page.getByRole('region', { name: 'Standing' });
+    await page.goto('/');
+    await expect(standing).toContainText(new RegExp(`5 of 5.*3 of 5 in .${cohortName}.*6 texts are awaiting review`));
+
+    const teaching = await browser.newContext({ baseURL: installation.url, viewport: { width: 1440, height: 900 } });
+    await signIn(teaching, installation, other);
+    const instructor = await teaching.newPage();
+    await instructor.goto(`/cohorts/${cohort}`);
+    await expect(instructor.getByRole('link', { name: 'Review 6' })).toBeVisible();
+    const raft = { accountId: account.id, kind: 'explanation' as const, kata: 'raft-election' };
+    await instructor.goto(`/reviews/${(await database.writing.findFirstOrThrow({ where: raft })).id}`);
+    await expect(instructor.getByText('Self-assessed:')).toHaveCount(6);
+    await expect(instructor.getByText('they have seen the key')).toBeVisible();
+    await expect(instructor.getByText('0 of 3 marked')).toBeVisible();
+    await takeScreenshots(instructor, 'review-self-assessed');
+    await instructor.keyboard.press('r');
+    await instructor.getByRole('dialog').getByLabel('Reasons').fill('Say why two leaders are impossible.');
+    await instructor.keyboard.press('Control+Enter');
+    await expect(instructor.getByText('Self-assessed:')).toHaveCount(5);
+    await teaching.close();
+
+    await page.reload();
+    await expect(standing).toContainText(/5 of 5.*3 of 5.*5 texts are awaiting review. 1 text needs a new version/);
+    await takeScreenshots(page, 'home-two-counts', expectAccessible);
+    await page.getByRole('link', { name: 'Read feedback' }).click();
+    await expect(page.getByText('Say why two leaders are impossible.')).toBeVisible();
+    await expect(page.getByText('Your self-assessment still counts')).toBeVisible();
+    await takeScreenshots(page, 'sentence-returned-self-assessed');
+    const field = page.getByRole('textbox', { name: 'New sentence' });
+    await expect(field).toBeEditable();
+    await field.fill(sentence);
+    await page.getByRole('button', { name: /Resubmit/ }).click();
+    await page.waitForURL(/\/writings\//);
+
+    await reader.reload();
+    await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
+    await page.goto('/standing');
+    await expect(page.getByRole('img', { name: /^5 of 5 requirements met/ })).toBeVisible();
   });
 
   await test.step('withdrawn, it says that and nothing else; a token that is none is a page that is not there', async () => {

@@ -142,9 +142,14 @@ export const explanationsOf = (records: readonly StandingRecord[], katas: readon
     return { kind: 'explanation', counting: countingOf(writing.review), kata, writing };
   });
 
-/** An accepted version stays accepted despite later submissions. Otherwise the latest version decides. */
+/**
+ * An accepted version stays accepted despite later submissions, and an instructor's acceptance beats the writer's own.
+ * Otherwise the latest version decides.
+ */
 const best = <T extends WritingRecord>(inOrder: readonly T[]): T =>
-  inOrder.find(({ review }) => review.kind === 'accepted') ?? inOrder.at(-1)!;
+  inOrder.find(({ review }) => review.kind === 'accepted' && review.by.kind === 'instructor') ??
+  inOrder.find(({ review }) => review.kind === 'accepted') ??
+  inOrder.at(-1)!;
 
 const rank: Record<Counting['kind'], number> = { counts: 0, waits: 1, 'does-not-count': 2 };
 

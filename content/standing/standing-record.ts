@@ -46,11 +46,19 @@ export interface SubmissionRecord {
 /** The person who accepted or returned prose: an instructor, or the writer if they are in no cohort. */
 export type Reviewer = { kind: 'instructor'; name: string } | { kind: 'writer' };
 
+interface Assessed {
+  at: Date;
+  by: Reviewer;
+}
+
 export type ReviewState =
   /** The deadline submitted it before it passed the structural checks. It is kept, but not reviewed. */
   | { kind: 'incomplete' }
-  | { kind: 'waiting'; for: Reviewer['kind'] }
-  | { kind: 'accepted' | 'returned'; at: Date; by: Reviewer };
+  /** `selfAssessed`: its writer accepted it, which is not enough for a cohort (cohort-count.ts). */
+  | { kind: 'waiting'; for: Reviewer['kind']; selfAssessed?: true }
+  /** `laterReturn`: an instructor has returned it since its writer accepted it. Only cohorts count that. */
+  | ({ kind: 'accepted'; laterReturn?: Assessed } & Assessed)
+  | ({ kind: 'returned' } & Assessed);
 
 /** Submitted prose. Each revision is a record of its own. */
 export interface WritingRecord {
@@ -66,7 +74,7 @@ export interface WritingRecord {
   words: number;
   /** An explanation's text. Null for other kinds. */
   sentence: string | null;
-  /** The latest review's state. */
+  /** The latest review's state, except that a return does not undo the writer's own acceptance. */
   review: ReviewState;
 }
 

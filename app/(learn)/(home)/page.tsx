@@ -36,7 +36,7 @@ export default async function HomePage() {
       aside={
         <>
           <ShareQuestion cohort={unanswered} />
-          <StandingPanel standing={standing} record={home.record} />
+          <StandingPanel standing={standing} cohort={home.cohort} record={home.record} />
           <Recent records={recent} />
         </>
       }

@@ -1,4 +1,5 @@
 /** Computes the standing and current activity of many learners from their rows alone. */
+import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { requirementsOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { RequirementStanding } from '../../../content/standing/standing.ts';
@@ -9,7 +10,7 @@ import { readAnswered, readNewest, readPasses, readTries, readWritings, triesOf 
 import type { NewestRow, PassRow, TriesRow, WritingRow } from './learner-rows.ts';
 
 export interface LearnerFacts extends LearnerWork {
-  /** The standard's requirements, in order. Their evidence omits work that does not count. */
+  /** The standard's requirements in order, as a cohort counts them. Their evidence omits work that does not count. */
   requirements: readonly RequirementStanding[];
   /** How many texts they submitted, by kind. */
   texts: Readonly<Record<WritingRow['kind'], number>>;
@@ -47,7 +48,7 @@ interface Rows {
 }
 
 function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date): LearnerFacts {
-  const requirements = requirementsOf([...passes.map(passRecord), ...writings.map(writingRecord)]);
+  const requirements = requirementsOf([...passes.map(passRecord), ...forCohort(writings.map(writingRecord))]);
   const texts = { analysis: 0, argument: 0, explanation: 0 };
   for (const { kind } of writings) texts[kind] += 1;
   const moments = [
@@ -107,9 +108,9 @@ function writingRecord(row: WritingRow): StandingRecord {
   return { kind, id, kata, incident, words, ...timing, sentence: null, review: reviewOf(row) };
 }
 
-/** The reviewer's identity does not affect what counts. */
-function reviewOf({ complete, outcome, reviewedAt }: WritingRow): ReviewState {
+/** A cohort's count depends only on the latest review. The instructor's name is not read and stays empty. */
+function reviewOf({ complete, outcome, selfAssessed, reviewedAt }: WritingRow): ReviewState {
   if (!complete) return { kind: 'incomplete' };
   if (outcome === null || reviewedAt === null) return { kind: 'waiting', for: 'instructor' };
-  return { kind: outcome, at: reviewedAt, by: { kind: 'writer' } };
+  return { kind: outcome, at: reviewedAt, by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name: '' } };
 }

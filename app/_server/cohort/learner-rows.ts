@@ -65,8 +65,9 @@ export const readPasses = (ids: readonly string[]): Promise<PassRow[]> =>
 export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident' | 'at' | 'words'> & {
   accountId: string;
   complete: boolean;
-  /** The latest review's outcome, or null if the text awaits review. */
+  /** The latest review's outcome. This field and the next two are null if there is no review. */
   outcome: 'accepted' | 'returned' | null;
+  selfAssessed: boolean | null;
   reviewedAt: Date | null;
 } & ({ attemptId: null } | ({ attemptId: string } & Omit<OfAttempt, 'incident'>));
 
@@ -74,12 +75,13 @@ export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident'
 export const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
   database().$queryRaw`
     select w."accountId", w.id, w.kind::text as kind, w.kata, w.incident, w."createdAt" as at, w.words, w.complete,
-      r.outcome::text as outcome, r."createdAt" as "reviewedAt",
+      r.outcome::text as outcome, r."selfAssessed", r."createdAt" as "reviewedAt",
       w."attemptId", a."startedAt", a."deadlineAt", a."endedAt", a."end"::text as "end", a.mode::text as mode, a.number
     from "Writing" w
     left join "Attempt" a on a.id = w."attemptId"
     left join lateral (
-      select outcome, "createdAt" from "Review" where "writingId" = w.id order by "createdAt" desc, id desc limit 1
+      select outcome, "selfAssessed", "createdAt" from "Review"
+      where "writingId" = w.id order by "createdAt" desc, id desc limit 1
     ) r on true
     where w."accountId" = any(${[...ids]}::uuid[])`;
 

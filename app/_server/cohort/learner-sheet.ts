@@ -1,4 +1,5 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
+import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../content/standing/standing.ts';
@@ -29,6 +30,7 @@ export interface SheetAttempt extends AttemptRecord, Around {
 }
 
 interface Work {
+  /** As the cohort counts it. */
   standing: Standing;
   /** The most urgent first. */
   stuck: readonly StuckWords[];
@@ -51,7 +53,8 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
   const [found, around, broken] = await Promise.all([listRecords([id], hidings), readAround(id), readBroken(id)]);
-  const { attempts, records } = found.get(id)!;
+  const { attempts, records: own } = found.get(id)!;
+  const records = forCohort(own);
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = records.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
   const submissions = seen.flatMap((record): SheetSubmission[] =>

@@ -31,7 +31,7 @@ export async function selectManagedCohort(actor: Actor, id: string): Promise<Man
   return { id, name: cohort.name, archived: cohort.archivedAt !== null };
 }
 
-/** Lists the learners who share their work in this cohort, by name, without removed accounts. Empty while it is archived. */
+/** Lists the learners who share their work here, by name, without removed accounts. Empty in an archived cohort. */
 export async function listSharing({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> {
   const rows = await database().membership.findMany({
     where: { ...sharing, cohortId, account: { removedAt: null } },

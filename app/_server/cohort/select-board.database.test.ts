@@ -1,5 +1,6 @@
 /** Checks every dashboard figure against an independent count, from the learner's own records or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { Submission } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
@@ -61,10 +62,10 @@ describe('a cohort’s dashboard', () => {
     expect(board.rows.filter(({ work }) => work === null).map(({ id }) => id)).toEqual([reserved.id]);
   });
 
-  it('matches the learner’s own standing for each requirement, with the fastest time that counts', async () => {
+  it('matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
-      const { requirements } = standingOf((await listRecords([learner.id])).get(learner.id)!.records);
+      const { requirements } = standingOf(forCohort((await listRecords([learner.id])).get(learner.id)!.records));
       const own = requirements.map(({ state, have, need, evidence }) => {
         const times = evidence.flatMap((one) =>
           one.counting.kind !== 'counts' || one.kind === 'explanation'

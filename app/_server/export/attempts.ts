@@ -52,9 +52,12 @@ export const attempts: Table<Row> = {
      * submitted.
      */
     text_words: ({ words }) => words,
-    /** The latest review's outcome, `accepted` or `returned`. Empty while the text awaits review. */
+    /**
+     * The latest review's outcome, `accepted` or `returned`. This column and the next two are empty while the text
+     * awaits review, as an analysis does if only its writer has accepted it.
+     */
     text_review: ({ review }) => review,
-    /** The reviewer's name, which may be the learner's own. */
+    /** The reviewer's name, which is the learner's own if they assessed an argument or marked a text as needing work. */
     text_reviewed_by: ({ reviewer }) => reviewer,
     text_reviewed_at: ({ reviewedAt }) => reviewedAt,
   },
@@ -73,11 +76,12 @@ export const attempts: Table<Row> = {
         from "Submission" where "attemptId" = a.id
       ) s
       left join lateral (
-        select id, words from "Writing" where "attemptId" = a.id order by "createdAt" desc, id desc limit 1
+        select id, kind, words from "Writing" where "attemptId" = a.id order by "createdAt" desc, id desc limit 1
       ) w on true
       left join lateral (
         select outcome, name, "Review"."createdAt" from "Review" join "Account" on "Account".id = "reviewerId"
-        where "writingId" = w.id order by "Review"."createdAt" desc, "Review".id desc limit 1
+        where "writingId" = w.id and not ("selfAssessed" and outcome = 'accepted' and w.kind <> 'argument')
+        order by "Review"."createdAt" desc, "Review".id desc limit 1
       ) r on true
       where a."accountId" = any(${learners.map(({ id }) => id)}::uuid[])
       order by a."startedAt", a.id`;

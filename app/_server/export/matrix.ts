@@ -13,7 +13,7 @@ type Work = NonNullable<BoardRow['work']>;
 const requirementColumns = {
   /** `met`, `in-review`, `partly`, or `open` if nothing counts yet. */
   state: ({ state }) => state,
-  /** How many passes, analyses or explanations count towards it. */
+  /** How many passes, analyses or explanations count towards it. Texts count only if an instructor accepted them. */
   counted: ({ have }) => have,
   /** The fastest time that counts. Empty if none counts, and for explanations. */
   best_seconds: ({ bestMs }) => secondsOf(bestMs),

@@ -49,9 +49,12 @@ function checkWriting(writing: RecordWriting, records: readonly StandingRecord[]
     (record): record is WritingRecord => record.kind !== 'submission' && record.id === writing.id,
   );
   if (found === undefined) return 'not-found';
-  const stillAccepted = writing.accepted === null || found.review.kind === 'accepted';
-  return stillAccepted && hashes.get(writing.id) === writing.hash ? 'holds' : 'differs';
+  return isStillAccepted(writing, found) && hashes.get(writing.id) === writing.hash ? 'holds' : 'differs';
 }
+
+/** If an instructor takes back their acceptance, the writer's own cannot support a record that names the instructor. */
+const isStillAccepted = ({ accepted }: RecordWriting, { review }: WritingRecord): boolean =>
+  accepted === null || (review.kind === 'accepted' && (accepted.by === null || review.by.kind === 'instructor'));
 
 const worse = (one: EntryCheck, other: EntryCheck): EntryCheck =>
   one === 'not-found' || other === 'not-found' ? 'not-found' : one === 'differs' ? one : other;

@@ -1,68 +1,15 @@
 import { expect, it } from 'vitest';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { requiredKatas } from '../../../content/standing/required-katas.ts';
 import { encodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { database } from '../database.ts';
+import { completeAlone } from '../standing/testing/self-assessed.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { makeRecord, withdrawRecord } from './make-record.ts';
 import { selectOwnRecord, selectSharedRecord } from './queries.ts';
 
 withServerDatabase();
-
-const start = new Date('2026-11-23T09:00:00Z');
-const later = (minutes: number) => new Date(start.getTime() + minutes * 60_000);
-const answers = Array<string>(6).fill('An answer.') as [string, string, string, string, string, string];
-
-/** Stores enough work to meet all five requirements. */
-async function complete(actor: Actor) {
-  const write = async (data: Omit<Prisma.WritingUncheckedCreateInput, 'accountId' | 'complete' | 'createdAt'>) => {
-    const about = { accountId: actor.id, complete: true, createdAt: later(15) };
-    const { id } = await database().writing.create({ data: { ...about, ...data } });
-    const review = { reviewerId: actor.id, selfAssessed: true, outcome: 'accepted' as const, marks: {}, remarks: [] };
-    await database().review.create({ data: { ...review, writingId: id, reasons: '', createdAt: later(60) } });
-    return id;
-  };
-  const makeAttempt = async (kata: string, number: number, mode: 'timed' | 'from_memory', incident?: string) => {
-    const clock = { startedAt: start, limitSeconds: 1200, deadlineAt: later(20), endedAt: later(16) };
-    const { id } = await database().attempt.create({
-      data: { accountId: actor.id, kata, number, mode, incident, end: 'handed_in', contentHash: 'abc', ...clock },
-    });
-    return id;
-  };
-  const pass = async (kata: string, number: number, mode: 'timed' | 'from_memory') => {
-    const attemptId = await makeAttempt(kata, number, mode);
-    const verdict = {
-      ...internalErrorVerdict({ id: '', kata }),
-      ...{ kind: 'passed', suite: '41bd07e9ab12', traceHash: '9a0c2f77', bonus: [], bonusViolations: [] },
-      sample: { nodes: 1, events: [] },
-    } as Verdict;
-    const work = { accountId: actor.id, kata, attemptId, language: 'typescript', source: new Uint8Array([32]) };
-    await database().submission.create({ data: { ...work, createdAt: later(12), state: 'done', verdict } });
-    return attemptId;
-  };
-  await pass('logical-clocks', 1, 'timed');
-  await pass('logical-clocks', 2, 'from_memory');
-  await pass('raft-election', 1, 'timed');
-  const attemptId = await pass('idempotent-payments', 1, 'timed');
-  const argument = encodeWriting({ kind: 'argument', argument: 'word '.repeat(60) });
-  await write({ kind: 'argument', kata: 'idempotent-payments', attemptId, text: argument, words: 60 });
-  for (const [index, incident] of ['roblox-2021-10-28', 'github-2018-10-21'].entries()) {
-    const analysis = { incident, answers, quotation: 'A line.', concepts: [] };
-    const text = new TextEncoder().encode(JSON.stringify(analysis));
-    const attemptId = await makeAttempt('outage-postmortem', index + 1, 'timed', incident);
-    await write({ kind: 'analysis', kata: 'outage-postmortem', incident, attemptId, text, words: 600 });
-  }
-  const sentences: string[] = [];
-  for (const slug of requiredKatas) {
-    const text = encodeWriting({ kind: 'explanation', sentence: `What ${slug} comes down to.` });
-    sentences.push(await write({ kind: 'explanation', kata: slug, text, words: 5 }));
-  }
-  return { sentences };
-}
 
 async function make(actor: Actor): Promise<string> {
   const made = await makeRecord(actor);
@@ -78,7 +25,7 @@ it('is refused while a requirement is open', async () => {
 
 it('is valid for anyone with its link, shows the name but no email, and is created only once', async () => {
   const actor = await someActor();
-  await complete(actor);
+  await completeAlone(actor);
   const tokens = await Promise.all([make(actor), make(actor), make(actor)]);
   expect(new Set(tokens).size).toBe(1);
   expect(Buffer.from(tokens[0]!, 'base64url')).toHaveLength(16);
@@ -91,7 +38,7 @@ it('is valid for anyone with its link, shows the name but no email, and is creat
 
 it('says which entry is no longer as it was, and which is gone', async () => {
   const actor = await someActor();
-  const { sentences } = await complete(actor);
+  const { sentences } = await completeAlone(actor);
   const token = await make(actor);
   const checks = async () => {
     const shared = await selectSharedRecord(token, 'there');
@@ -112,7 +59,7 @@ it('says which entry is no longer as it was, and which is gone', async () => {
 
 it('no longer vouches for a pass whose attempt was given up afterwards', async () => {
   const actor = await someActor();
-  await complete(actor);
+  await completeAlone(actor);
   const token = await make(actor);
   await database().attempt.updateMany({
     where: { accountId: actor.id, kata: 'raft-election' },
@@ -123,7 +70,7 @@ it('no longer vouches for a pass whose attempt was given up afterwards', async (
 
 it('says how the code arrived, and still opens if it predates that field', async () => {
   const actor = await someActor();
-  await complete(actor);
+  await completeAlone(actor);
   await database().submission.updateMany({ where: { accountId: actor.id }, data: { pastedPercent: 94 } });
   const token = await make(actor);
   const arrivals = async () => {
@@ -143,7 +90,7 @@ it('says how the code arrived, and still opens if it predates that field', async
 
 it('is withdrawn by its owner alone, for good, and a new one has another link', async () => {
   const [actor, other] = [await someActor(), await someActor()];
-  await complete(actor);
+  await completeAlone(actor);
   const token = await make(actor);
   expect(await withdrawRecord(other, token)).toMatchObject({ kind: 'refused' });
   expect(await withdrawRecord(actor, { not: 'a token' })).toMatchObject({ kind: 'refused' });
@@ -158,7 +105,7 @@ it('is withdrawn by its owner alone, for good, and a new one has another link', 
 
 it('is withdrawn when its owner is removed, and is never valid for a removed owner', async () => {
   const [actor, other, early] = [await someActor(), await someActor(), await someActor()];
-  for (const one of [actor, other, early]) await complete(one);
+  for (const one of [actor, other, early]) await completeAlone(one);
   const [token, others, earlier] = [await make(actor), await make(other), await make(early)];
   expect(await removeAndEndSessions(database(), actor.id, null)).toBe(true);
   expect(await selectOwnRecord(actor)).toBeNull();

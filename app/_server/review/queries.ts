@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { marksSchema } from '../../../content/prose/rubric.ts';
+import { needsInstructor } from '../../../content/standing/cohort-count.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { decodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
@@ -12,7 +13,7 @@ import { database } from '../database.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { rubricOf } from '../../../records/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
-import { writingState } from './state.ts';
+import { selfAcceptance, writingState } from './state.ts';
 import type { ReviewRecord, WritingState } from './state.ts';
 import type { WritingKind, WritingText } from '../../../records/writing/texts.ts';
 
@@ -47,6 +48,8 @@ export type WritingDetail = WritingRow & {
   /** Null while the actor may not see it. */
   rubric: Rubric | null;
   may: { review: boolean; selfAssess: boolean };
+  /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
+  acceptedByWriterOnly: boolean;
   /** The later version that answers this one's return. */
   followedBy: string | null;
 };
@@ -133,6 +136,11 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       review: allowedTo(mayReview(actor, judged, standpoint)) && follower === null,
       selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
     },
+    acceptedByWriterOnly:
+      standpoint.writerInCohort &&
+      needsInstructor(row.kind) &&
+      selfAcceptance(reviews) !== undefined &&
+      !(state.kind === 'accepted' && !state.review.selfAssessed),
     followedBy: follower?.id ?? null,
   };
 }
@@ -189,20 +197,30 @@ export type WaitingRow = {
   createdAt: Date;
   /** It answers a return. */
   again: boolean;
+  /** Its writer accepted it, and so has seen the key. */
+  selfAssessed: boolean;
 };
 
-/** The writings that await this actor's review, oldest first. */
+/**
+ * The writings that await this actor's review, oldest first. They include the analyses and explanations that only their
+ * writer has accepted (content/standing/cohort-count.ts). A removed account's writings wait until it is restored.
+ */
 export async function listWaiting(actor: Actor): Promise<WaitingRow[]> {
   return database().$queryRaw<WaitingRow[]>`
     select w.id, w.kind::text as kind, w.kata, w.incident, a.name as writer, w.words, w."createdAt",
       exists (
         select from "Writing" e join "Review" r on r."writingId" = e.id
         where e."accountId" = w."accountId" and e.kind = w.kind and e.kata = w.kata
-          and e.incident is not distinct from w.incident and e."createdAt" < w."createdAt"
-      ) as again
+          and e.incident is not distinct from w.incident and e."attemptId" is not distinct from w."attemptId"
+          and e."createdAt" < w."createdAt"
+      ) as again,
+      exists (select from "Review" r where r."writingId" = w.id) as "selfAssessed"
     from "Writing" w join "Account" a on a.id = w."accountId"
-    where w.complete and w."accountId" <> ${actor.id}::uuid
-      and not exists (select from "Review" r where r."writingId" = w.id)
+    where w.complete and w."accountId" <> ${actor.id}::uuid and a."removedAt" is null
+      and not exists (
+        select from "Review" r
+        where r."writingId" = w.id and not (r."selfAssessed" and r.outcome = 'accepted' and w.kind <> 'argument')
+      )
       and exists (
         select from "Membership" l
         join "Membership" i on i."cohortId" = l."cohortId" and i."accountId" = ${actor.id}::uuid

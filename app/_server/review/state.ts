@@ -17,7 +17,7 @@ export type WritingState =
   | { kind: 'accepted'; review: ReviewRecord }
   | { kind: 'returned'; review: ReviewRecord };
 
-/** The latest review counts. `reviews` may be in any order. */
+/** The latest review decides what happens to a text next. `reviews` may be in any order. */
 export function writingState(complete: boolean, reviews: readonly ReviewRecord[]): WritingState {
   if (!complete) return { kind: 'incomplete' };
   const review = reviews.reduce<ReviewRecord | null>(
@@ -26,6 +26,10 @@ export function writingState(complete: boolean, reviews: readonly ReviewRecord[]
   );
   return review === null ? { kind: 'waiting' } : { kind: review.outcome, review };
 }
+
+/** The writer's own acceptance, which an instructor's return cannot take from their standing. */
+export const selfAcceptance = (reviews: readonly ReviewRecord[]): ReviewRecord | undefined =>
+  reviews.find(({ selfAssessed, outcome }) => selfAssessed && outcome === 'accepted');
 
 /** Ids ascend in creation order, so they break ties within a millisecond. */
 const isLater = (one: ReviewRecord, other: ReviewRecord): boolean =>

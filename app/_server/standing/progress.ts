@@ -1,5 +1,6 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their cohorts' dates. */
 import type { Kata } from '../../../content/kata.ts';
+import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { nextBestStep } from '../../../content/standing/next-best-step.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { NextBestStep, RequirementStanding, Standing } from '../../../content/standing/standing.ts';
@@ -7,16 +8,28 @@ import type { Actor } from '../account/actor.ts';
 import { inOrderOfDates, isOwed, type NextDate } from '../assignment/next-date.ts';
 import { selectNextDates } from '../assignment/select-next-dates.ts';
 import { now } from '../../../records/clock.ts';
+import { database } from '../database.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
 import { selectRecords } from './queries.ts';
 import type { LearnerRecords } from './records.ts';
+
+/** The standing that a learner's cohorts count. It is the same in all of them. */
+export interface CohortStanding {
+  names: readonly string[];
+  standing: Standing;
+}
 
 export interface Progress {
   read: LearnerRecords;
   /** The catalogue, with this learner's own limits. */
   katas: readonly Kata[];
   standing: Standing;
-  /** The requirements in the order in which their katas are due. */
+  /** Null outside a cohort. */
+  cohort: CohortStanding | null;
+  /**
+   * The requirements in the order in which their katas are due. In a cohort, these and the dates follow its count,
+   * because work that meets that count also meets the learner's own.
+   */
   byDate: readonly RequirementStanding[];
   /** By slug, for the katas that the learner still owes. */
   dates: Readonly<Record<string, NextDate>>;
@@ -26,17 +39,30 @@ export interface Progress {
 
 /** Reads the actor's own progress. `at` decides which dates are still ahead. */
 export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
-  const [read, katas, { next, mixed }] = await Promise.all([
+  const [read, katas, { next, mixed }, names] = await Promise.all([
     selectRecords(actor),
     selectOwnKatas(actor),
     selectNextDates(actor, at),
+    listCohortNames(actor),
   ]);
   const standing = standingOf(read.records, katas);
-  const owed = standing.requirements
+  const cohort = names.length > 0 ? { names, standing: standingOf(forCohort(read.records), katas) } : null;
+  const { requirements } = cohort?.standing ?? standing;
+  const owed = requirements
     .filter(isOwed)
     .flatMap(({ requirement }) => (requirement.katas.length === 1 ? requirement.katas : []));
   const dates = Object.fromEntries(Object.entries(next).filter(([kata]) => owed.includes(kata)));
-  return { read, katas, standing, byDate: inOrderOfDates(standing.requirements, dates), dates, mixed };
+  return { read, katas, standing, cohort, byDate: inOrderOfDates(requirements, dates), dates, mixed };
+}
+
+/** The open cohorts in which the actor is a learner. */
+async function listCohortNames({ id: accountId }: Actor): Promise<string[]> {
+  const cohorts = await database().cohort.findMany({
+    where: { archivedAt: null, memberships: { some: { accountId, role: 'learner', leftAt: null } } },
+    orderBy: { name: 'asc' },
+    select: { name: true },
+  });
+  return cohorts.map(({ name }) => name);
 }
 
 /** The step that the home page would suggest. */

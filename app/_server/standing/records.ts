@@ -4,6 +4,7 @@
  */
 import type {
   AttemptRecord,
+  Reviewer,
   StandingRecord,
   SubmissionRecord,
   WritingRecord,
@@ -14,7 +15,7 @@ import { endOf, modeOf } from '../../../records/attempt/mode.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { usedMs } from '../../../records/attempt/state.ts';
 import { isOfCohort } from '../review/policy.ts';
-import { writingState } from '../review/state.ts';
+import { selfAcceptance, writingState, type ReviewRecord } from '../review/state.ts';
 
 export interface LearnerRecords {
   /** Every attempt, oldest first, including those with nothing submitted. */
@@ -168,23 +169,29 @@ function writingRecord(
   return { kind, id, kata, incident, attempt, at, usedMs: used, words, sentence, review: reviewOf(row, inCohort) };
 }
 
-function reviewOf({ complete, reviews }: WritingRow, inCohort: boolean): WritingRecord['review'] {
-  const state = writingState(
-    complete,
-    reviews.map((review) => ({ ...review, by: review.reviewer.name, at: review.createdAt })),
-  );
+function reviewOf(row: WritingRow, inCohort: boolean): WritingRecord['review'] {
+  const reviews = row.reviews.map((review) => ({ ...review, by: review.reviewer.name, at: review.createdAt }));
+  const state = writingState(row.complete, reviews);
   switch (state.kind) {
     case 'incomplete':
       return state;
     case 'waiting':
       return { kind: 'waiting', for: inCohort ? 'instructor' : 'writer' };
     case 'accepted':
+      return { kind: 'accepted', ...assessed(state.review) };
     case 'returned': {
-      const { selfAssessed, by: name, at } = state.review;
-      return { kind: state.kind, at, by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name } };
+      const own = selfAcceptance(reviews);
+      return own === undefined
+        ? { kind: 'returned', ...assessed(state.review) }
+        : { kind: 'accepted', ...assessed(own), laterReturn: assessed(state.review) };
     }
   }
 }
+
+const assessed = ({ at, selfAssessed, by: name }: ReviewRecord): { at: Date; by: Reviewer } => ({
+  at,
+  by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name },
+});
 
 /**
  * Reads learners' memberships of open cohorts. It includes those who have left, because the instructor may still read

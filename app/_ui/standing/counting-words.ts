@@ -45,7 +45,7 @@ export function reviewWords(review: ReviewState, handedInAt: Date): ReviewWords 
         : { before: 'Awaiting self-assessment since', at: handedInAt, after: '' };
     case 'accepted':
       return review.by.kind === 'writer'
-        ? { before: 'Self-assessed as accepted', at: review.at, after: '' }
+        ? { before: 'Self-assessed as accepted', at: review.at, after: review.laterReturn ? ', then returned' : '' }
         : { before: 'Accepted', at: review.at, after: ` by ${review.by.name}` };
     case 'returned':
       return review.by.kind === 'writer'

@@ -9,7 +9,7 @@ import type { Actor } from '../../../_server/account/actor.ts';
 import type { NextDate } from '../../../_server/assignment/next-date.ts';
 import { now } from '../../../../records/clock.ts';
 import { selectOwnRecord } from '../../../_server/record/queries.ts';
-import { selectProgress } from '../../../_server/standing/progress.ts';
+import { selectProgress, type CohortStanding } from '../../../_server/standing/progress.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata-summary.ts';
 import { nextStep, type NextStep } from './next-step.ts';
@@ -20,6 +20,8 @@ export interface Home {
   /** By slug, for every kata in the catalogue. */
   summaries: Readonly<Record<string, KataSummary>>;
   standing: Standing;
+  /** Null unless the learner's cohorts count fewer met requirements than `standing`. */
+  cohort: CohortStanding | null;
   next: NextStep;
   /** The token of the learner's record of completion. */
   record: string | null;
@@ -36,7 +38,7 @@ export interface Home {
 
 export async function loadHome(actor: Actor): Promise<Home> {
   const at = now();
-  const [{ read, katas, standing, byDate, dates, mixed }, own] = await Promise.all([
+  const [{ read, katas, standing, cohort, byDate, dates, mixed }, own] = await Promise.all([
     selectProgress(actor, at),
     selectOwnRecord(actor),
   ]);
@@ -46,6 +48,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
   const mend = next.kind === 'advance' ? next.mend : null;
   return {
     ...{ katas, summaries, standing, next, record, dates, mixed },
+    cohort: cohort?.standing.met === standing.met ? null : cohort,
     violation: mend?.outcome === 'failed' ? await firstViolation(actor, mend.id) : null,
     recent: read.records.toReversed(),
     now: at,

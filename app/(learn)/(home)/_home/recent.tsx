@@ -96,8 +96,8 @@ const reviewStatus = {
 
 function WritingLine({ record }: { record: WritingRecord }) {
   const { kind, id, kata, at, review } = record;
-  const { tone, glyph, word } = reviewStatus[review.kind];
-  const what = review.kind === 'waiting' ? `for ${review.for === 'instructor' ? 'review' : 'self-assessment'}` : '';
+  const { tone, glyph, word } =
+    reviewStatus[review.kind === 'accepted' && review.laterReturn ? 'returned' : review.kind];
   return (
     <Line
       at={at}
@@ -110,10 +110,15 @@ function WritingLine({ record }: { record: WritingRecord }) {
       title={`${titleOf(kata)}, ${kindWords[kind]}`}
     >
       <span className="block text-12 text-ink-3">
-        <span aria-hidden="true">{word}</span> {what}
+        <span aria-hidden="true">{word}</span> {whoActs(review)}
       </span>
     </Line>
   );
+}
+
+function whoActs(review: WritingRecord['review']): string {
+  if (review.kind === 'waiting') return review.for === 'instructor' ? 'for review' : 'for self-assessment';
+  return review.kind === 'accepted' && review.by.kind === 'writer' && !review.laterReturn ? 'by you' : '';
 }
 
 interface LineProps {

@@ -1,11 +1,20 @@
 /** A compact standing, beside the katas. */
 import Link from 'next/link';
 import { awaited, type Standing } from '../../../../content/standing/standing.ts';
+import type { CohortStanding } from '../../../_server/standing/progress.ts';
 import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
+import { CohortCount } from './cohort-count.tsx';
 
-/** `record`: the token of the learner's record of completion. */
-export function StandingPanel({ standing, record }: { standing: Standing; record: string | null }) {
+interface StandingPanelProps {
+  standing: Standing;
+  /** Null unless its count differs. */
+  cohort: CohortStanding | null;
+  /** The token of the learner's record of completion. */
+  record: string | null;
+}
+
+export function StandingPanel({ standing, cohort, record }: StandingPanelProps) {
   const { met, waiting, requirements } = standing;
   return (
     <section aria-labelledby="standing">
@@ -46,6 +55,7 @@ export function StandingPanel({ standing, record }: { standing: Standing; record
           </li>
         ))}
       </ul>
+      {cohort && <CohortCount {...cohort} />}
     </section>
   );
 }

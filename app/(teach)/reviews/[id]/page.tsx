@@ -50,6 +50,7 @@ export default async function ReviewPage({ params }: ReviewPageProps) {
           name: writingName(each),
           age: ageText(time - each.createdAt.getTime()),
           again: each.again,
+          selfAssessed: each.selfAssessed,
         }))}
         writing={writing}
         rubric={writing.rubric}

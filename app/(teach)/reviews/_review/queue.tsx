@@ -9,12 +9,13 @@ export interface QueueEntry {
   name: string;
   age: string;
   again: boolean;
+  selfAssessed: boolean;
 }
 
 export function Queue({ waiting, current }: { waiting: readonly QueueEntry[]; current: string | null }) {
   return (
     <ol className="queue">
-      {waiting.map(({ id, writer, name, age, again }) => (
+      {waiting.map(({ id, writer, name, age, again, selfAssessed }) => (
         <li key={id} aria-current={id === current ? 'true' : undefined}>
           <Link href={`/reviews/${id}`} className="quiet">
             <span className="flex items-baseline gap-2">
@@ -24,7 +25,7 @@ export function Queue({ waiting, current }: { waiting: readonly QueueEntry[]; cu
               <span className="text-12 whitespace-nowrap text-ink-3">{age}</span>
             </span>
             <span className="block text-12 text-ink-2">
-              {again && 'Resubmitted: '}
+              {selfAssessed ? 'Self-assessed: ' : again && 'Resubmitted: '}
               {name}
             </span>
           </Link>

@@ -6,6 +6,7 @@ import { database } from '../../database.ts';
 export const minuteMs = 60_000;
 export const now = new Date('2026-03-10T12:00:00Z');
 const random = randomOf(7301);
+const assessors = randomOf(7302);
 export const rules = ['single-leader-per-term', 'vote-durable-before-reply', 'election-timer-reset'];
 const incidents = ['github-2018-10-21', 'roblox-2021-10-28'];
 /** Encodes a value as JSON, the way a writing's text is stored. */
@@ -60,16 +61,24 @@ export async function someAttempt(accountId: string, kata: string, number: numbe
     await someWriting({ ...handedIn, kind, incident, words: random.between(40, 90), createdAt: at() }, reviewerId);
 }
 
-/** Creates a writing with up to two random reviews. */
+/** Creates a writing with up to two random reviews, the first of which may be its writer's own. */
 export async function someWriting(
   writing: Omit<Prisma.WritingUncheckedCreateInput, 'text' | 'complete'>,
   reviewerId: string,
 ): Promise<void> {
   const data = { ...writing, complete: random.chance(0.9), text: bytes({ sentence: 'A majority votes once.' }) };
   const { id } = await database().writing.create({ data });
-  for (let each = random.below(3); each > 0; each--) {
+  const reviews = random.below(3);
+  for (let each = reviews; each > 0; each--) {
+    const selfAssessed = each === reviews && assessors.chance(0.4);
     const outcome = random.pick(['accepted', 'returned'] as const);
-    const review = { writingId: id, reviewerId, selfAssessed: false, outcome, reasons: '' };
+    const review = {
+      writingId: id,
+      reviewerId: selfAssessed ? writing.accountId : reviewerId,
+      selfAssessed,
+      outcome,
+      reasons: '',
+    };
     const createdAt = new Date(now.getTime() - each * minuteMs);
     await database().review.create({ data: { ...review, marks: {}, remarks: [], createdAt } });
   }

@@ -85,6 +85,11 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             <By writing={writing} />
           </p>
           <Reasons text={state.review.reasons} />
+          {writing.acceptedByWriterOnly && (
+            <p className="mt-2 text-13 text-ink-2">
+              It’s awaiting review in your cohort, which counts it once an instructor accepts it.
+            </p>
+          )}
         </>
       );
     case 'returned':
@@ -97,6 +102,11 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             <By writing={writing} />
           </p>
           <Reasons text={state.review.reasons} />
+          {writing.acceptedByWriterOnly && followedBy === null && (
+            <p className="mt-2 text-13 text-ink-2">
+              Your self-assessment still counts towards your own standing. Your cohort needs a new version.
+            </p>
+          )}
           {followedBy === null && !bare && (
             <p className="mt-3">
               <Link

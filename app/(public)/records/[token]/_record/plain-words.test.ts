@@ -14,9 +14,9 @@ test('every requirement is explained without the site’s own words', () => {
 });
 
 test('the record names the reviewers of the written work, or says that there were none', () => {
-  expect(said(null, null)).toContain('No instructor reviewed it.');
+  expect(said(null, null)).toContain('No instructor accepted it.');
   expect(said('A', 'A')).toBe('A, an instructor on this site, reviewed the written work.');
   expect(said('A', null, 'B')).toBe(
-    'A and B, instructors on this site, reviewed 2 of the 3 accepted texts. The holder assessed the rest against an answer key.',
+    'A and B, instructors on this site, accepted 2 of the 3 texts. The holder assessed the rest against an answer key.',
   );
 });

@@ -8,7 +8,10 @@ import type { RecordEntry } from '../../../../_server/record/queries.ts';
 export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>
   standard.find((requirement) => requirement.number === number)?.plainWords;
 
-/** Names the reviewers who accepted the written work. Self-assessment is never passed off as a review. */
+/**
+ * Names the reviewers who accepted the written work. Self-assessment is never passed off as a review. An instructor may
+ * have read and returned a self-assessed text, so the words say only who accepted what.
+ */
 export function whoAssessed(entries: readonly RecordEntry[]): string {
   const readers = entries.flatMap((entry) => {
     const accepted = (entry.kind === 'attempt' ? entry.argument : entry.writing)?.accepted;
@@ -16,10 +19,10 @@ export function whoAssessed(entries: readonly RecordEntry[]): string {
   });
   const names = [...new Set(readers.filter((name) => name !== null))];
   if (names.length === 0)
-    return 'The holder assessed their own written work against an answer key. No instructor reviewed it.';
+    return 'The holder assessed their own written work against an answer key. No instructor accepted it.';
   const listed = new Intl.ListFormat('en-GB').format(names.map((name) => `\u2068${visibleText(name)}\u2069`));
   const own = readers.filter((name) => name === null).length;
   const role = names.length === 1 ? 'an instructor' : 'instructors';
   if (own === 0) return `${listed}, ${role} on this site, reviewed the written work.`;
-  return `${listed}, ${role} on this site, reviewed ${readers.length - own} of the ${readers.length} accepted texts. The holder assessed the rest against an answer key.`;
+  return `${listed}, ${role} on this site, accepted ${readers.length - own} of the ${readers.length} texts. The holder assessed the rest against an answer key.`;
 }

@@ -60,6 +60,7 @@ function reviewWords(review: WritingRecord['review']): string {
     case 'incomplete':
       return 'Not finished in time';
     case 'waiting':
+      if (review.selfAssessed) return 'Self-assessed, awaiting review';
       return review.for === 'instructor' ? 'Awaiting review' : 'Awaiting self-assessment';
     case 'accepted':
     case 'returned': {
