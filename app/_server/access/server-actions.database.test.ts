@@ -69,6 +69,29 @@ it.each(names)('%s goes through answerForm or answerJson', async (name) => {
   expect(runSteps).toHaveBeenCalledOnce();
 });
 
+/** Copies of an input, each with one value that zod may accept and PostgreSQL refuses. */
+function spoiled(value: unknown): unknown[] {
+  if (typeof value === 'string') return [`${value}\u0000\ud800`];
+  if (typeof value === 'number') return [2 ** 40];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    spoiled(inner).map((odd) => (Array.isArray(value) ? value.with(Number(key), odd) : { ...value, [key]: odd })),
+  );
+}
+
+it.each(names)('%s answers an input that the database cannot store', async (name) => {
+  const steps = await vi.importActual<{ runSteps: typeof runSteps }>('../action-steps.ts');
+  const scene = await enterAs(roles[(serverActions[name] as Row<Effect>).indexOf('done')] ?? 'signed out');
+  const faults: string[] = [];
+  vi.mocked(runSteps).mockImplementationOnce(async (declared, call) => {
+    for (const given of spoiled(call.given))
+      await effectOf(steps.runSteps(declared, { ...call, given })).catch(() => faults.push(JSON.stringify(given)));
+    return steps.runSteps(declared, call);
+  });
+  await effectOf(calls[name](scene));
+  expect(faults).toEqual([]);
+});
+
 /**
  * The actions that instructors or operators may call and learners may not. Those that only read, look up or join change
  * nothing for anyone else.

@@ -11,10 +11,13 @@ import type { Refused } from '../refusal.ts';
 import { mayManagePublications } from './policy.ts';
 import { verbatimOf } from './queries.ts';
 
-const quotationSchema = z.object({
-  incident: z.string().max(fieldLimits.incident),
-  quotation: z.string().max(fieldLimits.quotation),
+const incidentSchema = z.object({
+  incident: z
+    .string()
+    .max(fieldLimits.incident)
+    .regex(/^[a-z\d-]+$/),
 });
+const quotationSchema = incidentSchema.extend({ quotation: z.string().max(fieldLimits.quotation) });
 
 /** `later` means that the check did not run. It runs again when the analysis is submitted. */
 export type QuotationChecked = { kind: 'checked'; state: Verbatim } | { kind: 'later' };
@@ -35,17 +38,11 @@ export async function checkQuotation(given: unknown): Promise<QuotationChecked> 
   return answer.kind === 'refused' ? { kind: 'later' } : answer;
 }
 
-const removalSchema = z.object({
-  incident: z
-    .string()
-    .max(fieldLimits.incident)
-    .regex(/^[a-z\d-]+$/),
-});
-const undoSchema = removalSchema.extend({ step: z.int() });
+const undoSchema = incidentSchema.extend({ step: z.int() });
 
 /** Submitted analyses stay as they are, but their quotations are no longer checked. */
 export async function removePublication(given: unknown): Promise<Done | Refused> {
-  return asOperator(removalSchema, given, ({ incident }, by) => removeText(database(), incident, by));
+  return asOperator(incidentSchema, given, ({ incident }, by) => removeText(database(), incident, by));
 }
 
 /** Undoes the latest import or removal, if that is still `step`. */

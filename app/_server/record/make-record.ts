@@ -53,7 +53,7 @@ export type RecordWithdrawn = { kind: 'withdrawn' } | Refused;
 
 /** Withdraws a record permanently, and its link then says so. Withdrawing it again succeeds and changes nothing. */
 export const withdrawRecord = (learner: Actor | null, token: unknown): Promise<RecordWithdrawn> =>
-  answerJson({ schema: z.string().max(100), invalid: missing.record, act: withdraw }, learner, token);
+  answerJson({ schema: z.string().regex(/^[\w-]{1,100}$/), invalid: missing.record, act: withdraw }, learner, token);
 
 async function withdraw(learner: Actor, token: string): Promise<RecordWithdrawn> {
   const own = { token, accountId: learner.id };

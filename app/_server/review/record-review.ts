@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { assess, marksSchema } from '../../../content/prose/rubric.ts';
 import type { Rubric } from '../../../content/prose/rubric.ts';
 import { counted } from '../../../contract/text/counted.ts';
+import { wellFormedJson } from '../../../contract/text/sanitise.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import { tell } from '../../../records/queue.ts';
@@ -62,8 +63,11 @@ function stillAsSeen({ reviews, superseded }: JudgedWriting, seen: string | null
 
 function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {
   const { outcome, marks } = given;
-  const reasons = given.reasons.trim();
-  const remarks = given.remarks.filter(({ text }) => text.trim() !== '');
+  // Text pasted from a PDF may hold characters that PostgreSQL refuses.
+  const { reasons, remarks } = wellFormedJson(
+    { reasons: given.reasons.trim(), remarks: given.remarks.filter(({ text }) => text.trim() !== '') },
+    Infinity,
+  );
   if (outcome === 'returned' && reasons === '' && remarks.length === 0)
     return refused('Give at least one reason for returning this work.');
   const unmarked = rubric.lines.filter(({ id }) => marks[id] === undefined);

@@ -40,7 +40,8 @@ const incident = 'github-2018-10-21';
 const solution = { kata: 'logical-clocks', language: 'typescript', source: 'export class Process {}' } as const;
 const somebodyNew = () => ({ name: 'Somebody', email: `${randomUUID()}@example.test`, password });
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
-const acceptance = { outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen: null, revision: 0 };
+const remarks = [{ line: 'one-vote', text: 'Well put.' }];
+const acceptance = { outcome: 'accepted', marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
 const emptyPlan = JSON.stringify({ zone: 'UTC', katas: {} });
 const [vignette] = vignettes;
 
