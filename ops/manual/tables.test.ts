@@ -52,7 +52,7 @@ test('the limits are those that the judge enforces', () => {
     'console output kept from a run': `${consoleKib} KiB`,
   });
   expect(textOf('README.md')).toContain(
-    `${kib(sourceLimitBytes)}, ${seconds(cpuMs * patience)} of CPU time, ${mib(memoryMib)} of memory`,
+    `${kib(sourceLimitBytes)}, ${seconds(cpuMs * patience)} of CPU time (${seconds(cpuMs)} for one execution), ${mib(memoryMib)} of memory`,
   );
   expect(tableOf('docs/sandbox.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
     [parserAllowance, staticAllowance].map((allowance) => [seconds(allowance.cpuMs), mib(allowance.memoryMib)]),
