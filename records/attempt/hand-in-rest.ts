@@ -64,6 +64,10 @@ export async function handInRest(transaction: Transaction, attempt: Attempt, end
   };
 }
 
+/** Whether ending the attempt at `at` would send code to the judge. */
+export const leavesCode = async (transaction: Transaction, attempt: Attempt, kata: Kata, at: Date): Promise<boolean> =>
+  (await whatIsLeft(transaction, attempt, kata, at)).code !== null;
+
 /** Looks at the last draft, or at `revision` if it is given. */
 async function whatIsLeft(
   transaction: Transaction,

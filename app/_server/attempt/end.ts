@@ -14,7 +14,7 @@ import { lockAttempt } from './current.ts';
 import { attemptDetail, detailIncludes } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
 import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
-import { handInRest } from '../../../records/attempt/hand-in-rest.ts';
+import { handInRest, leavesCode } from '../../../records/attempt/hand-in-rest.ts';
 import { attemptState } from '../../../records/attempt/state.ts';
 import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 
@@ -68,9 +68,9 @@ async function mayEnd(transaction: Transaction, attempt: Attempt, as: EndRequest
   // A pass in practice is kept however the attempt ends.
   if (attempt.mode === 'practice') return allowed;
   if (as === 'abandoned') return mayGiveUp(await stakeOf(transaction, attempt));
-  if (findKata(attempt.kata)?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at)))
-    return allowed;
-  return mayEndWithoutArgument(await stakeOf(transaction, attempt));
+  const kata = findKata(attempt.kata);
+  if (kata?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at))) return allowed;
+  return mayEndWithoutArgument(await stakeOf(transaction, attempt), await leavesCode(transaction, attempt, kata, at));
 }
 
 /** One statement reads both, so a verdict that arrives meanwhile is seen as one or the other. */

@@ -124,6 +124,14 @@ describe('a payments attempt without an argument', () => {
     expect([await endOf(attempt), await met(actor)]).toEqual(['handed_in', 1]);
   });
 
+  it('stays open if ending would submit code, and can still be given up', async () => {
+    const actor = await someActor();
+    const { id: attempt } = await started(actor, 'timed', startedAt, { kata: payments });
+    await saved(actor, attempt, second(2));
+    expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('Your code may pass'));
+    expect(await ended(actor, attempt, 'abandoned')).toMatchObject({ kind: 'ended' });
+  });
+
   it.each([
     ['timed', 'failed'],
     ['practice', 'passed'],

@@ -81,8 +81,11 @@ export function mayGiveUp(stake: Stake): Decision {
   }
 }
 
-/** If a kata asks for an argument, its pass counts only with one from the same attempt. */
-export function mayEndWithoutArgument(stake: Stake): Decision {
+/**
+ * If a kata asks for an argument, its pass counts only with one from the same attempt. `leavesCode` says that ending
+ * would submit code, which may pass.
+ */
+export function mayEndWithoutArgument(stake: Stake, leavesCode: boolean): Decision {
   const advice = `Write an argument of at least ${argumentLeastWords} words first.`;
   switch (stake) {
     case 'pass':
@@ -90,7 +93,7 @@ export function mayEndWithoutArgument(stake: Stake): Decision {
     case 'awaited-verdict':
       return denied(`A submission is still being judged, and a pass counts only with an argument. ${advice}`);
     case null:
-      return allowed;
+      return leavesCode ? denied(`Your code may pass, and a pass counts only with an argument. ${advice}`) : allowed;
   }
 }
 
