@@ -12,5 +12,5 @@ it('finds a zone by its name or its city, as people type them', () => {
 it('names a zone in words', () => {
   expect(zoneWords('Asia/Calcutta')).toBe('Asia/Kolkata');
   expect(placeOf('America/Argentina/Buenos_Aires')).toBe('in Buenos Aires');
-  expect(placeOf('UTC')).toBe('UTC');
+  expect(['UTC', 'Etc/GMT+2', 'Etc/GMT-10'].map(placeOf)).toEqual(['UTC', 'UTC−2', 'UTC+10']);
 });

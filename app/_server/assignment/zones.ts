@@ -25,8 +25,13 @@ export const zoneWords = (zone: string): string => presentName(zone).replaceAll(
 /** The last part of a zone's name: "New York". */
 const cityOf = (zone: string): string => zoneWords(zone).split('/').at(-1)!;
 
-/** Ends a sentence about a time: "in New York", "UTC". */
-export const placeOf = (zone: string): string => (cityOf(zone) === 'UTC' ? 'UTC' : `in ${cityOf(zone)}`);
+/** Ends a sentence about a time: "in New York", "UTC", "UTC−2". */
+export function placeOf(zone: string): string {
+  // These names have the sign the other way round: Etc/GMT+2 is two hours behind.
+  const [, sign, hours] = /^Etc\/GMT([+-])(\d+)$/.exec(zone) ?? [];
+  if (sign !== undefined) return `UTC${sign === '+' ? '−' : '+'}${hours}`;
+  return cityOf(zone) === 'UTC' ? 'UTC' : `in ${cityOf(zone)}`;
+}
 
 /** Every zone that this engine knows, sorted by name. */
 export const listZones = (): string[] =>
