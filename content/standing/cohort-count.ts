@@ -3,6 +3,7 @@
  * an explanation only once an instructor has accepted it. Pure.
  */
 import type { ReviewState, StandingRecord, WritingRecord } from './standing-record.ts';
+import type { Standing } from './standing.ts';
 
 /** An argument counts without a review, so a self-assessment of one gives an instructor nothing to confirm. */
 export const needsInstructor = (kind: WritingRecord['kind']): boolean => kind !== 'argument';
@@ -10,6 +11,10 @@ export const needsInstructor = (kind: WritingRecord['kind']): boolean => kind !=
 /** A learner's records as their cohorts see them. Apply the standard to these to get the cohort's count. */
 export const forCohort = (records: readonly StandingRecord[]): StandingRecord[] =>
   records.map((record) => (record.kind === 'submission' ? record : { ...record, review: cohortReview(record) }));
+
+/** Whether a cohort counts less towards any requirement than the learner's own standing does. */
+export const countsLess = (cohort: Standing, own: Standing): boolean =>
+  cohort.requirements.some(({ have }, index) => have < own.requirements[index]!.have);
 
 /** A text that its writer marked as needing work stays returned, because they owe a new version. */
 function cohortReview({ kind, review }: WritingRecord): ReviewState {

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { goodGithubAnalysis } from '../../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { countsLess } from '../../../content/standing/cohort-count.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
@@ -219,6 +220,25 @@ it('a member gains nothing by leaving, assessing their own sentence and rejoinin
   await cohort.join(learner);
   expect((await cohort.work()).cells[4]).toMatchObject({ state: 'in-review', have: 0 });
   expect(await cohort.queue()).toEqual([writing]);
+  const differs = async () =>
+    countsLess((await selectProgress(learner)).cohort!.standing, await selectStanding(learner));
+  expect(await differs()).toBe(true);
+  await cohort.review(writing, 'accepted');
+  expect(await differs()).toBe(false);
+});
+
+it('a practice analysis promises no count, and its self-assessment warns the reviewer of the next one', async () => {
+  const { cohort, learner, analyses } = await joinedComplete();
+  const [roblox, github] = analyses as [string, string];
+  const { attemptId, incident } = await database().writing.findUniqueOrThrow({ where: { id: github } });
+  const untimed = { mode: 'practice', limitSeconds: null, deadlineAt: null } as const;
+  await database().attempt.update({ where: { id: attemptId! }, data: untimed });
+  expect(await selectOptionalWriting(learner, github)).toMatchObject({ acceptedByWriterOnly: false });
+
+  await database().review.deleteMany({ where: { writingId: roblox } });
+  expect(await selectOptionalWriting(cohort.instructor, roblox)).toMatchObject({ writerSawKey: false });
+  await database().writing.update({ where: { id: roblox }, data: { incident } });
+  expect(await selectOptionalWriting(cohort.instructor, roblox)).toMatchObject({ writerSawKey: true });
 });
 
 it('a text that its writer marked as needing work stays out of the queue, and its next version enters it', async () => {

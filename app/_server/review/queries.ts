@@ -50,6 +50,8 @@ export type WritingDetail = WritingRow & {
   may: { review: boolean; selfAssess: boolean };
   /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
   acceptedByWriterOnly: boolean;
+  /** Its writer has assessed this text or another on the same subject, and so has seen the key. */
+  writerSawKey: boolean;
   /** The later version that answers this one's return. */
   followedBy: string | null;
 };
@@ -112,7 +114,10 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     orderBy: { createdAt: 'desc' },
     select: { id: true },
   });
-  const { attempt } = row;
+  const { attempt, accountId, kind, kata, incident } = row;
+  const selfAssessments = await database().review.count({
+    where: { selfAssessed: true, writing: { accountId, kind, kata, incident } },
+  });
   return {
     id,
     kind: row.kind,
@@ -139,8 +144,10 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     acceptedByWriterOnly:
       standpoint.writerInCohort &&
       needsInstructor(row.kind) &&
+      attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&
       !(state.kind === 'accepted' && !state.review.selfAssessed),
+    writerSawKey: selfAssessments > 0,
     followedBy: follower?.id ?? null,
   };
 }

@@ -1,4 +1,4 @@
-/** The cohort's count of met requirements, for a learner whose own count is higher. */
+/** The cohort's count of met requirements, for a learner whose own standing counts more. */
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { CohortStanding } from '../../../_server/standing/progress.ts';

@@ -1,5 +1,6 @@
 /** Computes everything on the home page from one read of the learner's records. */
 import type { Kata } from '../../../../content/kata.ts';
+import { countsLess } from '../../../../content/standing/cohort-count.ts';
 import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
 import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../../content/standing/standing.ts';
@@ -20,7 +21,7 @@ export interface Home {
   /** By slug, for every kata in the catalogue. */
   summaries: Readonly<Record<string, KataSummary>>;
   standing: Standing;
-  /** Null unless the learner's cohorts count fewer met requirements than `standing`. */
+  /** Null unless the learner's cohorts count less than `standing`. */
   cohort: CohortStanding | null;
   next: NextStep;
   /** The token of the learner's record of completion. */
@@ -48,7 +49,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
   const mend = next.kind === 'advance' ? next.mend : null;
   return {
     ...{ katas, summaries, standing, next, record, dates, mixed },
-    cohort: cohort?.standing.met === standing.met ? null : cohort,
+    cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
     violation: mend?.outcome === 'failed' ? await firstViolation(actor, mend.id) : null,
     recent: read.records.toReversed(),
     now: at,

@@ -35,7 +35,7 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Key and earlier reviews">
         <WhyNot writing={writing} />
-        <SeenKey writing={writing} reviews={reviews} />
+        <SeenKey writing={writing} />
         <RubricMarks rubric={rubric} {...marking} />
         <EarlierReviews reviews={reviews} rubric={rubric} marks={marking.marks} />
       </div>
@@ -44,14 +44,13 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
   );
 }
 
-/** A self-assessment shows its writer the key, which a reviewer should know before judging this or a later version. */
-function SeenKey({ writing, reviews }: Pick<KeyPaneProps, 'writing' | 'reviews'>) {
-  const own = reviews.find(({ selfAssessed }) => selfAssessed);
-  if (own === undefined) return null;
+/** A self-assessment shows its writer the key, which a reviewer should know before judging. */
+function SeenKey({ writing }: { writing: WritingDetail }) {
+  if (!writing.writerSawKey) return null;
+  const which = writing.reviews.some(({ selfAssessed }) => selfAssessed) ? 'this text' : 'another text on this subject';
   return (
     <p className="note mb-4">
-      The author assessed {own.of === 'this' ? 'this text' : 'an earlier version'} themselves, so they have seen the
-      key.
+      The author assessed {which} themselves, so they have seen the key.
       {writing.acceptedByWriterOnly &&
         ' The cohort counts it only if an instructor accepts it. Returning it doesn’t lower their own standing.'}
     </p>
