@@ -1,4 +1,3 @@
-import { wallAt } from '../app/_server/assignment/moment-of.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
@@ -64,7 +63,7 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   const cohortId = await makeCohort(database, account, other);
   const timezoneId = zoneAtNoon();
   await database.cohort.update({ where: { id: cohortId }, data: { timeZone: timezoneId } });
-  const yesterday = wallAt(Date.now() - 24 * 3_600_000, timezoneId).slice(0, 10);
+  const yesterday = new Date(Date.now() - 24 * 3_600_000).toLocaleDateString('sv', { timeZone: timezoneId });
   await database.assignment.create({ data: { cohortId, kata: 'outage-postmortem', due: `${yesterday}T12:00` } });
   const context = await browser.newContext({ baseURL: installation.url, timezoneId });
   await signIn(context, installation, other);
