@@ -213,6 +213,14 @@ describe.each(['\u2028', '\u2029', '\u0085'])('the line separator %j stays text'
     expect(await judge.grade(request(source))).toMatchObject({ kind: 'passed' });
   });
 
+  test.each([
+    ['throw new Error("here");', 'crashed'],
+    ['let = = 1;', 'rejected'],
+  ])('and moves no line number of %s', async (statement, kind) => {
+    const source = toySolution(`const text = "${text}${text}";\n${statement}`);
+    expect(await judge.grade(request(source))).toMatchObject({ kind, line: source.split('\n').length });
+  });
+
   test('in an error and on the console', async () => {
     const source = toySolution(`console.log(${expression}); throw new Error(${expression});`);
     const shown = text.replace('\u0085', '\ufffd');

@@ -11,7 +11,7 @@ import type { ExportKind } from '../../../contract/judge-session.ts';
 import type { rejectedSchema } from '../../../contract/verdict.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
-import { sourcePositions, type SourcePositions } from './source-positions.ts';
+import { lineStarts, sourcePositions, type SourcePositions } from './source-positions.ts';
 import { guestFile, wrapGuest } from '../guest-module.ts';
 import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake } from './paste-mistakes.ts';
@@ -68,7 +68,6 @@ async function admitModule(
   parser: Pick<Parser, 'parse'>,
 ): Promise<Admission> {
   const text = neutralise(source);
-  const lines = text.split(/\r\n|[\n\r\u2028\u2029]/).length;
   const printed = await parser.parse(text, {
     loader,
     format: 'esm',
@@ -82,8 +81,8 @@ async function admitModule(
     logLevel: 'silent',
     define: absentDefines,
   });
-  if (printed.kind !== 'parsed') return misparsed(printed);
-  const positions = sourcePositions(printed.map, lines);
+  if (printed.kind !== 'parsed') return misparsed(printed, text);
+  const positions = sourcePositions(printed.map, text);
   const outline = await checkOutline(answerTypeof(printed.code), exports, positions);
   if (outline.kind === 'rejected') return outline;
   return { kind: 'admitted', code: wrapGuest(outline.body, outline.locals), positions };
@@ -102,7 +101,7 @@ const tooLarge = (bytes: number): Rejection => ({
   message: `Your code is ${bytes.toLocaleString('en')} bytes long; the limit is ${sourceLimitBytes.toLocaleString('en')}.`,
 });
 
-function misparsed(parsed: Exclude<Parsed, { kind: 'parsed' }>): Rejection {
+function misparsed(parsed: Exclude<Parsed, { kind: 'parsed' }>, source: string): Rejection {
   if (parsed.kind === 'unparsable') return { kind: 'rejected', reason: 'syntax', message: tooDeep };
   const message = parsed.text.startsWith('Top-level await')
     ? 'Top-level await is not available here: your module must load synchronously.'
@@ -110,12 +109,13 @@ function misparsed(parsed: Exclude<Parsed, { kind: 'parsed' }>): Rejection {
   if (parsed.line === undefined) return { kind: 'rejected', reason: 'syntax', message };
   const column = columnOf(parsed);
   const advice = characterAdvice(parsed.lineText?.[column - 1] ?? '');
+  const start = lineStarts(source)[parsed.line - 1] ?? { line: parsed.line, column: 1 };
   return {
     kind: 'rejected',
     reason: 'syntax',
     message: advice ? `${message} ${advice}` : message,
-    line: parsed.line,
-    column,
+    line: start.line,
+    column: start.column + column - 1,
   };
 }
 
@@ -142,7 +142,7 @@ async function checkOutline(
 ): Promise<Outline | Rejection> {
   await init();
   const read = readOutline(code);
-  if (!read) return misparsed({ kind: 'unparsable' });
+  if (!read) return misparsed({ kind: 'unparsable' }, code);
   const [[first], found] = read;
   if (first) return refusedImport(first, code, positions);
 

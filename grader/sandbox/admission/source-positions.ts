@@ -9,13 +9,26 @@ export interface SourcePositions {
   rewrite(text: string): string;
 }
 
-/** `map` is esbuild's source map as JSON, and `lines` is the length of the learner's source. */
-export function sourcePositions(map: string, lines: number): SourcePositions {
+/**
+ * Where each of the parser's lines begins in the editor, counted from 1. JavaScript ends a line at U+2028 and U+2029,
+ * and editors do not.
+ */
+export function lineStarts(source: string): { line: number; column: number }[] {
+  return source.split(/\r\n|[\n\r]/).flatMap((text, index) => {
+    const columns = [1, ...[...text.matchAll(/[\u2028\u2029]/g)].map((found) => found.index + 2)];
+    return columns.map((column) => ({ line: index + 1, column }));
+  });
+}
+
+/** `map` is esbuild's source map of `source`, as JSON. */
+export function sourcePositions(map: string, source: string): SourcePositions {
+  const starts = lineStarts(source);
   const sourceMap = new SourceMap(JSON.parse(map));
   const original: SourcePositions['original'] = (line, column) => {
     const entry = sourceMap.findEntry(line - 1 - wrapperLines, Math.max(0, column - 1));
-    if (!('originalLine' in entry) || entry.originalLine === undefined || entry.originalLine >= lines) return undefined;
-    return { line: entry.originalLine + 1, column: entry.originalColumn + 1 };
+    if (!('originalLine' in entry)) return undefined;
+    const start = starts[entry.originalLine];
+    return start && { line: start.line, column: start.column + entry.originalColumn };
   };
   const rewrite: SourcePositions['rewrite'] = (text) =>
     text.replace(/\bsolution:(\d{1,7}):(\d{1,7})/g, (whole, line, column) => {
