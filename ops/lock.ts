@@ -49,6 +49,13 @@ export function lockDataDirectory(dataDir: string, platform: string = process.pl
   };
 }
 
+/** Whether the folder holds a lock that was taken on it, rather than none or a copied one. */
+export function holdsOwnLock(dataDir: string): boolean {
+  const holder = readHolder(readIfThere(join(dataDir, 'lock')) ?? '');
+  // Older versions recorded no folder.
+  return holder !== undefined && (holder.folder === undefined || holder.folder === identifyFolder(dataDir));
+}
+
 /** Removes the lock if its holder is gone, and throws otherwise. */
 function removeVoidLock(dataDir: string, file: string, mine: string, platform: string): void {
   const seen = readIfThere(file);

@@ -57,6 +57,19 @@ test('commands and starts act on the folder they are given, whether it is a copy
   expect(await query(original.url, 'select from notes')).toHaveLength(3);
 });
 
+test('a command refuses a copy whose link leads to the original’s running database', async () => {
+  const folder = scratchFolder();
+  const at = (name: string) => join(folder, name);
+  await (await start(at('original'))).close();
+  renameSync(at('original/postgres'), at('elsewhere'));
+  symlinkSync(at('elsewhere'), at('original/postgres'));
+  copyFolder(at('original'), at('stopped'));
+  await start(at('original'));
+  copyFolder(at('original'), at('running'));
+  for (const copy of ['stopped', 'running']) await expect(note(at(copy), copy)).rejects.toThrow('is a link');
+  expect(await note(at('original'), 'first')).toEqual(['first']);
+});
+
 test('a command reaches a server whose process it cannot see, but not one that took a crashed server’s port', async () => {
   const dataDir = join(scratchFolder(), 'data');
   await start(dataDir);

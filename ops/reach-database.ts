@@ -1,5 +1,5 @@
 /** The installation's database for a command that runs beside it or without it. */
-import { statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandLine } from '../contract/command/command-line.ts';
 import { withConnection } from '../prisma/connect.ts';
@@ -11,6 +11,7 @@ import { readSchemaVersion, refuseNewerDatabase } from '../prisma/schema-version
 import { precautions } from './backup/precautions.ts';
 import { readNote } from './data-directory.ts';
 import { openDatabase } from './database.ts';
+import { holdsOwnLock } from './lock.ts';
 import { OperatorError } from '../contract/command/failure.ts';
 import type { Settings } from './settings.ts';
 
@@ -73,6 +74,8 @@ async function runningBuiltIn({ dataDir }: Settings): Promise<string | undefined
   const cluster = join(dataDir, 'postgres');
   const [file, password] = [readPidFile(cluster), readNote(dataDir, 'postgres-password')];
   if (file === undefined || password === undefined) return undefined;
+  // A copy of a link leads to the original's server.
+  if (lstatSync(cluster).isSymbolicLink() && !holdsOwnLock(dataDir)) return undefined;
   const holder = findHolder(cluster).kind;
   if (holder === 'other-server' || (holder !== 'server' && !file.writtenHere)) return undefined;
   const url = `postgresql://${role}:${password}@127.0.0.1:${file.port}/${role}`;
