@@ -23,7 +23,7 @@ async function backup(file: string, signal: AbortSignal): Promise<void> {
   const settings = readSettings(process.env, { signs: false });
   requireFreeName(file);
   const summary = await withUnchangedDatabase(settings, (databaseUrl) =>
-    writeBackup({ databaseUrl, file, authSecret: secretToKeep(settings), now: new Date(), signal }),
+    writeBackup({ databaseUrl, file, authSecret: secretToKeep(settings), now: new Date(), byHand: true, signal }),
   );
   console.log(`Backed up to ${file}: ${contentsOf(summary)}.`);
   console.log('Keep it private, and copy it to another machine.');

@@ -61,15 +61,14 @@ test('a daily backup that has outgrown its disk stops in time, keeps the older o
   expect(lines.at(-1)).toContain(noRoom);
 });
 
-test('neither a backup by hand nor the one before an upgrade takes a disk’s last space', async () => {
+test('the backup before an upgrade leaves a disk’s last space alone, but one by hand may use it', async () => {
   const [databaseUrl, folder] = [await someDatabase(), scratchFolder()];
   diskWith(150e6);
-  const byHand = writeBackup({ databaseUrl, file: join(folder, 'mine.gz'), authSecret: null, now: onDay(1) });
-  await expect(byHand).rejects.toThrow(noRoom);
+  await writeBackup({ databaseUrl, file: join(folder, 'mine.gz'), authSecret: null, now: onDay(1), byHand: true });
   await query(databaseUrl, 'update pgboss.version set version = version - 1');
   const upgrade = applyMigrations(databaseUrl, { backupDir: folder, authSecret: null, log() {} });
   await expect(upgrade).rejects.toThrow(new RegExp(`${noRoom}.*nothing was migrated`));
-  expect(readdirSync(folder)).toEqual([]);
+  expect(readdirSync(folder)).toEqual(['mine.gz']);
 });
 
 test('a backup removes the partial file of a killed one, but not that of a running one', async () => {

@@ -22,23 +22,26 @@ export interface BackupOptions {
   now: Date;
   /** Whether the caller holds the migration lock. */
   locked?: boolean;
+  /** The operator chose the place, which may be a small stick, so the backup may take its last space. */
+  byHand?: boolean;
   signal?: AbortSignal | undefined;
 }
 
 /**
- * Never replaces a file or fills a disk. Unless it was aborted, it fails with an OperatorError; either way it leaves
- * nothing behind.
+ * Never replaces a file, and fills no disk unless it is made by hand. Unless it was aborted, it fails with an
+ * OperatorError; either way it leaves nothing behind.
  */
 export async function writeBackup(options: BackupOptions): Promise<BackupSummary> {
-  const { databaseUrl, file, authSecret, now, locked = false, signal } = options;
+  const { databaseUrl, file, authSecret, now, locked = false, byHand = false, signal } = options;
   requireFreeName(file);
   await removeAbandoned(file, now);
   const partial = partialName(file);
+  const askRoom = byHand ? undefined : (bytes: number) => requireRoom(dirname(file), bytes);
   try {
-    await requireRoom(dirname(file), 0);
+    await askRoom?.(0);
     await withConnection(
       databaseUrl,
-      (client) => writeSealed(partial, snapshotText(client, { authSecret, now, locked }), signal),
+      (client) => writeSealed(partial, snapshotText(client, { authSecret, now, locked }), signal, askRoom),
       signal,
     );
     // Verify it first, because older backups are deleted once this one exists.
@@ -58,13 +61,21 @@ export function requireFreeName(file: string): void {
   if (existsSync(file)) throw new OperatorError(`${file} already exists; choose another name, or remove it first.`);
 }
 
-/** Compresses `text` into a new file that only its owner can read, seals it and flushes it to disk. */
-export async function writeSealed(file: string, text: AsyncIterable<Buffer>, signal?: AbortSignal): Promise<void> {
+/**
+ * Compresses `text` into a new file that only its owner can read, seals it and flushes it to disk. `askRoom` is called
+ * before each piece, and throws to stop.
+ */
+export async function writeSealed(
+  file: string,
+  text: AsyncIterable<Buffer>,
+  signal?: AbortSignal,
+  askRoom?: (bytes: number) => Promise<void>,
+): Promise<void> {
   await using handle = await open(file, 'wx', 0o600);
   const hash = createHash('sha256');
   const keep = async (compressed: AsyncIterable<Buffer>): Promise<void> => {
     for await (const chunk of compressed) {
-      await requireRoom(dirname(file), chunk.length);
+      await askRoom?.(chunk.length);
       hash.update(chunk);
       await handle.appendFile(chunk);
     }
