@@ -34,8 +34,11 @@ export const bareAddress = (cell: string): string =>
 /** Whether the cell is exactly one address. The test is only strict enough to tell an address from a name. */
 export const isAddress = (cell: string): boolean => /^[^\s@:;,|<>()[\]"]+@[^\s@:;,|<>()[\]"]+$/.test(bareAddress(cell));
 
-/** Whether a text holds nothing of a person: an empty row, whatever separates its cells, or a divider of dashes. */
-export const isBlank = (text: string): boolean => !/[\p{L}\p{N}@\ufffd]/u.test(text);
+/**
+ * Whether a text holds nothing of a person: an empty row, whatever separates its cells, a divider of dashes, or a row's
+ * own number. A longer number may be the id of a student whose address is missing.
+ */
+export const isBlank = (text: string): boolean => !/[\p{L}@\ufffd]|\p{N}{5}/u.test(text);
 
 /** Whether the cell contains an address anywhere. */
 export const holdsAddress = (cell: string): boolean => /[^\s@]@[^\s@]/.test(cell);

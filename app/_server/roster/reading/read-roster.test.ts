@@ -243,12 +243,15 @@ it('says what is missing or too much', () => {
   expect(how(readFile(new Uint8Array(1_000_001)))).toContain('larger than 1 MB');
 });
 
-it.each([',', ';;;', '\t\t', '"",""', '', ' , '])('counts empty rows of %j only in the row numbers', (empty) => {
-  const gap = `${empty}\n`.repeat(12_000);
-  const read = readText(`${gap}Name,Email\n${gap}Ada,ada@example.test\n${gap}Grace,grace@example.test\n${gap}`);
-  expect(people(read)).toEqual(['24002 Ada <ada@example.test>', '36003 Grace <grace@example.test>']);
-  expect(how(read)).toBe('2 rows, separated by commas. Headings in row 12001.');
-});
+it.each([',', ';;;', '\t\t', '"",""', '', ' , ', '2,,', ',,,0'])(
+  'counts empty rows of %j only in the row numbers',
+  (empty) => {
+    const gap = `${empty}\n`.repeat(12_000);
+    const read = readText(`${gap}Name,Email\n${gap}Ada,ada@example.test\n${gap}Grace,grace@example.test\n${gap}`);
+    expect(people(read)).toEqual(['24002 Ada <ada@example.test>', '36003 Grace <grace@example.test>']);
+    expect(how(read)).toBe('2 rows, separated by commas. Headings in row 12001.');
+  },
+);
 
 it('reads 2,000 people with empty rows between them', () => {
   const rows = Array.from({ length: 2000 }, (_, index) => `Ada,ada${index}@example.test\n${',\n'.repeat(9)}`);
