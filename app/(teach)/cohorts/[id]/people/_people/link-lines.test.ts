@@ -5,6 +5,7 @@ test.each([
   ['Ann', 'Ann'],
   ['=1+1', "'=1+1"],
   ['Ann;=1+1;x', "Ann;'=1+1;x"],
+  ['Ann,=1+1,x', '"Ann,=1+1,x"'],
   ['Ann\t"A"', '"Ann\t""A"""'],
 ])('the name %j stays one cell of text when the links are pasted into a spreadsheet', (name, cell) => {
   const person = { invitation: 'id', name, email: 'ann@example.test', account: null, listed: true, sinceMs: 0 };

@@ -14,5 +14,5 @@ export const linkLines = (origin: string, people: readonly Person[]): string =>
 /** As in an export, formulas stay text and quotation marks survive. */
 const asText = (cell: string): string => {
   const text = defuseFormulas(cell);
-  return /["\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  return /["\t\r\n]|[,;]\s*[=+\-@]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 };
