@@ -116,6 +116,6 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await page.getByRole('button', { name: 'Create record' }).click();
   await page.getByRole('link', { name: 'Your record', exact: true }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(account.name);
-  await expect(page.getByRole('main')).toContainText('No instructor reviewed it.');
+  await expect(page.getByRole('main')).toContainText('No instructor accepted it.');
   await expect(page.getByRole('heading', { name: 'Never charging a customer twice' })).toBeVisible();
 });
