@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { buttonClass } from './_ui/button.tsx';
 import { EmptyRing } from './_ui/empty-ring.tsx';
+import { Link } from './_ui/link.tsx';
 import { StatePage } from './_ui/state-page.tsx';
 
 export const metadata: Metadata = { title: 'Page not found' };

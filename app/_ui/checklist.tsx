@@ -1,9 +1,9 @@
 /** A list of first steps, ticked from the records. The first open step with an action gets the filled button. */
 import { Check, Circle } from 'lucide-react';
-import Link from 'next/link';
 import { useId } from 'react';
 import { buttonClass } from './button.tsx';
 import { icon } from './icon.ts';
+import { Link } from './link.tsx';
 
 export interface Step {
   done: boolean;
@@ -41,11 +41,7 @@ export function Checklist({ title, steps }: ChecklistProps) {
               <p className="text-13 text-ink-2">{step.note}</p>
               {!step.done && step.action && (
                 <p className="mt-2">
-                  <Link
-                    href={step.action.href}
-                    prefetch={false}
-                    className={buttonClass({ look: step === next ? 'primary' : 'plain' })}
-                  >
+                  <Link href={step.action.href} className={buttonClass({ look: step === next ? 'primary' : 'plain' })}>
                     {step.action.label}
                   </Link>
                 </p>

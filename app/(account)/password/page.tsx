@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { commandLine } from '../../../contract/command/command-line.ts';
 import { ownPath, signInPath } from '../../_server/account/own-path.ts';
+import { Link } from '../../_ui/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { RequestPasswordForm } from '../_enter/request-password-form.tsx';
 

@@ -1,12 +1,12 @@
 /**
  * One of the user's cohorts in the settings: its instructors, what they see and since when, and the available actions.
  */
-import Link from 'next/link';
 import { visibleText } from '../../../content/words/visible-text.ts';
 import { leaveCohortByForm } from '../../_server/cohort/actions.ts';
 import type { Place } from '../../_server/cohort/agreement.ts';
 import { AskFirst } from '../../_ui/ask-first.tsx';
 import { Button } from '../../_ui/button.tsx';
+import { Link } from '../../_ui/link.tsx';
 import { Moment } from '../../_ui/moment.tsx';
 import { SeenList } from '../../_ui/sharing/seen-list.tsx';
 import {

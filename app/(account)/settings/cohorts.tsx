@@ -1,11 +1,11 @@
 'use client';
 /** Lists who sees the user's work, by cohort, with buttons to share more or leave. */
-import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useActionState, useState } from 'react';
 import { idle, type FormState } from '../../../contract/form-state.ts';
 import { answerSharingByForm } from '../../_server/cohort/actions.ts';
 import type { Place } from '../../_server/cohort/agreement.ts';
+import { Link } from '../../_ui/link.tsx';
 import { Told } from '../../_ui/told.tsx';
 import { CohortPlace } from './cohort-place.tsx';
 

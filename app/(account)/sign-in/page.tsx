@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { ownPath } from '../../_server/account/own-path.ts';
 import { installationIsNew } from '../../_server/account/queries.ts';
 import { currentActor } from '../../_server/account/session.ts';
 import { signUpSetting } from '../../_server/settings.ts';
+import { Link } from '../../_ui/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { SignInForm } from '../_enter/sign-in-form.tsx';
 

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { signUp } from '../../_server/account/actions.ts';
 import { ownPath } from '../../_server/account/own-path.ts';
@@ -7,6 +6,7 @@ import { maySignUp } from '../../_server/account/policy.ts';
 import { installationIsNew } from '../../_server/account/queries.ts';
 import { currentActor } from '../../_server/account/session.ts';
 import { signUpSetting } from '../../_server/settings.ts';
+import { Link } from '../../_ui/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { NewAccountForm } from '../_enter/new-account-form.tsx';
 

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { findKata } from '../../../content/catalogue.ts';
 import { requireActor } from '../../_server/account/session.ts';
 import { listHistory } from '../../_server/attempt/history-page.ts';
@@ -8,6 +7,7 @@ import { buttonClass } from '../../_ui/button.tsx';
 import { EmptyRing } from '../../_ui/empty-ring.tsx';
 import { DayTable } from '../../_ui/history/day-table.tsx';
 import { HiddenNote } from '../../_ui/history/hidden-note.tsx';
+import { Link } from '../../_ui/link.tsx';
 import { titled } from '../../_ui/shell/titled.ts';
 import { EntryCells, heads } from './_history/entry-cells.tsx';
 import { HistoryFrame } from './_history/history-frame.tsx';

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { concepts } from '../../../content/concepts/concepts.ts';
 import { requireActor } from '../../_server/account/session.ts';
 import { selectAccuracy, selectSpotting } from '../../_server/spotting/queries.ts';
+import { Link } from '../../_ui/link.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 import { AccuracyTable } from '../../_ui/spotting/accuracy-table.tsx';
 import { Drill } from './_drill/drill.tsx';

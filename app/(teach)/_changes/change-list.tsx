@@ -1,8 +1,8 @@
 /** A page of the log: when, who, what, and about whom. */
-import Link from 'next/link';
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { ChangePage } from '../../_server/change/queries.ts';
 import { LedgerHead } from '../../_ui/ledger-head.tsx';
+import { Link } from '../../_ui/link.tsx';
 import { Moment } from '../../_ui/moment.tsx';
 import { changeWords } from './change-words.ts';
 
@@ -29,7 +29,7 @@ export function ChangeList({ changes, next, path, withCohort }: ChangeListProps)
                 {visibleText(changeWords(change))}
                 {withCohort && cohort && (
                   <span className="block text-12 text-ink-2">
-                    <Link href={`/cohorts/${cohort.id}`} prefetch={false}>
+                    <Link href={`/cohorts/${cohort.id}`}>
                       <bdi>{visibleText(cohort.name)}</bdi>
                     </Link>
                   </span>

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { listPeople } from '../../_server/account/people.ts';
 import { requireOperator } from '../../_server/account/session.ts';
+import { Link } from '../../_ui/link.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 import { AccountTable } from './_people/account-table.tsx';
 import { FindField } from './_people/find-field.tsx';

@@ -1,10 +1,10 @@
 /** One report: what is stored, and the controls to change it. */
 import { Check, Circle } from 'lucide-react';
-import Link from 'next/link';
 import type { Incident } from '../../../content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { PublicationRow } from '../../_server/publication/queries.ts';
 import { inWords } from '../../../records/publication/reading/report.ts';
+import { Link } from '../../_ui/link.tsx';
 import { Moment } from '../../_ui/moment.tsx';
 import { Status } from '../../_ui/status.tsx';
 import { PublicationControls } from './publication-controls.tsx';
@@ -49,7 +49,7 @@ function Stored({ incident, stored }: PublicationRow) {
       <span className="hint">
         <Moment ms={at.getTime()} /> {by === null ? 'from the command line' : <bdi>by {visibleText(by)}</bdi>}
       </span>
-      <Link href={`/publications/${incident}`} prefetch={false} className="text-13 underline">
+      <Link href={`/publications/${incident}`} className="text-13 underline">
         View text
       </Link>
     </>

@@ -1,11 +1,11 @@
 /** Leads to the oldest entry in the queue, or says that the queue is empty. */
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { listWaiting } from '../../_server/review/queries.ts';
 import { requireTeacher } from '../../_server/review/teaching.ts';
 import { buttonClass } from '../../_ui/button.tsx';
 import { EmptyRing } from '../../_ui/empty-ring.tsx';
+import { Link } from '../../_ui/link.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 
 export const metadata: Metadata = { title: 'Reviews' };

@@ -1,7 +1,6 @@
 'use client';
 /** The top bar of a desk for attempts: breadcrumbs, save status, time left and the desk's own buttons. */
 import { ChevronRight } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { attemptName } from '../attempt/mode-words.ts';
 import type { PageAttempt } from '../attempt/page-attempt.ts';
@@ -11,6 +10,7 @@ import type { Kept } from '../draft/draft-keeper.ts';
 import { OfflineBar } from '../draft/offline-bar.tsx';
 import { SavedState } from '../draft/saved-state.tsx';
 import { smallIcon } from '../icon.ts';
+import { Link } from '../link.tsx';
 import { Brand } from '../shell/brand.tsx';
 
 /** The attempt whose work is on the desk. */

@@ -1,13 +1,13 @@
 'use client';
 /** Two texts side by side under their headings, with buttons to step through the differences. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import Link from 'next/link';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Language } from '../../../contract/languages.ts';
 import { Button } from '../button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DiffHandle } from '../editor/mount-diff.ts';
 import { smallIcon } from '../icon.ts';
+import { Link } from '../link.tsx';
 import { isShortcut } from '../shell/shortcut.ts';
 
 export interface ComparedSide {

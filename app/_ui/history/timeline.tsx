@@ -1,8 +1,8 @@
 'use client';
 /** An attempt from start to end along a vertical axis. The mouse or the C key marks versions to compare. */
-import Link from 'next/link';
 import { useEffect, useRef, useState } from 'react';
 import { visibleText } from '../../../content/words/visible-text.ts';
+import { Link } from '../link.tsx';
 import { isWriting } from '../shell/keys.ts';
 import { shortcutOf } from '../shell/shortcut.ts';
 import { outcomes, toneClass } from '../status.tsx';

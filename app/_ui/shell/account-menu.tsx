@@ -1,9 +1,9 @@
 'use client';
 /** The signed-in user's name and account actions. */
 import { Activity, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
-import Link from 'next/link';
 import { signOut } from '../auth-client.ts';
 import { icon } from '../icon.ts';
+import { Link } from '../link.tsx';
 import { Disclosure, panelItem } from './disclosure.tsx';
 import { initialsOf } from './initials.ts';
 

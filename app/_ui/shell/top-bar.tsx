@@ -1,10 +1,10 @@
 'use client';
 /** The bar above every page but the workbench, which has one of its own made of the same parts. */
 import { Keyboard, Menu, Search } from 'lucide-react';
-import Link, { useLinkStatus } from 'next/link';
 import { usePathname } from 'next/navigation';
 import { buttonClass } from '../button.tsx';
 import { icon, smallIcon } from '../icon.ts';
+import { Link, useLinkStatus } from '../link.tsx';
 import { AccountMenu, type Person } from './account-menu.tsx';
 import { Brand } from './brand.tsx';
 import { useCommands } from './commands.tsx';

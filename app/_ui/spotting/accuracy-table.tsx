@@ -1,9 +1,9 @@
 /** Spotting accuracy per concept, in the glossary's order. */
-import Link from 'next/link';
 import { conceptOf } from '../../../content/concepts/concepts.ts';
 import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
 import type { ConceptAccuracy } from '../../../content/concepts/accuracy.ts';
 import { LedgerHead } from '../ledger-head.tsx';
+import { Link } from '../link.tsx';
 
 interface AccuracyTableProps {
   accuracy: readonly ConceptAccuracy[];

@@ -1,7 +1,7 @@
 /** The standard's next step, shown at the end of a piece of work. */
-import Link from 'next/link';
 import type { NextBestStep } from '../../../content/standing/standing.ts';
 import { buttonClass } from '../button.tsx';
+import { Link } from '../link.tsx';
 
 interface NextStepNoteProps {
   step: NextBestStep;

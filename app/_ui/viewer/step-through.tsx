@@ -1,11 +1,11 @@
 'use client';
 /** Links a verdict to the viewer: a button beside each execution, and V for the most important one. */
 import { StepForward } from 'lucide-react';
-import Link, { useLinkStatus } from 'next/link';
 import { useRouter } from 'next/navigation';
 import type { Verdict } from '../../../contract/verdict.ts';
 import { buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
+import { Link, useLinkStatus } from '../link.tsx';
 import { useKeys } from '../shell/use-keys.ts';
 import { executionPath, firstExecution } from './execution.ts';
 
@@ -23,7 +23,6 @@ export function StepThrough({ submission, name, first }: StepThroughProps) {
     <Link
       className={buttonClass({}, 'mt-3')}
       href={executionPath(submission, name)}
-      prefetch={false}
       aria-keyshortcuts={first ? 'v' : undefined}
     >
       <Face first={first} />

@@ -1,10 +1,10 @@
 'use client';
 /** The viewer's top bar: breadcrumbs, menus and the link to this step. */
 import { Check, ChevronLeft, ChevronRight, Link2, X } from 'lucide-react';
-import Link from 'next/link';
 import { Fragment, memo, type ReactNode } from 'react';
 import { Button } from '../button.tsx';
 import { icon, smallIcon } from '../icon.ts';
+import { Link } from '../link.tsx';
 import { Brand } from '../shell/brand.tsx';
 
 export interface Crumb {

@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { shutLinkWords } from '../../../_server/account/link-words.ts';
 import { selectPasswordLink } from '../../../../records/account/password-link.ts';
 import { currentActor } from '../../../_server/account/session.ts';
 import { database } from '../../../_server/database.ts';
 import { linkToken } from '../../../_server/link-token.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 import { NewPasswordForm } from '../../_enter/new-password-form.tsx';
 import { untilInWords } from '../../_enter/until-in-words.ts';

@@ -1,9 +1,9 @@
 /** When and how to repeat a kata, or why that isn't known yet. */
 import { Clock, Hourglass } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { Status } from '../../../_ui/status.tsx';
 import { dueWords } from './due-words.ts';

@@ -1,13 +1,13 @@
 /**
  * One kata's row: its title, the learner's progress, the next repetition and links to start. A coming kata has no link.
  */
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { requiredKatas } from '../../../../content/standing/required-katas.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { AttemptsChart } from '../../../_ui/standing/attempts-chart.tsx';
 import { DueCell } from './due-cell.tsx';
 import type { KataSummary } from './kata-summary.ts';
@@ -49,7 +49,7 @@ export function KataRow({ kata, number, summary, now, children }: KataRowProps) 
           {kata.languages.length > 0 && summary.passed > 0 && !summary.running && (
             <>
               {' · '}
-              <Link href={`/katas/${kata.slug}/passed#solutions`} prefetch={false}>
+              <Link href={`/katas/${kata.slug}/passed#solutions`}>
                 Other solutions<span className="sr-only"> of {kata.title}</span>
               </Link>
             </>

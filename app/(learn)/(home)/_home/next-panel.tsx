@@ -1,8 +1,8 @@
 /** The next step, with the page's only filled button. */
-import Link from 'next/link';
 import { standard } from '../../../../content/standing/standard.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import type { Violation } from '../../../../contract/verdict.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { exchange } from '../../../_ui/space-time/exchange.ts';
 import { SpaceTimeThumbnail } from '../../../_ui/space-time/thumbnail.tsx';
 import { Seal } from '../../../_ui/standing/seal.tsx';

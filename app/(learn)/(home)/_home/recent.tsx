@@ -1,12 +1,12 @@
 /** The latest submitted work, newest first. */
 import { CircleCheck, Hourglass, RotateCcw } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { findKata } from '../../../../content/catalogue.ts';
 import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing/standing-record.ts';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { EmptyRing } from '../../../_ui/empty-ring.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { OutcomeStatus, outcomes, Status } from '../../../_ui/status.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
@@ -63,11 +63,7 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
           {detailOf(record)}
         </span>
       )}
-      <Link
-        className="quiet block py-1 text-12 text-ink-3 hover:underline"
-        href={`/attempts/${attempt.id}`}
-        prefetch={false}
-      >
+      <Link className="quiet block py-1 text-12 text-ink-3 hover:underline" href={`/attempts/${attempt.id}`}>
         Attempt {attempt.number}, {counted(submissions, 'submission')}
         {passedEarlier && ', passed earlier'}
       </Link>

@@ -3,13 +3,13 @@
  * Asks a learner whether to share their work, if they joined a cohort before instructors could see work. It asks once,
  * beside that work.
  */
-import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { idle, type FormState } from '../../../../contract/form-state.ts';
 import { answerSharingByForm } from '../../../_server/cohort/actions.ts';
 import { Button } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { SeenList } from '../../../_ui/sharing/seen-list.tsx';
 import { neverSeen, reachOfSharing, seenOfSharedWork } from '../../../_ui/sharing/what-instructors-see.ts';
 import { Told } from '../../../_ui/told.tsx';

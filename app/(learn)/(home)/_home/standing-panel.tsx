@@ -1,7 +1,7 @@
 /** A compact standing, beside the katas. */
-import Link from 'next/link';
 import { awaited, type Standing } from '../../../../content/standing/standing.ts';
 import type { CohortStanding } from '../../../_server/standing/progress.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
 import { CohortCount } from './cohort-count.tsx';
@@ -38,7 +38,7 @@ export function StandingPanel({ standing, cohort, record }: StandingPanelProps) 
             </>
           )}
           {(record !== null || met === requirements.length) && (
-            <Link className="block" href={record === null ? standing.next.href : `/records/${record}`} prefetch={false}>
+            <Link className="block" href={record === null ? standing.next.href : `/records/${record}`}>
               Record of completion
             </Link>
           )}

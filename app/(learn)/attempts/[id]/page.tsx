@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
 import { requireActor } from '../../../_server/account/session.ts';
@@ -10,6 +9,7 @@ import { selectWorkOwner } from '../../../_server/cohort/sharing.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
 import { Timeline } from '../../../_ui/history/timeline.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { AttemptHead } from '../_history/attempt-head.tsx';
 import { attemptTitle } from '../_history/attempt-title.ts';
 import { HistoryPageFrame } from '../_history/page-frame.tsx';

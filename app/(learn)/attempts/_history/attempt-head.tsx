@@ -1,5 +1,4 @@
 /** The attempt's summary and outcome, above its timeline. */
-import Link from 'next/link';
 import { findKata } from '../../../../content/catalogue.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import type { Timeline } from '../../../_server/attempt/timeline.ts';
@@ -8,6 +7,7 @@ import { buttonClass } from '../../../_ui/button.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
 import { Fact } from '../../../_ui/history/fact.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 
 /** `own`: the attempt is the reader's, who may continue it. */

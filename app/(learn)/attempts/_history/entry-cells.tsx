@@ -1,6 +1,5 @@
 /** The cells of a history row: outcome, name, mode and figures. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
-import Link from 'next/link';
 import { findKata } from '../../../../content/catalogue.ts';
 import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
@@ -11,6 +10,7 @@ import type { HistoryEntry } from '../../../_server/attempt/history-page.ts';
 import { modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Status, type StatusProps } from '../../../_ui/status.tsx';
 
 export const heads = [

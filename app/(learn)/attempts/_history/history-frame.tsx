@@ -1,7 +1,7 @@
 /** The history page's heading and kata filter. */
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { catalogue } from '../../../../content/catalogue.ts';
+import { Link } from '../../../_ui/link.tsx';
 
 /** `kata`: the slug to filter by. */
 export function HistoryFrame({ kata, children }: { kata?: string; children: ReactNode }) {

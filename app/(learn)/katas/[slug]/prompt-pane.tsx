@@ -1,11 +1,11 @@
 'use client';
 /** The prompt, the contract and the hints, which open one by one. */
-import Link from 'next/link';
 import { useState, type ReactNode, type Ref } from 'react';
 import { HiddenPrompt } from '../../../_ui/attempt/hidden-prompt.tsx';
 import type { HintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
 import { Hints } from '../../../_ui/attempt/hints.tsx';
 import { Tabs } from '../../../_ui/desk/tabs.tsx';
+import { Link } from '../../../_ui/link.tsx';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */

@@ -1,12 +1,12 @@
 'use client';
 /** Appears above the verdict once the attempt has passed, with its result and the remaining steps. */
-import Link from 'next/link';
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/prose/argument.ts';
 import type { Prose } from '../../../../contract/draft.ts';
 import type { SubmissionState } from '../../../../contract/progress.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
 import type { Followed } from '../../../_ui/verdict/job.ts';
 import { passedSentence } from './result.ts';
@@ -59,7 +59,7 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
         {open && (check === null || check.kind === 'ready') && ' Choose Finish to see what comes next.'}
         {onward?.shortfall && ` ${onward.shortfall}`}
         {row.state.kind === 'ended' && onward?.solutions && (
-          <Link className={buttonClass({}, 'mt-2 flex w-fit')} href={`/katas/${kata.slug}/passed`} prefetch={false}>
+          <Link className={buttonClass({}, 'mt-2 flex w-fit')} href={`/katas/${kata.slug}/passed`}>
             See what comes next
           </Link>
         )}

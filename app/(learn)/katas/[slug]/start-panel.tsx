@@ -1,6 +1,5 @@
 'use client';
 /** Replaces the editor while no attempt is open: how the last one ended, the next step, and the modes to start in. */
-import Link from 'next/link';
 import { useEffect, useRef, useState } from 'react';
 import { requiredKatas } from '../../../../content/standing/required-katas.ts';
 import type { Mode } from '../../../../contract/attempt.ts';
@@ -11,6 +10,7 @@ import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
 import type { AttemptControls } from '../../../_ui/attempt/use-attempt.ts';
 import { clockTerms, StartSheet, useStart } from '../../../_ui/desk/start-sheet.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { endSentence, passedSentence, personalBestMs } from './result.ts';
 import type { WorkbenchProps } from './workbench-props.ts';
@@ -86,11 +86,7 @@ function LastAttempt({ page: { kata, attempts, onward }, onOvertime }: Omit<Star
     <div className="note mb-4 flex-wrap" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
       <span className="grow">
         <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)} {onward?.shortfall}{' '}
-        {onward?.solutions && (
-          <Link href={`/katas/${kata.slug}/passed#solutions`} prefetch={false}>
-            See other solutions
-          </Link>
-        )}
+        {onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>}
       </span>
       {onOvertime && (
         <AskForm fields={{ start: 'overtime' }} onAsk={onOvertime}>

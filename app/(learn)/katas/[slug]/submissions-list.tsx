@@ -1,12 +1,12 @@
 'use client';
 /** A learner's submissions to this kata, newest first; each opens its verdict in this pane. */
-import Link from 'next/link';
 import { z } from 'zod';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { resources } from '../../../../contract/verdict.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { outcomes, Status } from '../../../_ui/status.tsx';
 import { LocalTime } from '../../../_ui/verdict/local-time.tsx';
 import { exhaustedHeadings } from '../../../_ui/verdict/words.ts';

@@ -1,6 +1,5 @@
 /** The fourth kata's front page: the outages to choose from, and the requirements for an analysis. */
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
 import { incidents } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
@@ -9,6 +8,7 @@ import { requireActor } from '../../../_server/account/session.ts';
 import { selectOpenAttempt } from '../../../_server/attempt/queries.ts';
 import { selectReportLengths } from '../../../_server/publication/queries.ts';
 import { listWritings } from '../../../_server/review/queries.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { dayOf } from '../../../_ui/prose/incident-name.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Markdown } from '../[slug]/markdown.tsx';

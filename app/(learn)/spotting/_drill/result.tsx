@@ -1,11 +1,11 @@
 /** An answer's result: why the right concepts are right, and why each other pick is wrong. */
 import { CircleCheck, X } from 'lucide-react';
-import Link from 'next/link';
 import type { Ref } from 'react';
 import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
 import { conceptOf } from '../../../../content/concepts/concepts.ts';
 import type { SpottingResult } from '../../../_server/spotting/answer.ts';
 import { Button } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { Status } from '../../../_ui/status.tsx';
 import { DueMoment } from './due-moment.tsx';
 

@@ -1,6 +1,5 @@
 /** One piece of evidence: whether it counts, its kind, date and mode, the time used, and its proof. */
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../content/catalogue.ts';
@@ -17,6 +16,7 @@ import type { WritingRecord } from '../../../../content/standing/standing-record
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
 import { OutcomeStatus, Status } from '../../../_ui/status.tsx';

@@ -1,8 +1,8 @@
 'use client';
 /** The learner's valid record: a link to open or copy, and a button to withdraw it after confirming. */
-import Link from 'next/link';
 import { useState } from 'react';
 import { Button } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { WithdrawRecord } from './withdraw-record.tsx';
 
@@ -21,9 +21,7 @@ export function OwnRecord({ token, issuedAtMs }: { token: string; issuedAtMs: nu
   return (
     <>
       <p className="mt-2 text-13">
-        <Link href={path} prefetch={false}>
-          Your record
-        </Link>
+        <Link href={path}>Your record</Link>
         <span className="text-ink-2">
           {' '}
           created <Moment ms={issuedAtMs} />. Anyone with the link can view it.

@@ -1,7 +1,7 @@
 /** One requirement: its sentence, the work still missing, and its evidence. */
-import Link from 'next/link';
 import type { Evidence, RequirementStanding } from '../../../../content/standing/standing.ts';
 import { LedgerHead } from '../../../_ui/ledger-head.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { RequirementStatus } from '../../../_ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
 

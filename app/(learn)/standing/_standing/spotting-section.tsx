@@ -1,6 +1,6 @@
 /** The learner's spotting accuracy per concept, shown beside the standard. */
-import Link from 'next/link';
 import type { ConceptAccuracy } from '../../../../content/concepts/accuracy.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { AccuracyTable } from '../../../_ui/spotting/accuracy-table.tsx';
 
 export function SpottingSection({ accuracy }: { accuracy: readonly ConceptAccuracy[] }) {

@@ -1,9 +1,9 @@
 /** The overview: the ring, the next step and the distinctions. */
 import { Circle, CircleCheck } from 'lucide-react';
-import Link from 'next/link';
 import type { Distinction, Standing } from '../../../../content/standing/standing.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
 import { RecordActions } from './record-actions.tsx';

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
 import { requireActor } from '../../../_server/account/session.ts';
@@ -10,6 +9,7 @@ import { selectOptionalSubmissionName } from '../../../_server/submission/name.t
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { shownSource } from '../../../_ui/history/shown-source.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
 import { submissionTitle } from '../titles.ts';

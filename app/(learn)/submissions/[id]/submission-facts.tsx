@@ -1,5 +1,4 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
-import Link from 'next/link';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import type { Surroundings } from '../../../_server/submission/history.ts';
@@ -8,6 +7,7 @@ import { modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { Arrival } from '../../../_ui/history/arrival.tsx';
 import { Fact } from '../../../_ui/history/fact.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { outcomes } from '../../../_ui/status.tsx';
 

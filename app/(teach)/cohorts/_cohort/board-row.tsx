@@ -1,8 +1,8 @@
 /** A learner's row on the board. On a phone it is a line with their ring. */
-import Link from 'next/link';
 import { memo } from 'react';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { BoardCell, BoardRow as Row } from '../../../_server/cohort/board.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
 import { Tip } from '../../../_ui/tip.tsx';
@@ -46,7 +46,7 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
       )}
       <th scope="row">
         <span className="board-name">
-          <Link href={href} prefetch={false} className="quiet truncate" data-stop="name" tabIndex={tabbable ? 0 : -1}>
+          <Link href={href} className="quiet truncate" data-stop="name" tabIndex={tabbable ? 0 : -1}>
             <bdi>{visibleText(name)}</bdi>
           </Link>
           {reason && (

@@ -1,9 +1,9 @@
 'use client';
 /** The rules that most of a cohort broke, each with who broke it and how they went on. */
-import Link from 'next/link';
 import { useState } from 'react';
 import type { BrokenRule } from '../../../_server/cohort/board.ts';
 import { Button } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 
 /** As many as one lesson can cover. */
 const firstRules = 4;
@@ -24,12 +24,7 @@ export function BrokenRules({
       <ol className="broken-rules">
         {(all ? rules : rules.slice(0, firstRules)).map(({ kata, rule, learners: broke, triesUntilMended }) => (
           <li key={`${kata} ${rule}`}>
-            <Link
-              href={`/cohorts/${cohort}/rules/${kata}/${rule}`}
-              prefetch={false}
-              className="quiet invariant truncate"
-              translate="no"
-            >
+            <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet invariant truncate" translate="no">
               {rule}
             </Link>
             <span className="meter">

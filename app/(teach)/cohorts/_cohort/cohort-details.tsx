@@ -1,10 +1,10 @@
 /** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '../../../_server/cohort/actions.ts';
 import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { AskFirst } from '../../../_ui/ask-first.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';
 import { JoinCode } from './join-code.tsx';
 import { Members } from './members.tsx';
@@ -77,9 +77,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
       </Details>
       <ul className="lines">
         <li>
-          <Link href={`/cohorts/${id}/changes`} prefetch={false}>
-            Change history
-          </Link>
+          <Link href={`/cohorts/${id}/changes`}>Change history</Link>
         </li>
       </ul>
     </section>

@@ -1,10 +1,10 @@
 /** A cohort's name, its number of learners, and the instructor's next actions. */
-import Link from 'next/link';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
+import { Link } from '../../../_ui/link.tsx';
 import { ExportMenu } from './export-menu.tsx';
 
 /** `waiting`: how many texts await this instructor's review. */
@@ -33,24 +33,24 @@ export function CohortHead({ cohort, waiting }: { cohort: CohortDetail; waiting:
       </div>
       {!archived && (
         <>
-          <Link href={`/cohorts/${id}/dates`} prefetch={false} className={buttonClass()}>
+          <Link href={`/cohorts/${id}/dates`} className={buttonClass()}>
             Dates
           </Link>
-          <Link href={`/cohorts/${id}/people`} prefetch={false} className={buttonClass()}>
+          <Link href={`/cohorts/${id}/people`} className={buttonClass()}>
             Invite people
           </Link>
         </>
       )}
       {!archived && learners > 0 && (
         <>
-          <Link href={`/cohorts/${id}/concepts`} prefetch={false} className={buttonClass()}>
+          <Link href={`/cohorts/${id}/concepts`} className={buttonClass()}>
             Concepts missed
           </Link>
           <ExportMenu cohort={id} />
         </>
       )}
       {waiting > 0 && (
-        <Link href="/reviews" prefetch={false} className={buttonClass({ look: 'primary' })}>
+        <Link href="/reviews" className={buttonClass({ look: 'primary' })}>
           Review {waiting}
         </Link>
       )}

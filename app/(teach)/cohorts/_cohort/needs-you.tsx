@@ -1,7 +1,7 @@
 /** Says in a sentence each who is stuck and on what, which is an instructor's first question. */
-import Link from 'next/link';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
+import { Link } from '../../../_ui/link.tsx';
 
 /** As many as one instructor can attend to. The table has the rest. */
 const shownLearners = 6;
@@ -20,7 +20,7 @@ export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly Boar
     <ul className="lines">
       {stuck.slice(0, shownLearners).map(({ id, name, why }) => (
         <li key={id} className="block!" data-stuck={id}>
-          <Link href={`/cohorts/${cohort}/learners/${id}?show=stuck`} prefetch={false} className="font-semibold">
+          <Link href={`/cohorts/${cohort}/learners/${id}?show=stuck`} className="font-semibold">
             <bdi>{visibleText(name)}</bdi>
           </Link>
           <span className="block text-12 wrap-anywhere text-ink-2">{why}</span>

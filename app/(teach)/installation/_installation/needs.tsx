@@ -1,10 +1,10 @@
 /** The warnings, worst first, each with one action. */
 import { Archive, Clock, Database, HardDrive, Lock, Server, ShieldAlert, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
-import Link from 'next/link';
 import type { Warning } from '../../../_server/installation/warnings.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { icon } from '../../../_ui/icon.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { Held } from '../../../_ui/status.tsx';
 import { Section } from './section.tsx';
 import { warningWords } from './warning-words.ts';

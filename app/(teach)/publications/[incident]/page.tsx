@@ -1,11 +1,11 @@
 /** Shows an operator the text that quotations are checked against. */
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { requireOperator } from '../../../_server/account/session.ts';
 import { selectOptionalPublication } from '../../../_server/publication/queries.ts';
 import { summaryOf } from '../../../../records/publication/reading/report.ts';
+import { Link } from '../../../_ui/link.tsx';
 import { incidentName } from '../../../_ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';

@@ -1,6 +1,6 @@
 /** The writings that await review, oldest first. */
-import Link from 'next/link';
 import { visibleText } from '../../../../content/words/visible-text.ts';
+import { Link } from '../../../_ui/link.tsx';
 
 export interface QueueEntry {
   id: string;

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../content/catalogue.ts';
 import { requireActor } from '../../../../_server/account/session.ts';
@@ -11,6 +10,7 @@ import { compareLines } from '../../../../_ui/editor/line-difference.ts';
 import { CompareForm } from '../../../../_ui/history/compare-form.tsx';
 import { CompareView } from '../../../../_ui/history/compare-view.tsx';
 import { proseText } from '../../../../_ui/history/prose-text.ts';
+import { Link } from '../../../../_ui/link.tsx';
 import { attemptTitle } from '../../_history/attempt-title.ts';
 import { comparedSide } from '../../_history/compared-side.tsx';
 import { HiddenPage } from '../../_history/hidden-page.tsx';

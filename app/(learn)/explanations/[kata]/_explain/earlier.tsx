@@ -1,8 +1,8 @@
 /** Earlier submissions and their reviews, newest first. */
-import Link from 'next/link';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../_ui/button.tsx';
+import { Link } from '../../../../_ui/link.tsx';
 import { HowItStands } from '../../../writings/[id]/_writing/how-it-stands.tsx';
 
 export function Earlier({ writings }: { writings: readonly WritingDetail[] }) {

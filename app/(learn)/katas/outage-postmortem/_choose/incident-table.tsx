@@ -1,8 +1,8 @@
 /** The incidents to choose from, with publisher, date, duration and the learner's progress. */
 import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
-import Link from 'next/link';
 import { useId } from 'react';
 import { LedgerHead } from '../../../../_ui/ledger-head.tsx';
+import { Link } from '../../../../_ui/link.tsx';
 import { Status } from '../../../../_ui/status.tsx';
 import type { HowFar } from './how-far.ts';
 import type { IncidentRow } from './incident-rows.ts';

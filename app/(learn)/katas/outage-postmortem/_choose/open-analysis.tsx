@@ -1,8 +1,8 @@
 /** Says that an analysis is open, and leads back to it. */
-import Link from 'next/link';
 import type { AttemptDetail } from '../../../../_server/attempt/queries.ts';
 import { attemptName } from '../../../../_ui/attempt/mode-words.ts';
 import { buttonClass } from '../../../../_ui/button.tsx';
+import { Link } from '../../../../_ui/link.tsx';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
 
 export function OpenAnalysis({ attempt }: { attempt: Pick<AttemptDetail, 'incident' | 'mode' | 'number'> }) {

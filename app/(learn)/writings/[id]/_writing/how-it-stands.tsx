@@ -1,10 +1,10 @@
 /** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../_ui/button.tsx';
+import { Link } from '../../../../_ui/link.tsx';
 import { Moment } from '../../../../_ui/moment.tsx';
 import { Status } from '../../../../_ui/status.tsx';
 

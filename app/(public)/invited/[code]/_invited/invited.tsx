@@ -1,10 +1,10 @@
 /** Shows an open invitation before the user joins. */
-import Link from 'next/link';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { Actor } from '../../../../_server/account/actor.ts';
 import { signInPath } from '../../../../_server/account/own-path.ts';
 import { signUpByLink } from '../../../../_server/roster/join-actions.ts';
 import type { OpenedLink } from '../../../../_server/roster/look-up.ts';
+import { Link } from '../../../../_ui/link.tsx';
 import { WhatJoiningMeans } from '../../../../_ui/sharing/what-joining-means.tsx';
 import { NewAccountForm } from '../../../../(account)/_enter/new-account-form.tsx';
 import { JoinAs } from './join-as.tsx';

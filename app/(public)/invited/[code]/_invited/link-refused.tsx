@@ -1,6 +1,6 @@
 /** Explains why a link is not valid, and what to do next. */
-import Link from 'next/link';
 import { buttonClass } from '../../../../_ui/button.tsx';
+import { Link } from '../../../../_ui/link.tsx';
 
 export function LinkRefused({ message, signedIn }: { message: string; signedIn: boolean }) {
   return (

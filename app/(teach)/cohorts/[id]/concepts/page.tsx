@@ -1,12 +1,12 @@
 /** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { listMissedConcepts } from '../../../../_server/cohort/concepts.ts';
 import { listSharing, selectManagedCohort } from '../../../../_server/cohort/managed.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { EmptyRing } from '../../../../_ui/empty-ring.tsx';
+import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { MissedTable } from '../../../../_ui/spotting/missed-table.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';

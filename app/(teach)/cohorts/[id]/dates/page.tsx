@@ -1,12 +1,12 @@
 /** When a cohort works on each kata, in its own time zone. */
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { plannedKatas } from '../../../../_server/assignment/plan-form.ts';
 import { clockOf, selectOptionalPlan } from '../../../../_server/assignment/select-plan.ts';
 import { findZone } from '../../../../_server/assignment/zones.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
+import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { DatesForm } from './_dates/dates-form.tsx';

@@ -1,6 +1,5 @@
 /** Who is invited to a cohort: their roster, and a link for each of them. */
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { showJoinCode } from '../../../../../records/cohort/join-code.ts';
@@ -9,6 +8,7 @@ import { selectOptionalCohort } from '../../../../_server/cohort/queries.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { listPeople } from '../../../../_server/roster/queries.ts';
 import { signUpSetting } from '../../../../_server/settings.ts';
+import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../../content/catalogue.ts';
 import { visibleText } from '../../../../../../content/words/visible-text.ts';
@@ -14,6 +13,7 @@ import { SourceView } from '../../../../../_ui/editor/source-view.tsx';
 import { Fact } from '../../../../../_ui/history/fact.tsx';
 import { proseText } from '../../../../../_ui/history/prose-text.ts';
 import { spanText } from '../../../../../_ui/history/time-words.ts';
+import { Link } from '../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../_ui/moment.tsx';
 import { attemptTitle } from '../../../_history/attempt-title.ts';
 import { HiddenPage } from '../../../_history/hidden-page.tsx';

@@ -1,8 +1,8 @@
 /** The steps that the standard still requires, best first. The first button is the page's only filled one. */
-import Link from 'next/link';
 import { nextBestStep, nextSteps } from '../../../../../../content/standing/next-best-step.ts';
 import type { Progress } from '../../../../../_server/standing/progress.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
+import { Link } from '../../../../../_ui/link.tsx';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
 import { RequirementGlyph, requirementWord } from '../../../../../_ui/standing/requirement-state.tsx';
 

@@ -1,9 +1,9 @@
 /** One of the kata's solutions beside the learner's own, under the sentence that sets it apart. */
-import Link from 'next/link';
 import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../../../contract/languages.ts';
 import { counted } from '../../../../../../contract/text/counted.ts';
 import type { KataSolution } from '../../../../../_server/solution/queries.ts';
+import { Link } from '../../../../../_ui/link.tsx';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import { Listing } from './listing.tsx';
@@ -47,7 +47,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
           <WithCode>{other.differs}</WithCode>
         </p>
         <p className="beside-tools">
-          <Link href={hrefOf(other, !whole)} prefetch={false} scroll={false} replace>
+          <Link href={hrefOf(other, !whole)} scroll={false} replace>
             {whole ? 'Show excerpts' : 'Compare the whole files'}
           </Link>
           <span className="max-wide:hidden">

@@ -1,8 +1,8 @@
 /** The pass in two lines, beside the learner's standing. */
-import Link from 'next/link';
 import type { Kata } from '../../../../../../content/kata.ts';
 import { findRule } from '../../../../../../content/kata-files/read-rules.ts';
 import { attemptName } from '../../../../../_ui/attempt/mode-words.ts';
+import { Link } from '../../../../../_ui/link.tsx';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { StandingRing } from '../../../../../_ui/standing/ring.tsx';
 import { summarisePassed } from '../../../../../_ui/verdict/words.ts';

@@ -1,8 +1,8 @@
 'use client';
 /** The solutions to choose from. Each choice makes a request, so the server checks the policy every time. */
-import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { startTransition, useEffect, useOptimistic, useRef } from 'react';
+import { Link } from '../../../../../_ui/link.tsx';
 import { useKeys } from '../../../../../_ui/shell/use-keys.ts';
 
 interface SolutionListProps {
@@ -34,7 +34,6 @@ export function SolutionList({ items, current: shown }: SolutionListProps) {
           <Link
             href={href}
             aria-current={index === current || undefined}
-            prefetch={false}
             onNavigate={(event) => {
               event.preventDefault();
               go(index);

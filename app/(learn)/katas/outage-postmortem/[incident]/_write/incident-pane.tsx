@@ -1,12 +1,12 @@
 'use client';
 /** The incident, the task and the hints. */
-import Link from 'next/link';
 import { useState, type ReactNode, type Ref } from 'react';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import type { HintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
 import { Hints } from '../../../../../_ui/attempt/hints.tsx';
 import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { Tabs } from '../../../../../_ui/desk/tabs.tsx';
+import { Link } from '../../../../../_ui/link.tsx';
 
 interface IncidentPaneProps {
   bodyRef: Ref<HTMLDivElement>;

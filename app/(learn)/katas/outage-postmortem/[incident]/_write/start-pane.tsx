@@ -1,6 +1,5 @@
 'use client';
 /** Replaces the answers while this incident has no open attempt: how the last one ended, and the two ways to start. */
-import Link from 'next/link';
 import { leastWordsForReview } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import { compareCopy, postStart } from '../../../../../_server/attempt/actions.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
@@ -10,6 +9,7 @@ import type { AttemptControls } from '../../../../../_ui/attempt/use-attempt.ts'
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { clockTerms, StartSheet, useStart } from '../../../../../_ui/desk/start-sheet.tsx';
+import { Link } from '../../../../../_ui/link.tsx';
 import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';

@@ -1,10 +1,10 @@
 'use client';
 /** The answers, with any notices above them. */
-import Link from 'next/link';
 import type { Ref } from 'react';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import { Pane } from '../../../../../_ui/desk/desk.tsx';
+import { Link } from '../../../../../_ui/link.tsx';
 import { AnalysisSheet, type AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
 import { QuotationState } from '../../../../../_ui/prose/quotation-state.tsx';
 import type { QuotationKnown } from '../../../../../_ui/prose/use-quotation-check.ts';

@@ -1,8 +1,8 @@
 /** A learner's attempts at one kata or all, a page at a time. */
-import Link from 'next/link';
 import { catalogue } from '../../../../../../../content/catalogue.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
+import { Link } from '../../../../../../_ui/link.tsx';
 import { AttemptsTable } from './attempts-table.tsx';
 import { scaleOf } from './line-layout.ts';
 import { partHref, type SheetQuery } from './sheet-address.ts';

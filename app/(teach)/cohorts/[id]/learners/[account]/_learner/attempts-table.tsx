@@ -1,9 +1,9 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
-import Link from 'next/link';
 import type { CSSProperties } from 'react';
 import { isPasted } from '../../../../../../../content/attempt/arrival.ts';
 import { PastedSign } from '../../../../../../_ui/history/arrival.tsx';
 import { spanText } from '../../../../../../_ui/history/time-words.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { layoutLine, type Scale } from './line-layout.ts';
 import { MarkKeys } from './mark-keys.tsx';
@@ -66,10 +66,7 @@ function Row({ line, scale }: { line: AttemptLine; scale: Scale }) {
         <Moment ms={startedMs} />
       </td>
       <th scope="row">
-        <Link href={`/attempts/${id}`} prefetch={false}>
-          {title}
-        </Link>{' '}
-        <span className="text-ink-3">{about}</span>
+        <Link href={`/attempts/${id}`}>{title}</Link> <span className="text-ink-3">{about}</span>
       </th>
       <td className="line-cell">
         <Line line={line} scale={scale} />
@@ -105,7 +102,6 @@ function Mark({ mark: { href, kind, name }, at, reached }: { mark: LineMark; at:
   return (
     <Link
       href={href}
-      prefetch={false}
       className="line-mark"
       data-mark={kind}
       data-side={at > 50 ? 'left' : 'right'}

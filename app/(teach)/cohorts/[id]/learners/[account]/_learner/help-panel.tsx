@@ -1,8 +1,8 @@
 /** The help that a learner had: opened hints and granted minutes. */
-import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 
 interface HelpPanelProps {
@@ -45,7 +45,7 @@ export function HelpPanel({ attempts, hintTitles }: HelpPanelProps) {
           <li key={`${attempt} ${what} ${at.getTime()}`}>
             <span className="min-w-0 grow">
               {what}
-              <Link href={`/attempts/${attempt}`} prefetch={false} className="block w-fit text-12">
+              <Link href={`/attempts/${attempt}`} className="block w-fit text-12">
                 {kata}, attempt {number}
               </Link>
             </span>

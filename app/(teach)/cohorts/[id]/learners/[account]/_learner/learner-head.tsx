@@ -1,11 +1,11 @@
 /** The learner's name and cohort, why they need help now, and who else sees this page. */
 import { Eye } from 'lucide-react';
-import Link from 'next/link';
 import type { StuckWords } from '../../../../../../../content/trouble/stuck-words.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
 import { extraWords } from '../../../../../../_server/extra-time/extra-time.ts';
 import { smallIcon } from '../../../../../../_ui/icon.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 
 interface LearnerHeadProps {

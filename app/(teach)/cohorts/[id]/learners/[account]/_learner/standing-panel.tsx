@@ -1,9 +1,9 @@
 /** The ring, and the five requirements, each of which opens its evidence. */
-import Link from 'next/link';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing/standing.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
 import { reasonWords } from '../../../../../../_ui/standing/counting-words.ts';
@@ -74,9 +74,7 @@ function EvidenceLine({ evidence }: { evidence: Evidence }) {
       const { attempt, submission } = evidence;
       return (
         <>
-          <Link href={`/submissions/${submission.id}`} prefetch={false}>
-            Attempt {attempt.number}
-          </Link>
+          <Link href={`/submissions/${submission.id}`}>Attempt {attempt.number}</Link>
           <span className="text-ink-2">
             {attempt.mode !== 'practice' && `, ${clockText(submission.usedMs)}`}
             {attempt.mode === 'from-memory' && ', from memory'}, <Moment ms={submission.at.getTime()} />
@@ -88,9 +86,7 @@ function EvidenceLine({ evidence }: { evidence: Evidence }) {
     case 'analysis':
       return (
         <>
-          <Link href={`/writings/${evidence.writing.id}`} prefetch={false}>
-            {incidentName(evidence.incident)}
-          </Link>
+          <Link href={`/writings/${evidence.writing.id}`}>{incidentName(evidence.incident)}</Link>
           <span className="text-ink-2">
             , {clockText(evidence.usedMs)}
             {aside}
@@ -103,9 +99,7 @@ function EvidenceLine({ evidence }: { evidence: Evidence }) {
       if (writing === null) return <span className="text-ink-3">{title}, not written yet</span>;
       return (
         <>
-          <Link href={`/writings/${writing.id}`} prefetch={false}>
-            {title}
-          </Link>
+          <Link href={`/writings/${writing.id}`}>{title}</Link>
           <span className="text-ink-2">
             {aside}
             {writing.sentence && `: “${visibleText(writing.sentence)}”`}

@@ -1,7 +1,7 @@
 /** What the learner wrote, and who reviewed it. */
-import Link from 'next/link';
 import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../_ui/moment.tsx';
 import { writingName } from '../../../../../../_ui/prose/writing-names.ts';
 import { Status } from '../../../../../../_ui/status.tsx';
@@ -40,9 +40,7 @@ const TextLines = ({ writings }: { writings: readonly WritingRecord[] }) => (
             {word}
           </Status>
           <span className="min-w-0 grow">
-            <Link href={`/writings/${writing.id}`} prefetch={false}>
-              {writingName(writing)}
-            </Link>
+            <Link href={`/writings/${writing.id}`}>{writingName(writing)}</Link>
             <span className="block text-12 text-ink-2">{reviewWords(writing.review)}</span>
           </span>
           <span className="text-ink-3">

@@ -1,8 +1,8 @@
 /** Lists the learners who still break a rule, most tries first. Each name links to the learner. */
-import Link from 'next/link';
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import type { Breaker } from '../../../../../../../_server/cohort/rule.ts';
 import { LedgerHead } from '../../../../../../../_ui/ledger-head.tsx';
+import { Link } from '../../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../../_ui/moment.tsx';
 
 export function Breakers({ breakers, cohort }: { breakers: readonly Breaker[]; cohort: string }) {

@@ -1,8 +1,8 @@
 /** A rule's title, explanation and source. `children` are its actions. */
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
 import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
+import { Link } from '../../../../../../../_ui/link.tsx';
 import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
 
 export function RuleHead({ cohort, kata, rule, children }: CohortRule & { children: ReactNode }) {
