@@ -18,7 +18,14 @@ export const judgingChannel = 'judging';
  * One message on the channel. An attempt's means that it began, got extra time, ended or has a new draft. A writing's
  * means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left.
  */
-export const newsSchema = z.object({ kind: z.enum([...judgingKinds, 'attempt', 'writing', 'cohort']), id: z.uuid() });
+export const newsSchema = z.object({
+  kind: z.enum([...judgingKinds, 'attempt', 'writing', 'cohort']),
+  id: z.uuid(),
+  /** Present if a new draft is all that happened, so that no listener needs to read. */
+  draft: z.object({ revision: z.int(), tab: z.uuid(), savedAt: z.number() }).optional(),
+  /** Present if a submission's progress is all that happened. */
+  progress: z.object({ schedules: z.number(), of: z.number() }).optional(),
+});
 export type PieceOfNews = z.infer<typeof newsSchema>;
 
 export const judgingQueue = 'judging';

@@ -1,5 +1,6 @@
 /** The signed-in user, as policies see them. Cohort roles are not stored here: policies read them from the cohort. */
-import type { PrismaClient } from '../../../prisma/generated/client.ts';
+import { Prisma, type PrismaClient } from '../../../prisma/generated/client.ts';
+import { database as siteDatabase } from '../database.ts';
 import type { Session } from './session-token.ts';
 
 export type Actor = { id: string; name: string; email: string; operator: boolean };
@@ -19,3 +20,13 @@ export const actorOfSession = (database: PrismaClient, { id, accountId, version 
     },
     select: { id: true, name: true, email: true, operator: true },
   });
+
+/** The owner of a request's session, as the database has it now. Null if nobody is signed in. */
+export const actorOf = async (session: Session | null): Promise<Actor | null> =>
+  session && actorOfSession(siteDatabase(), session);
+
+/** `actorOfSession` as an SQL condition, for a statement that checks the session and does its work in one. */
+export const sessionHolds = ({ id, accountId, version }: Session): Prisma.Sql => Prisma.sql`exists (
+  select from "Account" where id = ${accountId}::uuid and "sessionVersion" = ${version}::int and "removedAt" is null
+    and not exists (
+      select from "Session" where id = ${id}::uuid and "accountId" = "Account".id and "endedAt" is not null))`;

@@ -50,10 +50,11 @@ export async function tellSession(): Promise<{ expires?: Date; accountId?: strin
   return { expires: endsAt, accountId, version };
 }
 
-/** For work that outlives a request. Returns a function that checks whether the request's session is still valid. */
-export async function watchSession(): Promise<() => Promise<boolean>> {
+/** The session in a route's cookie, renewed if that is due. The route must ask the database whether it has ended. */
+export async function currentSession(): Promise<Session | null> {
   const session = await ownSession();
-  return async () => session !== null && (await actorOfSession(database(), session)) !== null;
+  if (session !== null && isDueForRenewal(session, now())) await currentActor();
+  return session;
 }
 
 /**

@@ -1,15 +1,12 @@
 /** News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. */
 import { z } from 'zod';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
-import { currentActor, watchSession } from '../account/session.ts';
-import type { Actor } from '../account/session.ts';
+import { actorOf, type Actor } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
 import { now } from '../../../records/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { eventStream } from '../event-stream/event-stream.ts';
-import { siteNews } from '../event-stream/site-news.ts';
-import { lastEventId, plain } from '../event-stream/stream-request.ts';
-import { signInFirst } from '../refusal.ts';
+import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { listHidings } from './hiding.ts';
 import { selectNewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
@@ -44,33 +41,29 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
 
 const known = (id: string): string | null => (z.uuid().safeParse(id).success ? id.toLowerCase() : null);
 
+async function selectSessionNews(session: Session, id: string): Promise<AttemptNews | null> {
+  const actor = await actorOf(session);
+  return actor && selectAttemptNews(actor, id);
+}
+
 /** Answers GET /api/attempts/:id/events. 401 if signed out; 404 if the actor may see no such attempt. */
-export async function attemptEvents(given: string, request: Request): Promise<Response> {
-  const actor = await currentActor();
-  if (actor === null) return plain(401, signInFirst);
-  const sessionHolds = await watchSession();
+export async function attemptEvents(session: Session | null, given: string, request: Request): Promise<Response> {
   const id = known(given);
-  if (id === null || (await selectAttemptNews(actor, id)) === null) return plain(404, 'Not found.');
-  return eventStream<AttemptNews>({
-    account: actor.id,
-    read: async () => ((await sessionHolds()) ? selectAttemptNews(actor, id) : null),
+  if (session === null || id === null) return answerNothing(session);
+  return answerWithStream<AttemptNews>(session, request, {
+    read: () => selectSessionNews(session, id),
     // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',
     concern: (piece) => (piece === null || piece.id === id ? 'now' : 'no'),
-    subscribe: (listener) => siteNews().subscribe(listener),
-    signal: request.signal,
-    lastEventId: lastEventId(request),
   });
 }
 
 /**
  * Answers GET /api/attempts/:id with an AttemptNews and `serverNow`, which a page uses to set its clock after sleeping.
  */
-export async function attemptNow(given: string): Promise<Response> {
-  const actor = await currentActor();
-  if (actor === null) return plain(401, signInFirst);
+export async function attemptNow(session: Session | null, given: string): Promise<Response> {
   const id = known(given);
-  const news = id && (await selectAttemptNews(actor, id));
-  if (!news) return plain(404, 'Not found.');
+  const news = session && id && (await selectSessionNews(session, id));
+  if (!news) return answerNothing(session);
   return Response.json({ ...news, serverNow: now().getTime() }, { headers: { 'Cache-Control': 'no-store' } });
 }

@@ -1,6 +1,6 @@
 /** Checks that every query for texts or old work respects an open from-memory attempt. */
 import { randomUUID } from 'node:crypto';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
@@ -9,20 +9,16 @@ import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import { jobEvents } from '../event-stream/job-events.ts';
 import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { end } from './end.ts';
 import { attemptEvents, attemptNow, selectAttemptNews } from './events.ts';
 import { grant } from './grant.ts';
 import { listAttempts, listDrafts, selectOptionalDraft } from './history.ts';
 import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt } from './queries.ts';
 
-const session = vi.hoisted((): { actor: unknown } => ({ actor: null }));
-vi.mock('../account/session.ts', () => ({
-  currentActor: async () => session.actor,
-  watchSession: async () => async () => true,
-}));
-
 withServerDatabase();
+
+let signedIn: Actor | null = null;
 
 const kata = 'logical-clocks';
 const hourAgo = new Date(Date.now() - 3_600_000);
@@ -40,7 +36,7 @@ interface Past {
 /** A learner with an earlier submission who has started again from memory. */
 async function beginningAgain(): Promise<Past> {
   const actor = await someActor();
-  session.actor = actor;
+  signedIn = actor;
   const ended = { startedAt: hourAgo, endedAt: hourAgo, end: 'handed_in' as const };
   const old = await someAttempt(database(), actor.id, ended);
   const common = { accountId: actor.id, kata, language: 'typescript', source, createdAt: hourAgo };
@@ -94,10 +90,12 @@ describe('while an attempt from memory is open', () => {
     expect(await listDrafts(actor, old.id)).toEqual([]);
     expect(await selectOptionalDraft(actor, old.id, 1)).toBeNull();
     expect(await selectAttemptNews(actor, old.id)).toBeNull();
-    expect((await attemptNow(old.id)).status).toBe(404);
-    expect(await streamStatus((request) => attemptEvents(old.id, request))).toBe(404);
-    expect(await streamStatus((request) => jobEvents('submission', submission, request))).toBe(404);
-    expect(await streamStatus((request) => jobEvents('run', run, request))).toBe(404);
+    expect((await attemptNow(sessionFor(signedIn), old.id)).status).toBe(404);
+    expect(await streamStatus((request) => attemptEvents(sessionFor(signedIn), old.id, request))).toBe(404);
+    expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'submission', submission, request))).toBe(
+      404,
+    );
+    expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(404);
   });
 
   it('its own work is there, and so is that of other katas', async () => {
@@ -111,8 +109,8 @@ describe('while an attempt from memory is open', () => {
     expect((await listSubmissions(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([own.id, other.id].sort());
     expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id).sort()).toEqual([memory.id, raft.id].sort());
     expect((await selectOpenAttempt(actor, kata))?.id).toBe(memory.id);
-    expect((await attemptNow(memory.id)).status).toBe(200);
-    expect(await streamStatus((request) => jobEvents('run', run.id, request))).toBe(200);
+    expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(200);
+    expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run.id, request))).toBe(200);
   });
 
   it('it hides until it has ended, its deadline past or not: time may still be granted', async () => {
@@ -137,7 +135,7 @@ it('once it has ended, everything is there again', async () => {
   expect(await listSubmissions(actor, { attempt: old.id, limit: 9 })).toHaveLength(1);
   expect((await listAttempts(actor, { limit: 9 })).map(({ id }) => id)).toEqual([memory.id, old.id]);
   expect((await selectOptionalDraft(actor, old.id, 1))?.source).toBe(source.toString());
-  expect(await streamStatus((request) => jobEvents('run', run, request))).toBe(200);
+  expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(200);
 });
 
 describe('an open page is told', () => {
@@ -162,7 +160,7 @@ describe('an open page is told', () => {
   it('of another tab’s save, of time granted and of the end, and then no more', async () => {
     const { actor, memory } = await beginningAgain();
     const attempt = memory.id;
-    const response = await attemptEvents(attempt, new Request('http://dojo.test/'));
+    const response = await attemptEvents(sessionFor(signedIn), attempt, new Request('http://dojo.test/'));
     const next = messagesOf(response);
     expect(await next()).toMatchObject({ state: { kind: 'open' }, draft: null, minutesGranted: [], current: null });
     const tab = randomUUID();
@@ -180,19 +178,19 @@ describe('an open page is told', () => {
 
   it('nothing about another learner’s attempt or an invalid id, and nothing while signed out', async () => {
     const { memory } = await beginningAgain();
-    session.actor = await someActor(true);
-    expect(await streamStatus((request) => attemptEvents(memory.id, request))).toBe(404);
-    expect((await attemptNow(memory.id)).status).toBe(404);
-    expect((await attemptNow('x')).status).toBe(404);
-    session.actor = null;
-    expect(await streamStatus((request) => attemptEvents(memory.id, request))).toBe(401);
-    expect((await attemptNow(memory.id)).status).toBe(401);
+    signedIn = await someActor(true);
+    expect(await streamStatus((request) => attemptEvents(sessionFor(signedIn), memory.id, request))).toBe(404);
+    expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(404);
+    expect((await attemptNow(sessionFor(signedIn), 'x')).status).toBe(404);
+    signedIn = null;
+    expect(await streamStatus((request) => attemptEvents(sessionFor(signedIn), memory.id, request))).toBe(401);
+    expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(401);
   });
 
   it('the server’s time, to set its clock', async () => {
     const { memory } = await beginningAgain();
     const before = Date.now();
-    const { serverNow } = (await (await attemptNow(memory.id)).json()) as { serverNow: number };
+    const { serverNow } = (await (await attemptNow(sessionFor(signedIn), memory.id)).json()) as { serverNow: number };
     expect(serverNow).toBeGreaterThanOrEqual(before);
     expect(serverNow).toBeLessThanOrEqual(Date.now());
   });

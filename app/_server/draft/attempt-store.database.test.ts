@@ -6,7 +6,7 @@ import type { Actor } from '../account/actor.ts';
 import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { answerDraftSave } from './save-request.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './store.ts';
@@ -203,7 +203,7 @@ describe('over HTTP', () => {
   ): Promise<{ status: number; headers: Headers; kind: string }> => {
     const headers = { 'sec-fetch-site': 'same-origin', 'content-type': 'application/json' };
     const request = new Request(`http://dojo.test/api/drafts/${attempt}`, { method: 'PUT', headers, body });
-    const response = await answerDraftSave(async () => actor, { attempt }, request);
+    const response = await answerDraftSave(sessionFor(actor), { attempt }, request);
     return { status: response.status, headers: response.headers, ...((await response.json()) as { kind: string }) };
   };
 

@@ -4,7 +4,7 @@ import { draftSchema } from '../../../contract/draft.ts';
 import { newestDraftSchema } from '../../../contract/newest-draft.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../account/actor.ts';
 import { answerDraftText } from './read-request.ts';
 import { saveDraft } from './save.ts';
@@ -12,7 +12,7 @@ import { saveDraft } from './save.ts';
 withServerDatabase();
 
 const ask = (actor: Actor | null, attempt: string, revision: string) =>
-  answerDraftText(async () => actor, attempt, new Request(`http://test/api/drafts/${attempt}?revision=${revision}`));
+  answerDraftText(sessionFor(actor), attempt, new Request(`http://test/api/drafts/${attempt}?revision=${revision}`));
 
 async function written(): Promise<{ actor: Actor; attempt: string }> {
   const actor = await someActor();
@@ -44,7 +44,7 @@ it('another learner’s draft is not found, and neither is a merged or missing r
 
 const askNewest = async (actor: Actor, attempt: string) => {
   const url = `http://test/api/drafts/${attempt}`;
-  const answer = await answerDraftText(async () => actor, attempt, new Request(url));
+  const answer = await answerDraftText(sessionFor(actor), attempt, new Request(url));
   return answer.status === 200 ? newestDraftSchema.parse(await answer.json()) : answer.status;
 };
 

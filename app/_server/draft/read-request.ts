@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import type { Draft } from '../../../contract/draft.ts';
 import type { NewestDraft } from '../../../contract/newest-draft.ts';
-import type { Actor } from '../account/actor.ts';
+import { actorOf, type Actor } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';
 import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
@@ -18,12 +19,8 @@ const revisionSchema = z.coerce.number().int().positive();
  * Answers with an attempt's newest draft, or with `?revision=N`. 401 if signed out; 404 if the actor may not see it
  * now, or it was merged into a later revision.
  */
-export async function answerDraftText(
-  currentActor: () => Promise<Actor | null>,
-  attempt: string,
-  request: Request,
-): Promise<Response> {
-  const actor = await currentActor();
+export async function answerDraftText(session: Session | null, attempt: string, request: Request): Promise<Response> {
+  const actor = await actorOf(session);
   if (actor === null) return plain(401, signInFirst);
   const revision = new URL(request.url).searchParams.get('revision');
   const answer =
@@ -51,8 +48,8 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
  * Answers with a leisure draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that they
  * may see now.
  */
-export async function answerLeisureDraft(who: () => Promise<Actor | null>, address: LeisureAddress): Promise<Response> {
-  const actor = await who();
+export async function answerLeisureDraft(session: Session | null, address: LeisureAddress): Promise<Response> {
+  const actor = await actorOf(session);
   if (actor === null) return plain(401, signInFirst);
   const text = leisureTextOf(address);
   const found = text === null ? ({ kind: 'nothing' } as const) : await selectLeisureDraft(actor, text);

@@ -1,6 +1,7 @@
 /** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
 import type { DraftAnswer } from '../../../contract/draft.ts';
-import type { Actor } from '../account/actor.ts';
+import { actorOf } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
 import { isSameOrigin } from '../same-origin.ts';
 import { targetOf, type DraftAddress } from './address.ts';
 import { saveDraft } from './save.ts';
@@ -32,7 +33,7 @@ const refused = (status: number, message: string, headers?: Record<string, strin
  * Saves the request's body at `address`. Never rejects: every answer is a `DraftAnswer`, and our own failures are 503.
  */
 export async function answerDraftSave(
-  who: () => Promise<Actor | null>,
+  session: Session | null,
   address: DraftAddress,
   request: Request,
 ): Promise<Response> {
@@ -40,7 +41,7 @@ export async function answerDraftSave(
   if (!request.headers.get('content-type')?.startsWith('application/json'))
     return refused(415, 'Drafts must be sent as JSON.');
   try {
-    const actor = await who();
+    const actor = await actorOf(session);
     if (actor === null) return refused(401, 'You’re signed out. Sign in from another tab, then continue here.');
     const given = parseJson(await request.text());
     const target = targetOf(address, given);

@@ -12,7 +12,7 @@ import { database, databaseUrl } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { handInExplanation } from '../review/hand-in-again.ts';
 import { selectOptionalLeisureDraft } from '../review/leisure-drafts.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import type { DraftAddress } from './address.ts';
 import { answerDraftSave } from './save-request.ts';
 
@@ -66,7 +66,7 @@ describe.each([
     const place = await createPlace(actor);
     const put = async (body: string, headers: Record<string, string> = ownPage, who: Actor | null = actor) => {
       const request = new Request('http://dojo.test/api/drafts', { method: 'PUT', headers, body });
-      const response = await answerDraftSave(async () => who, place.address, request);
+      const response = await answerDraftSave(sessionFor(who), place.address, request);
       const answer = draftAnswerSchema.parse(await response.json());
       return { status: response.status, retryAfter: response.headers.get('retry-after'), ...answer };
     };

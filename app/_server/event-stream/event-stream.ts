@@ -3,6 +3,7 @@
  * one does no harm.
  */
 import { encodeText } from '../../../contract/text/codec.ts';
+import type { PieceOfNews } from '../../../contract/queue.ts';
 import type { Listener } from './news.ts';
 import { holdStream } from './open-streams.ts';
 
@@ -17,6 +18,8 @@ export interface Watched<State> {
   isDone(state: State): boolean;
   /** `news` is null if some may have been missed. `state` is null before the first read. */
   concern(news: Parameters<Listener>[0], state: State | null): Concern;
+  /** The state after this news, if it follows without a read. Otherwise `concern` decides. */
+  amend?(news: PieceOfNews, state: State): State | undefined;
   subscribe(listener: Listener): () => void;
   /** Aborted when the browser disconnects. */
   signal: AbortSignal;
@@ -56,13 +59,18 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
   let later: NodeJS.Timeout | undefined;
 
   const send = (text: string): void => controller.enqueue(encodeText(text));
-  const unsubscribe = watched.subscribe((news) => ask(watched.concern(news, last?.state ?? null)));
+  const unsubscribe = watched.subscribe((news) => {
+    // A read that is under way may return an older state than the amended one.
+    const amended = news && last && phase === 'idle' ? watched.amend?.(news, last.state) : undefined;
+    if (amended === undefined) ask(watched.concern(news, last?.state ?? null));
+    else show(amended);
+  });
   const heartbeat = setInterval(() => {
     send(': still here\n\n');
     // The heartbeat makes up for news lost with a connection, so a page is never out of date for longer than this.
     ask('now');
   }, heartbeatMs);
-  const release = holdStream(watched.account, end);
+  let release: (() => void) | undefined;
   watched.signal.addEventListener('abort', end, { once: true });
 
   function end(): void {
@@ -71,7 +79,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     clearInterval(heartbeat);
     clearTimeout(later);
     unsubscribe();
-    release();
+    release?.();
     watched.signal.removeEventListener('abort', end);
     try {
       controller.close();
@@ -93,6 +101,12 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     }
   }
 
+  function show(state: State): void {
+    const text = JSON.stringify(state);
+    if (text !== last?.text) send(`event: state\nid: ${(id += 1)}\ndata: ${text}\n\n`);
+    last = { state, text };
+  }
+
   async function tell(): Promise<void> {
     phase = 'reading';
     const state = await watched.read().catch((error: unknown) => {
@@ -103,10 +117,10 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     if (hasEnded()) return;
     if (state === null) return end();
     if (state !== undefined) {
-      const text = JSON.stringify(state);
-      if (text !== last?.text) send(`event: state\nid: ${(id += 1)}\ndata: ${text}\n\n`);
-      last = { state, text };
+      show(state);
       if (watched.isDone(state)) return end();
+      // Only after a read that found something, or a cookie whose session has ended could close its owner's streams.
+      release ??= holdStream(watched.account, end);
     }
     phase = 'idle';
     const next = wanted;

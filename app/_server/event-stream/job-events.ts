@@ -3,18 +3,16 @@ import { z } from 'zod';
 import { judgingKinds } from '../../../contract/queue.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
 import type { RunState, SubmissionState } from '../../../contract/progress.ts';
-import { currentActor, watchSession } from '../account/session.ts';
+import { actorOf } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { type Hiding, maySeeOldWork } from '../attempt/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { signInFirst } from '../refusal.ts';
 import { maySee } from '../submission/policy.ts';
 import { shownState } from '../submission/shown-state.ts';
 import { runState } from '../submission/state.ts';
-import { eventStream } from './event-stream.ts';
-import { lastEventId, plain } from './stream-request.ts';
-import { siteNews } from './site-news.ts';
+import { answerNothing, answerWithStream } from './answer-with-stream.ts';
 
 type Hideable = Parameters<typeof maySeeOldWork>[1];
 type Found<State> = { accountId: string; work: Hideable; state: State };
@@ -44,12 +42,17 @@ const placeIntervalMs = (ahead: number): number => Math.max(1000, ahead * 250);
  * Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 if signed out; 404 if the actor may see no such
  * job.
  */
-export async function jobEvents(kind: JudgingJob['kind'], id: string, request: Request): Promise<Response> {
-  const actor = await currentActor();
-  if (actor === null) return plain(401, signInFirst);
-  const sessionHolds = await watchSession();
+export async function jobEvents(
+  session: Session | null,
+  kind: JudgingJob['kind'],
+  id: string,
+  request: Request,
+): Promise<Response> {
   /** Also null if a from-memory attempt hides the job, even one that begins while the stream is open. */
   const read = async (id: string): Promise<Found<SubmissionState | RunState> | null> => {
+    // The stream must stop if the account is removed or signed out everywhere.
+    const actor = await actorOf(session);
+    if (actor === null) return null;
     const hidings = await listHidings(actor);
     const found = await readers[kind](id, hidings);
     if (found === null) return null;
@@ -59,11 +62,9 @@ export async function jobEvents(kind: JudgingJob['kind'], id: string, request: R
     return maySeeOldWork(hidings, found.work).kind === 'allowed' ? found : null;
   };
   const known = z.uuid().safeParse(id).success ? id.toLowerCase() : null;
-  if (known === null || (await read(known)) === null) return plain(404, 'Not found.');
-  return eventStream<SubmissionState | RunState>({
-    account: actor.id,
-    // Check the session on every read: the stream must stop if the account is removed or signed out everywhere.
-    read: async () => ((await sessionHolds()) ? ((await read(known))?.state ?? null) : null),
+  if (session === null || known === null) return answerNothing(session);
+  return answerWithStream<SubmissionState | RunState>(session, request, {
+    read: async () => (await read(known))?.state ?? null,
     isDone: (state) => state.kind === 'done',
     concern(piece, state) {
       if (piece === null || piece.id === known) return 'now';
@@ -71,8 +72,5 @@ export async function jobEvents(kind: JudgingJob['kind'], id: string, request: R
       return judgingKinds.some((one) => one === piece.kind) && state?.kind === 'queued' ? 'soon' : 'no';
     },
     soonMs: (state) => placeIntervalMs(state?.kind === 'queued' ? state.ahead : 0),
-    subscribe: (listener) => siteNews().subscribe(listener),
-    signal: request.signal,
-    lastEventId: lastEventId(request),
   });
 }

@@ -11,7 +11,7 @@ import { database } from '../database.ts';
 import { answerLeisureDraft } from '../draft/read-request.ts';
 import { answerDraftSave } from '../draft/save-request.ts';
 import { saveDraft } from '../draft/save.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { handInExplanation } from './hand-in-again.ts';
 import { nextReview } from './judgement.ts';
 import { selectOptionalLeisureDraft } from './leisure-drafts.ts';
@@ -251,17 +251,17 @@ it('over HTTP a review has its address, which is nobody else’s', async () => {
     const headers = { 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
     const body = JSON.stringify({ tab: randomUUID(), base: 0, prose: begun });
     const url = `http://dojo.test/api/drafts/leisure/${address.kind}/${address.of}`;
-    return (await answerDraftSave(async () => actor, address, new Request(url, { method: 'PUT', headers, body })))
+    return (await answerDraftSave(sessionFor(actor), address, new Request(url, { method: 'PUT', headers, body })))
       .status;
   };
   expect(await put(instructor, { kind, of })).toBe(200);
-  expect((await answerLeisureDraft(async () => instructor, { kind, of })).status).toBe(200);
+  expect((await answerLeisureDraft(sessionFor(instructor), { kind, of })).status).toBe(200);
   for (const [actor, status] of [
     [learner, 404],
     [null, 401],
   ] as const) {
     expect(await put(actor, { kind, of })).toBe(status);
-    expect((await answerLeisureDraft(async () => actor, { kind, of })).status).toBe(status);
+    expect((await answerLeisureDraft(sessionFor(actor), { kind, of })).status).toBe(status);
   }
   for (const address of [
     { kind, of: 'no-uuid' },

@@ -8,7 +8,7 @@ import { database } from '../database.ts';
 import { answerLeisureDraft } from '../draft/read-request.ts';
 import { answerDraftSave } from '../draft/save-request.ts';
 import { saveDraft } from '../draft/save.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectExplanationPage } from './explanation-page.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
 import { selectOptionalLeisureDraft } from './leisure-drafts.ts';
@@ -196,12 +196,12 @@ describe('over HTTP', () => {
     const headers = { 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
     const url = `http://dojo.test/api/drafts/leisure/${address}`;
     const request = new Request(url, { method: 'PUT', headers, body: JSON.stringify(body) });
-    const response = await answerDraftSave(async () => actor, { kind, of }, request);
+    const response = await answerDraftSave(sessionFor(actor), { kind, of }, request);
     return { status: response.status, ...((await response.json()) as { kind: string }) };
   };
   const get = (actor: Actor | null, text: LeisureText) => {
     const [kind, of] = leisureName(text).split('/') as [string, string];
-    return answerLeisureDraft(async () => actor, { kind, of });
+    return answerLeisureDraft(sessionFor(actor), { kind, of });
   };
   const draft = (text: string) => ({ tab: randomUUID(), base: 0, prose: { sentence: text } });
 

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { failedWith, passedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
@@ -6,15 +6,9 @@ import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { jobEvents } from '../event-stream/job-events.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalSubmissionName } from './name.ts';
 import { selectOptionalSubmission } from './queries.ts';
-
-const session = vi.hoisted((): { actor: unknown } => ({ actor: null }));
-vi.mock('../account/session.ts', () => ({
-  currentActor: async () => session.actor,
-  watchSession: async () => async () => true,
-}));
 
 withServerDatabase();
 
@@ -49,7 +43,6 @@ it('tells a pass which rules its learner had broken since their previous pass, a
 
 it('sends neither unshown rules nor earlier work to a page or a stream until a from-memory attempt has ended', async () => {
   const actor = await someActor();
-  session.actor = actor;
   const hourAgo = new Date(Date.now() - 3_600_000);
   const old = await someAttempt(database(), actor.id, { startedAt: hourAgo, endedAt: hourAgo, end: 'handed_in' });
   const earlier = await judged(old, failedWith([], ['a']));
@@ -62,7 +55,9 @@ it('sends neither unshown rules nor earlier work to a page or a stream until a f
   const counts = { broken: 1, 'not-reached': 0, held: 1 };
   expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: [{ id: 'shown' }] }, ruleNotes: { counts } });
   expect(await stateOf(actor, passed)).toMatchObject({ verdict: { rules: [] }, ruleNotes: { kind: 'withheld' } });
-  const stream = await (await jobEvents('submission', failed, new Request('http://127.0.0.1/'))).text();
+  const stream = await (
+    await jobEvents(sessionFor(actor), 'submission', failed, new Request('http://127.0.0.1/'))
+  ).text();
   expect(stream).toContain('Title of shown');
   expect(stream).not.toContain('secret');
   expect(await selectOptionalSubmissionName(actor, earlier)).toBeNull();

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { withTestDatabase } from '../../../prisma/testing/database.ts';
 import type { Actor } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';
 import { closeQueue } from '../submission/queue.ts';
 
@@ -25,3 +26,7 @@ export async function someActor(operator = false): Promise<Actor> {
   await database().account.create({ data: { ...account, passwordHash: '' } });
   return account;
 }
+
+/** A session that an account of `someActor` could have in its cookie. */
+export const sessionFor = (actor: Actor | null): Session | null =>
+  actor && { id: actor.id, accountId: actor.id, version: 1, endsAt: new Date(8e15) };

@@ -1,4 +1,4 @@
-import { currentActor } from '../../../_server/account/session.ts';
+import { currentSession } from '../../../_server/account/session.ts';
 import { answerDraftSave } from '../../../_server/draft/save-request.ts';
 import { answerDraftText } from '../../../_server/draft/read-request.ts';
 
@@ -9,10 +9,10 @@ export const dynamic = 'force-dynamic';
  * page.
  */
 export async function PUT(request: Request, { params }: { params: Promise<{ attempt: string }> }): Promise<Response> {
-  return answerDraftSave(currentActor, await params, request);
+  return answerDraftSave(await currentSession(), await params, request);
 }
 
 /** The newest draft and the attempt's state, for an editor that opens; or one revision with its text. */
 export async function GET(request: Request, { params }: { params: Promise<{ attempt: string }> }): Promise<Response> {
-  return answerDraftText(currentActor, (await params).attempt, request);
+  return answerDraftText(await currentSession(), (await params).attempt, request);
 }

@@ -1,0 +1,20 @@
+/** Counts the work that a request gives the database. Unlike its time, that is the same on every machine. */
+import pg from 'pg';
+
+/** The text of every statement that this process sends while `work` runs, BEGIN and COMMIT included. */
+export async function statementsOf(work: () => Promise<unknown>): Promise<string[]> {
+  const statements: string[] = [];
+  // Not `Client.query`, which connections that are already open have wrapped.
+  const { prototype } = pg.Query;
+  const { submit } = prototype;
+  prototype.submit = function (this: pg.Query & { text: string }, connection) {
+    statements.push(this.text);
+    return submit.call(this, connection);
+  };
+  try {
+    await work();
+  } finally {
+    prototype.submit = submit;
+  }
+  return statements;
+}
