@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
+import type { HandedIn } from '../../../contract/hand-in.ts';
 import { languageSchema } from '../../../contract/languages.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
 import { unsavedMsSchema } from '../../../contract/draft.ts';
@@ -19,7 +20,7 @@ import { handInRefusal } from '../attempt/quota.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
-import { refused, missing, type Refused } from '../refusal.ts';
+import { refused, missing } from '../refusal.ts';
 import { mayHandIn } from './policy.ts';
 import { enqueue } from './queue.ts';
 
@@ -36,9 +37,6 @@ export const handInSchema = z.object({
 });
 export type HandIn = z.input<typeof handInSchema>;
 type Solution = z.output<typeof handInSchema>;
-
-/** `attempt` is the attempt that received the work. */
-export type HandedIn = { kind: 'accepted'; id: string; attempt: string } | Refused;
 
 /** Queues `given`, which may be anything, as the actor's submission or run. */
 export function handIn(kind: JudgingJob['kind'], actor: Actor | null, given: unknown): Promise<HandedIn> {

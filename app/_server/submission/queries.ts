@@ -1,10 +1,10 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
 import type { Mode } from '../../../contract/attempt.ts';
+import type { SubmissionRow } from '../../../contract/hand-in.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
 import type { SubmissionState } from '../../../contract/progress.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
 import type { HandedInBy } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
@@ -33,23 +33,7 @@ export type SubmissionDetail = {
   state: SubmissionState;
 };
 
-export type SubmissionRow = {
-  id: string;
-  kata: string;
-  language: Language;
-  createdAt: Date;
-  state: SubmissionState['kind'];
-  outcome: Verdict['kind'] | null;
-  /** The first broken invariant, or the error; null if there is none. */
-  headline: string | null;
-  /** Schedules explored. */
-  schedules: number;
-  attempt: string;
-  by: HandedInBy;
-  pastedPercent: number | null;
-  /** An older suite failed it, and it passed when judged again. */
-  regraded: boolean;
-};
+export type { SubmissionRow };
 
 const idSchema = z.uuid();
 
@@ -92,12 +76,12 @@ export async function listSubmissions(
 ): Promise<SubmissionRow[]> {
   if (attempt !== undefined && !idSchema.safeParse(attempt).success) return [];
   if (!(await isSeen(actor, owner))) return [];
-  const hidings = await listHidings(actor);
-  const [katas, attempts] = [hidings.map((hiding) => hiding.kata), hidings.map((hiding) => hiding.attempt)];
-  const rows = await database().$queryRaw<SubmissionRow[]>`
-    select id, kata, language, "createdAt", state::text as state,
-      verdict->>'kind' as outcome,
-      coalesce(verdict->'violations'->0->>'invariant', verdict->>'error', verdict->>'message', verdict->>'resource') as headline,
+  // Each mention of `verdict` unpacks it again, traces and all, so the derived `outcome` spares what it can.
+  return database().$queryRaw<SubmissionRow[]>`
+    select id, kata, language, "createdAt", state::text as state, outcome,
+      case when outcome <> 'passed' then
+        coalesce(verdict#>>'{violations,0,invariant}', verdict->>'error', verdict->>'message', verdict->>'resource')
+      end as headline,
       coalesce((verdict->>'schedules')::int, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = "Submission".id and "addedAt" is not null) as regraded
@@ -105,11 +89,11 @@ export async function listSubmissions(
     where "accountId" = ${owner}::uuid and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
       and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
       and not exists (
-        select from unnest(${katas}::text[], ${attempts}::uuid[]) as hiding (kata, attempt)
-        where hiding.kata = "Submission".kata and hiding.attempt <> "attemptId")
+        select from "Attempt" as hiding
+        where hiding."accountId" = ${actor.id}::uuid and hiding.mode = 'from-memory' and hiding."endedAt" is null
+          and hiding.kata = "Submission".kata and hiding.id <> "attemptId")
     order by "createdAt" desc, id desc
     limit ${limit}`;
-  return rows;
 }
 
 const isSeen = async (actor: Actor, accountId: string): Promise<boolean> =>

@@ -1,0 +1,126 @@
+import { randomUUID } from 'node:crypto';
+import { describe, expect, it, vi } from 'vitest';
+import { handedInSchema, submissionListSchema } from '../../../contract/hand-in.ts';
+import type { JudgingJob } from '../../../contract/queue.ts';
+import { withClock } from '../../../records/clock.ts';
+import type { Actor } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
+import { database } from '../database.ts';
+import { after, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { listSubmissions } from './queries.ts';
+import { answerHandIn, answerSubmissionList } from './requests.ts';
+
+withServerDatabase();
+
+const solution = { kata, language: 'typescript', source: 'export class Process {}' };
+const fromOurPage = { 'sec-fetch-site': 'same-origin', 'content-type': 'application/json' };
+
+async function sessionOf({ id: accountId }: Actor): Promise<Session> {
+  const { sessionVersion } = await database().account.findUniqueOrThrow({ where: { id: accountId } });
+  return { id: randomUUID(), accountId, version: sessionVersion, endsAt: startedAt };
+}
+
+async function post(session: Session | null, kind: JudgingJob['kind'], body: unknown = solution, headers = {}) {
+  const sent = { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) };
+  const request = new Request('http://127.0.0.1/', { ...sent, headers: { ...fromOurPage, ...headers } });
+  const response = await answerHandIn(session, kind, request);
+  return { status: response.status, ...handedInSchema.parse(await response.json()) };
+}
+
+const jobCount = async ({ id: accountId }: Actor): Promise<number> =>
+  (await database().run.count({ where: { accountId } })) +
+  (await database().submission.count({ where: { accountId } }));
+
+describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
+  it('queues it, and names the attempt that received it', async () => {
+    const actor = await someActor();
+    const { id: attempt } = await started(actor, 'timed');
+    const answer = await post(await sessionOf(actor), kind, { ...solution, attempt });
+    expect(answer).toMatchObject({ status: 202, kind: 'accepted', attempt });
+    expect(await judgingJobs(answer.kind === 'accepted' ? answer.id : randomUUID())).toHaveLength(1);
+  });
+
+  it.each([
+    ['from another site', solution, { 'sec-fetch-site': 'cross-site' }, 403, 'Code can only be sent from this site.'],
+    ['as a form', solution, { 'content-type': 'text/plain' }, 415, 'Code must be sent as JSON.'],
+    ['as broken JSON', '{"kata":', {}, 422, 'Invalid submission.'],
+    ['to an unknown kata', { ...solution, kata: 'paxos' }, {}, 422, 'Kata not found.'],
+  ])('%s is refused', async (_how, body, headers, status, message) => {
+    const actor = await someActor();
+    await started(actor, 'practice');
+    expect(await post(await sessionOf(actor), kind, body, headers)).toEqual({ status, kind: 'refused', message });
+    expect(await jobCount(actor)).toBe(0);
+  });
+
+  it('is refused without a session, and once the session has ended', async () => {
+    const actor = await someActor();
+    await started(actor, 'practice');
+    const session = await sessionOf(actor);
+    await database().account.update({ where: { id: actor.id }, data: { sessionVersion: { increment: 1 } } });
+    const signedOut = { status: 401, message: expect.stringContaining('signed out') };
+    expect(await post(null, kind)).toMatchObject(signedOut);
+    expect(await post(session, kind)).toMatchObject(signedOut);
+    expect(await jobCount(actor)).toBe(0);
+  });
+
+  it('from a page that missed the start of a timed attempt is refused', async () => {
+    const actor = await someActor();
+    const { id: attempt } = await started(actor, 'practice');
+    await started(actor, 'from-memory', after(startedAt, 1000));
+    expect(await post(await sessionOf(actor), kind, { ...solution, attempt })).toMatchObject({
+      status: 422,
+      message: expect.stringContaining('A new timed attempt was started elsewhere'),
+    });
+    expect(await jobCount(actor)).toBe(0);
+  });
+
+  it('answers 503 and leaves nothing if the queue fails', async () => {
+    const actor = await someActor();
+    await started(actor, 'practice');
+    const alert = vi.spyOn(console, 'error').mockReturnValue();
+    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
+    try {
+      expect(await post(await sessionOf(actor), kind)).toMatchObject({ status: 503, kind: 'refused' });
+    } finally {
+      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
+      alert.mockRestore();
+    }
+    expect(await jobCount(actor)).toBe(0);
+  });
+});
+
+it('dates a submission from the arrival of its request', async () => {
+  const actor = await someActor();
+  await started(actor, 'timed');
+  const [session, at] = [await sessionOf(actor), after(startedAt, 1234)];
+  await withClock(at, () => post(session, 'submission'));
+  expect(await listSubmissions(actor, { limit: 2 })).toMatchObject([{ createdAt: at }]);
+});
+
+describe('the list of submissions', () => {
+  const listed = async (session: Session): Promise<unknown> =>
+    submissionListSchema.parse(await (await answerSubmissionList(session, kata)).json()).submissions;
+
+  it('holds the same rows as the page, and nobody else’s', async () => {
+    const actor = await someActor();
+    await submitted(actor, startedAt);
+    await submitted(await someActor(), startedAt);
+    const onPage = await listSubmissions(actor, { kata, limit: 5 });
+    expect(onPage).toHaveLength(1);
+    expect(await listed(await sessionOf(actor))).toEqual(onPage);
+  });
+
+  it('leaves out earlier work during a from-memory attempt', async () => {
+    const actor = await someActor();
+    await submitted(actor, startedAt);
+    await started(actor, 'from-memory', after(startedAt, 1000));
+    const { id } = await submitted(actor, after(startedAt, 2000));
+    expect(await listed(await sessionOf(actor))).toMatchObject([{ id }]);
+  });
+
+  it('needs a session and a known kata', async () => {
+    expect((await answerSubmissionList(null, kata)).status).toBe(401);
+    expect((await answerSubmissionList(await sessionOf(await someActor()), 'paxos')).status).toBe(404);
+  });
+});

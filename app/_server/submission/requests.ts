@@ -1,0 +1,59 @@
+/** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
+import { findKata } from '../../../content/catalogue.ts';
+import { listedMax, type HandedIn } from '../../../contract/hand-in.ts';
+import type { JudgingJob } from '../../../contract/queue.ts';
+import { now, withClock } from '../../../records/clock.ts';
+import { actorOf } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
+import { plain } from '../event-stream/stream-request.ts';
+import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
+import { isSameOrigin } from '../same-origin.ts';
+import { handIn } from './hand-in.ts';
+import { listSubmissions } from './queries.ts';
+
+function json(status: number, body: object): Response {
+  const text = JSON.stringify(body);
+  // Without a length, Next compresses even an answer of a hundred bytes.
+  const length = String(Buffer.byteLength(text));
+  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store', 'Content-Length': length };
+  return new Response(text, { status, headers });
+}
+
+function statusOf(answer: HandedIn): number {
+  if (answer.kind === 'accepted') return 202;
+  return answer === signedOut ? 401 : 422;
+}
+
+/**
+ * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `HandedIn`, and our own failures are
+ * 503.
+ */
+export async function answerHandIn(
+  session: Session | null,
+  kind: JudgingJob['kind'],
+  request: Request,
+): Promise<Response> {
+  // Read before the first await: the deadline applies to the moment the request arrived.
+  const arrivedAt = now();
+  if (!isSameOrigin(request)) return json(403, refused('Code can only be sent from this site.'));
+  if (!request.headers.get('content-type')?.startsWith('application/json'))
+    return json(415, refused('Code must be sent as JSON.'));
+  try {
+    const actor = await actorOf(session);
+    if (actor === null) return json(401, signedOut);
+    const given: unknown = await request.json().catch(() => undefined);
+    const answer = await withClock(arrivedAt, () => handIn(kind, actor, given));
+    return json(statusOf(answer), answer);
+  } catch (error) {
+    console.error(`judging: a ${kind} was not accepted: ${error instanceof Error ? error.message : String(error)}`);
+    return json(503, refused('The server couldn’t take your code. It’s still in the editor, so try again.'));
+  }
+}
+
+/** Answers GET /api/katas/:slug/submissions with the reader's own. 401 if signed out; 404 for an unknown kata. */
+export async function answerSubmissionList(session: Session | null, kata: string): Promise<Response> {
+  const actor = await actorOf(session);
+  if (actor === null) return plain(401, signInFirst);
+  if (findKata(kata) === undefined) return plain(404, missing.kata);
+  return json(200, { submissions: await listSubmissions(actor, { kata, limit: listedMax }) });
+}

@@ -1,0 +1,46 @@
+/** What the workbench and the site say to each other about submissions and runs, apart from their event streams. */
+import { z } from 'zod';
+import { languageSchema } from './languages.ts';
+import type { JudgingJob } from './queue.ts';
+import type { Verdict } from './verdict.ts';
+
+/** Where a job is posted. Its event stream is at `ID/events` below that. */
+export const jobAddresses = {
+  submission: '/api/submissions',
+  run: '/api/runs',
+} as const satisfies Record<JudgingJob['kind'], string>;
+
+export const handedInSchema = z.discriminatedUnion('kind', [
+  /** `attempt` is the attempt that received the work. */
+  z.object({ kind: z.literal('accepted'), id: z.uuid(), attempt: z.uuid() }),
+  z.object({ kind: z.literal('refused'), message: z.string() }),
+]);
+export type HandedIn = z.infer<typeof handedInSchema>;
+
+/** Where the reader's own submissions to a kata are listed. */
+export const submissionsAddress = (kata: string): string => `/api/katas/${kata}/submissions`;
+
+const submissionRowSchema = z.object({
+  id: z.uuid(),
+  kata: z.string(),
+  language: languageSchema,
+  createdAt: z.coerce.date(),
+  state: z.enum(['queued', 'running', 'done']),
+  outcome: z.custom<Verdict['kind']>((kind) => typeof kind === 'string').nullable(),
+  /** The first broken invariant, or the error; null if there is none. */
+  headline: z.string().nullable(),
+  /** Schedules explored. */
+  schedules: z.number(),
+  attempt: z.uuid(),
+  by: z.enum(['learner', 'deadline']),
+  pastedPercent: z.number().nullable(),
+  /** An older suite failed it, and it passed when judged again. */
+  regraded: z.boolean(),
+});
+export type SubmissionRow = z.infer<typeof submissionRowSchema>;
+
+/** Newest first. */
+export const submissionListSchema = z.object({ submissions: z.array(submissionRowSchema) });
+
+/** How many submissions the workbench lists per learner and kata. */
+export const listedMax = 100;
