@@ -11,6 +11,8 @@ const tsconfig = JSON.stringify({ extends: './tsconfig.json', include });
 // A running site reads this file, too, and may have no right to write here.
 if (!existsSync(tsconfigFile) || readFileSync(tsconfigFile, 'utf8') !== tsconfig) writeFileSync(tsconfigFile, tsconfig);
 
+const development = process.env.NODE_ENV !== 'production';
+
 /** @type {import('next').NextConfig} */
 export default {
   distDir,
@@ -22,25 +24,23 @@ export default {
   devIndicators: false,
   reactStrictMode: true,
   // If this checkout lies inside another, Next would take the wrong lockfile for the root.
-  turbopack: {
-    root: import.meta.dirname,
-    resolveAlias: {
-      // The path by which Monaco's language modes import it. The replacement explains why.
-      '../../../internal/common/workers.js': './app/_ui/editor/create-worker.ts',
-      // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer
-      // exports.
-      'monaco-vim': './node_modules/monaco-vim/dist/index.mjs',
-      'monaco-editor/esm/vs/editor/editor.api': 'monaco-editor/editor/editor.api.js',
-      'monaco-editor/esm/vs/editor/common/commands/shiftCommand':
-        'monaco-editor/editor/common/commands/shiftCommand.js',
-    },
-  },
+  turbopack: { root: import.meta.dirname },
   // These have native code or workers, so they are required at run time and never bundled.
   serverExternalPackages: ['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
   // `npm test` checks all types, so an operator's build need not.
   typescript: { ignoreBuildErrors: true, tsconfigPath },
-  // The largest limit that a page has in contract/access/body-limits.ts. Our server enforces each page's own.
-  experimental: { serverActions: { bodySizeLimit: '2mb' } },
+  experimental: {
+    // The largest limit that a page has in contract/access/body-limits.ts. Our server enforces each page's own.
+    serverActions: { bodySizeLimit: '2mb' },
+    // An operator builds once, and the cache takes over 200 MB.
+    turbopackFileSystemCacheForBuild: false,
+    // Nobody downloads the server's code, and stacks in the log stay readable without source maps.
+    turbopackMinify: { server: false, client: !development },
+    turbopackSourceMaps: development,
+    turbopackInputSourceMaps: development,
+    // Each worker would load all the server's code, only to learn that every page is dynamic.
+    cpus: 1,
+  },
   headers: async () => [
     {
       source: '/:path*',

@@ -2,6 +2,7 @@
 /** The editor's container. It has the same height before and after Monaco loads. */
 import { useEffect, useImperativeHandle, useRef, useState, type Ref } from 'react';
 import { Button } from '../button.tsx';
+import { loadEditor } from './load-editor.ts';
 import type { EditorHandle, EditorOptions } from './mount-editor.ts';
 
 export interface CodeEditorProps {
@@ -29,7 +30,7 @@ export function CodeEditor({ options, onReady, ref }: CodeEditorProps) {
   useEffect(() => {
     let gone = false;
     const mountIt = async () => {
-      const { mountEditor } = await import('./mount-editor.ts');
+      const { mountEditor } = await loadEditor();
       if (gone) return;
       const options = await mount.current.options();
       if (gone || !options || !container.current) return;

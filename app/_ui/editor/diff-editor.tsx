@@ -1,6 +1,7 @@
 'use client';
 /** The container for a diff editor. It reads its options once, so change its `key` to apply new ones. */
 import { Button } from '../button.tsx';
+import { loadEditor } from './load-editor.ts';
 import type { DiffHandle, DiffOptions } from './mount-diff.ts';
 import { useMounted } from './use-mounted.ts';
 
@@ -10,7 +11,7 @@ interface DiffEditorProps {
   className?: string;
 }
 
-const load = async () => (await import('./mount-diff.ts')).mountDiff;
+const load = async () => (await loadEditor()).mountDiff;
 
 export function DiffEditor({ options, onReady, className = 'min-h-0 flex-1' }: DiffEditorProps) {
   const { container, state, retry } = useMounted(load, options, onReady);

@@ -4,6 +4,7 @@
  */
 import type { Formatted } from '../../../content/source/format-source.ts';
 import { languages, type Language } from '../../../contract/languages.ts';
+import { createWorker } from './editor-files.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';
 import { editedAs, monaco } from './monaco.ts';
 
@@ -17,7 +18,7 @@ export function provideFormatter(counted: string | null, onReport: (report: Form
   };
   const ask = (source: string, language: Language) =>
     new Promise<FormatOutcome>((resolve) => {
-      worker ??= new Worker(new URL('./format.worker.ts', import.meta.url), { type: 'module', name: 'format' });
+      worker ??= createWorker('prettier.worker.js', 'format');
       worker.onerror = (event) => {
         event.preventDefault();
         stop();
@@ -28,7 +29,7 @@ export function provideFormatter(counted: string | null, onReport: (report: Form
         port1.close();
         resolve(data.kind === 'formatted' && data.source === source ? { kind: 'unchanged' } : data);
       };
-      worker.postMessage({ source, language, counted }, [port2]);
+      worker.postMessage({ kind: 'format', source, language, counted }, [port2]);
     });
 
   const providerFor = (language: Language): monaco.languages.DocumentFormattingEditProvider => ({

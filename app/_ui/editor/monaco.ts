@@ -42,14 +42,13 @@ import 'monaco-editor/features/wordPartOperations/register.js';
 import * as typescriptSyntax from 'monaco-editor/languages/definitions/typescript/typescript.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
 import { languageRecords, languages, type Language, type LanguageRecord } from '../../../contract/languages.ts';
+import { createWorker } from './editor-files.ts';
 import { startWorker } from './start-worker.ts';
 
 export type MonacoId = LanguageRecord['monacoId'];
 
-const typescriptWorker = (name: string) =>
-  new Worker(new URL('./typescript.worker.ts', import.meta.url), { type: 'module', name });
-const editorWorker = () =>
-  new Worker(new URL('./editor.worker.ts', import.meta.url), { type: 'module', name: 'editor' });
+const typescriptWorker = (name: string) => createWorker('typescript.worker.js', name);
+const editorWorker = () => createWorker('editor.worker.js', 'editor');
 
 /**
  * Monaco labels a language service's worker with the language's id. Any other label asks for the editor's own worker.

@@ -4,6 +4,7 @@
  * apply new ones.
  */
 import { Button } from '../button.tsx';
+import { loadEditor } from './load-editor.ts';
 import type { SourceHandle, SourceOptions } from './mount-source.ts';
 import { useMounted } from './use-mounted.ts';
 
@@ -16,7 +17,7 @@ interface SourceViewProps {
 const linePx = 20;
 const aroundPx = 30;
 
-const load = async () => (await import('./mount-source.ts')).mountSource;
+const load = async () => (await loadEditor()).mountSource;
 
 export function SourceView({ options, onReady }: SourceViewProps) {
   const { container, state, retry } = useMounted(load, options, onReady);

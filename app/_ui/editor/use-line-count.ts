@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { LineCount } from '../../../content/source/line-count.ts';
 import type { Language } from '../../../contract/languages.ts';
+import { createWorker } from './editor-files.ts';
 
 /** How long after the last keystroke the count starts. */
 const pauseMs = 150;
@@ -15,7 +16,7 @@ export function useLineCount(name: string | null, language: Language, source: st
   const worker = useRef<Worker | null>(null);
   useEffect(() => {
     if (name === null) return;
-    const made = new Worker(new URL('./line-count.worker.ts', import.meta.url), { type: 'module', name: 'line-count' });
+    const made = createWorker('prettier.worker.js', 'line-count');
     made.addEventListener('message', ({ data }: MessageEvent<LineCount>) => setCount(data));
     worker.current = made;
     return () => {
@@ -25,7 +26,7 @@ export function useLineCount(name: string | null, language: Language, source: st
   }, [name]);
   useEffect(() => {
     if (name === null || source === undefined) return;
-    const timer = setTimeout(() => worker.current?.postMessage({ source, language, name }), pauseMs);
+    const timer = setTimeout(() => worker.current?.postMessage({ kind: 'count', source, language, name }), pauseMs);
     return () => clearTimeout(timer);
   }, [name, language, source]);
   return count;

@@ -1,4 +1,4 @@
-/** Loads one of the mount-*.ts modules lazily, mounts its view in a container, and disposes of the view on unmount. */
+/** Loads the editor lazily, mounts one of its views in a container, and disposes of the view on unmount. */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 
 type Mount<Options, Handle> = (container: HTMLElement, options: Options) => Handle;

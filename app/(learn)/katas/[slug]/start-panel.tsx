@@ -10,6 +10,7 @@ import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
 import type { AttemptControls } from '../../../_ui/attempt/use-attempt.ts';
 import { clockTerms, StartSheet, useStart } from '../../../_ui/desk/start-sheet.tsx';
+import { loadEditor } from '../../../_ui/editor/load-editor.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { endSentence, passedSentence, personalBestMs } from './result.ts';
@@ -65,7 +66,7 @@ function useEditorFirst(start: (mode: Mode) => Promise<unknown>) {
   const [waiting, setWaiting] = useState<Mode | null>(null);
   useEffect(() => {
     const finish = () => void (loading.current = null);
-    loading.current = import('../../../_ui/editor/mount-editor.ts').then(finish, finish);
+    loading.current = loadEditor().then(finish, finish);
   }, []);
   const begin = async (mode: Mode) => {
     if (waiting !== null) return;

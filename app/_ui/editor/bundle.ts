@@ -1,0 +1,9 @@
+/**
+ * The entry of the editor's bundle, which holds Monaco and everything of ours that imports it. ops/editor-bundle.ts
+ * builds it, and pages get it from load-editor.ts. They may import only types from these modules.
+ */
+import '../zod-without-eval.ts';
+
+export { mountEditor } from './mount-editor.ts';
+export { mountDiff } from './mount-diff.ts';
+export { mountSource } from './mount-source.ts';

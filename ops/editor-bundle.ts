@@ -1,0 +1,60 @@
+/**
+ * Bundles Monaco and the editor's workers with esbuild. They need nothing of Next, which would spend more CPU time on
+ * them than on the rest of the site. No file imports another, so a page can fetch each ahead, and retry it, by itself.
+ */
+import { basename, join } from 'node:path';
+import { build, context, type BuildOptions, type OutputFile } from 'esbuild';
+
+const root = join(import.meta.dirname, '..');
+const source = (name: string): string => join(root, 'app/_ui/editor', name);
+
+/** Next serves `nextFolder`'s static files at /_next/static, where app/_ui/editor/editor-files.ts expects these. */
+const optionsFor = (nextFolder: string): BuildOptions => ({
+  absWorkingDir: root,
+  outdir: join(nextFolder, 'static/editor'),
+  bundle: true,
+  format: 'esm',
+  // The browsers that Next supports.
+  target: ['chrome111', 'firefox111', 'safari16.4'],
+  loader: { '.ttf': 'file' },
+  logLevel: 'warning',
+  // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer
+  // exports.
+  alias: {
+    'monaco-vim': './node_modules/monaco-vim/dist/index.mjs',
+    'monaco-editor/esm/vs/editor/editor.api': 'monaco-editor/editor/editor.api.js',
+    'monaco-editor/esm/vs/editor/common/commands/shiftCommand': 'monaco-editor/editor/common/commands/shiftCommand.js',
+  },
+  plugins: [
+    {
+      // The replacement explains why.
+      name: 'create-worker',
+      setup: (bundler) =>
+        bundler.onResolve({ filter: /\/internal\/common\/workers\.js$/ }, () => ({ path: source('create-worker.ts') })),
+    },
+  ],
+});
+
+const workers = ['editor', 'typescript', 'prettier'].map((name) => source(`${name}.worker.ts`));
+const namesAre = (names: string) => ({ 'process.env.NEXT_PUBLIC_EDITOR_FILES': JSON.stringify(names) });
+
+/** JSON that maps each file's plain name to its name with the hash. */
+const namesOf = (files: readonly OutputFile[]): string =>
+  JSON.stringify(Object.fromEntries(files.map(({ path }) => [basename(path).replace(/-\w+\./, '.'), basename(path)])));
+
+/** Writes nothing, because Next needs the names first and then empties `distDir`. */
+export async function bundleEditor(distDir: string): Promise<{ files: OutputFile[]; names: string }> {
+  const options = { ...optionsFor(distDir), entryNames: '[name]-[hash]', minify: true, write: false } as const;
+  const { outputFiles: workerFiles } = await build({ ...options, entryPoints: workers });
+  const define = namesAre(namesOf(workerFiles));
+  const { outputFiles } = await build({ ...options, entryPoints: [source('bundle.ts')], define });
+  const files = [...workerFiles, ...outputFiles];
+  return { files, names: namesOf(files) };
+}
+
+/** For development: builds the files now and after every change. A page gets them when it is reloaded. */
+export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'): Promise<void> {
+  const entryPoints = [source('bundle.ts'), ...workers];
+  const bundler = await context({ ...optionsFor(join(distDir, 'dev')), entryPoints, define: namesAre('{}') });
+  await bundler.watch();
+}
