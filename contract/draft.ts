@@ -100,9 +100,20 @@ export const draftSchema = z.object({
 });
 export type Draft = z.infer<typeof draftSchema>;
 
+/** The longest that the server asks an editor to leave between two automatic saves. */
+export const slowestPaceMs = 10_000;
+
 export const draftAnswerSchema = z.discriminatedUnion('kind', [
-  /** 200. `attempt` is the attempt that received the draft; null for a leisure draft. */
-  z.object({ kind: z.literal('saved'), attempt: z.uuid().nullable(), revision: z.number().int(), savedAt: z.number() }),
+  /** 200. */
+  z.object({
+    kind: z.literal('saved'),
+    /** The attempt that received the draft; null for a leisure draft. */
+    attempt: z.uuid().nullable(),
+    revision: z.number().int(),
+    savedAt: z.number(),
+    /** Present if the site is busy: leave this long before the next automatic save. */
+    nextSaveMs: z.number().nonnegative().optional(),
+  }),
   /** 409: another editor has saved since. Nothing was written. */
   z.object({ kind: z.literal('diverged'), attempt: z.uuid().nullable(), theirs: draftSchema }),
   /**

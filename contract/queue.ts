@@ -14,8 +14,11 @@ export type JudgingJob = z.infer<typeof judgingJobSchema>;
  */
 export const judgingChannel = 'judging';
 
+/** A second channel, for news that only open pages need, such as a new draft. It does not wake the workers. */
+export const pagesChannel = 'pages';
+
 /**
- * One message on the channel. An attempt's means that it began, got extra time, ended or has a new draft. A writing's
+ * One message on either channel. An attempt's means that it began, got extra time, ended or has a new draft. A writing's
  * means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left.
  */
 export const newsSchema = z.object({

@@ -10,6 +10,7 @@ import { saveDraft } from '../draft/save.ts';
 import { jobEvents } from '../event-stream/job-events.ts';
 import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { statesOf } from '../testing/streams.ts';
 import { end } from './end.ts';
 import { attemptEvents, attemptNow, selectAttemptNews } from './events.ts';
 import { grant } from './grant.ts';
@@ -139,29 +140,11 @@ it('once it has ended, everything is there again', async () => {
 });
 
 describe('an open page is told', () => {
-  /** The next message of a stream, parsed. */
-  function messagesOf(response: Response): () => Promise<unknown> {
-    const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
-    let text = '';
-    return async () => {
-      for (;;) {
-        const [whole, data] = /event: state\nid: \d+\ndata: (.*)\n\n/.exec(text) ?? [];
-        if (whole !== undefined) {
-          text = text.slice(text.indexOf(whole) + whole.length);
-          return JSON.parse(data!);
-        }
-        const { value, done } = await reader.read();
-        if (done) return 'end';
-        text += value;
-      }
-    };
-  }
-
   it('of another tab’s save, of time granted and of the end, and then no more', async () => {
     const { actor, memory } = await beginningAgain();
     const attempt = memory.id;
     const response = await attemptEvents(sessionFor(signedIn), attempt, new Request('http://dojo.test/'));
-    const next = messagesOf(response);
+    const { next } = statesOf(response);
     expect(await next()).toMatchObject({ state: { kind: 'open' }, draft: null, minutesGranted: [], current: null });
     const tab = randomUUID();
     await saveDraft(actor, { attempt }, { tab, base: 0, language: 'typescript', source: 'x' });

@@ -1,16 +1,18 @@
 /**
- * The data behind an attempt's news. Every save triggers a read, so this uses one query instead of the four that
- * Prisma's relations would make.
+ * The data behind an attempt's news. Every open editor reads it at each heartbeat, so this uses one query instead of the
+ * four that Prisma's relations would make.
  */
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { AttemptTimes } from '../../../records/attempt/state.ts';
 
 type Row = AttemptTimes & Pick<AttemptNews, 'minutesGranted'> & { accountId: string; kata: string };
+export type NewsRow = Row & Pick<AttemptNews, 'draft'>;
 type NewestDraft = { revision: number; tab: string; savedAt: Date } | { revision: null };
 
-/** Checks no policy: the caller decides who may see the row. `end` uses Prisma's spelling. */
-export async function selectNewsRow(id: string): Promise<(Row & Pick<AttemptNews, 'draft'>) | null> {
+/** Null unless `condition` holds. Checks no policy: the caller decides who may see the row. `end` uses Prisma's spelling. */
+export async function selectNewsRow(id: string, condition: Prisma.Sql = Prisma.sql`true`): Promise<NewsRow | null> {
   const [row] = await database().$queryRaw<(Row & NewestDraft)[]>`
     select "accountId", kata, "startedAt", "deadlineAt", "endedAt", replace("end"::text, '-', '_') as "end", draft.*,
       (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', name) order by "grantedAt"), '[]')
@@ -19,7 +21,7 @@ export async function selectNewsRow(id: string): Promise<(Row & Pick<AttemptNews
     left join lateral (
       select revision, tab, "savedAt" from "Draft" where "attemptId" = attempt.id order by revision desc limit 1
     ) as draft on true
-    where id = ${id}::uuid`;
+    where id = ${id}::uuid and ${condition}`;
   if (row === undefined) return null;
   const draft = row.revision === null ? null : { revision: row.revision, tab: row.tab, savedAt: row.savedAt.getTime() };
   return { ...row, draft };

@@ -1,5 +1,5 @@
 /** How much one account may write in a day, so that nobody fills the disk. */
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
 import { inWords, tryAgainIn } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 
@@ -22,22 +22,30 @@ export type Quota =
   /** `renewsInMs` is an upper bound. */
   | { kind: 'used-up'; renewsInMs: number };
 
+const dayBefore = (at: Date): Date => new Date(at.getTime() - dayMs);
+
 /**
- * The account's quota at time `at`. Drafts are counted as they are saved (`QuotaUse`). Submissions and runs are
- * measured in their own tables, because a worker adds the judge's findings later.
+ * Drafts are counted as they are saved (`QuotaUse`). Submissions and runs are measured in their own tables, because a
+ * worker adds the judge's findings later.
  */
+const selectUse = (accountId: string, at: Date): Prisma.Sql => Prisma.sql`
+  select use."dayFrom", (coalesce(use.bytes, 0)
+    + (select coalesce(sum(octet_length(source) + coalesce(pg_column_size(verdict), 0)), 0) from "Submission"
+        where "accountId" = account.id and "createdAt" >= coalesce(use."dayFrom", account."dayAgo"))
+    + (select coalesce(sum(octet_length(text)), 0) from "Writing"
+        where "accountId" = account.id and "createdAt" >= coalesce(use."dayFrom", account."dayAgo"))
+    + (select coalesce(sum(octet_length(source) + coalesce(pg_column_size(report), 0)), 0) from "Run"
+        where "accountId" = account.id))::float8 as bytes
+  from (select ${accountId}::uuid as id, ${dayBefore(at)}::timestamptz as "dayAgo") as account
+    left join "QuotaUse" as use on use."accountId" = account.id and use."dayFrom" > account."dayAgo"`;
+
+/** `selectQuota` as an SQL condition, for a statement that checks the quota and does its work in one. */
+export const hasQuotaLeft = (accountId: string, at: Date): Prisma.Sql =>
+  Prisma.sql`(select bytes from (${selectUse(accountId, at)}) as used) < ${dailyBytes}::float8`;
+
+/** The account's quota at time `at`. */
 export async function selectQuota(transaction: Transaction, accountId: string, at: Date): Promise<Quota> {
-  const dayAgo = new Date(at.getTime() - dayMs);
-  const [use] = await transaction.$queryRaw<{ dayFrom: Date | null; bytes: number }[]>`
-    select use."dayFrom", (coalesce(use.bytes, 0)
-      + (select coalesce(sum(octet_length(source) + coalesce(pg_column_size(verdict), 0)), 0) from "Submission"
-          where "accountId" = account.id and "createdAt" >= coalesce(use."dayFrom", ${dayAgo}))
-      + (select coalesce(sum(octet_length(text)), 0) from "Writing"
-          where "accountId" = account.id and "createdAt" >= coalesce(use."dayFrom", ${dayAgo}))
-      + (select coalesce(sum(octet_length(source) + coalesce(pg_column_size(report), 0)), 0) from "Run"
-          where "accountId" = account.id))::float8 as bytes
-    from (select ${accountId}::uuid as id) as account
-      left join "QuotaUse" as use on use."accountId" = account.id and use."dayFrom" > ${dayAgo}`;
+  const [use] = await transaction.$queryRaw<{ dayFrom: Date | null; bytes: number }[]>(selectUse(accountId, at));
   if (use === undefined || use.bytes < dailyBytes) return { kind: 'left' };
   return { kind: 'used-up', renewsInMs: (use.dayFrom ?? at).getTime() + dayMs - at.getTime() };
 }
@@ -75,11 +83,20 @@ export async function admitDraft(
       kind: 'refused',
       message: `${exceeded} For the next ${inWords(quota.renewsInMs)}, your draft will be saved once a minute.`,
     };
-  const dayAgo = new Date(savedAt.getTime() - dayMs);
-  await transaction.$executeRaw`
-    insert into "QuotaUse" as use ("accountId", "dayFrom", bytes) values (${accountId}::uuid, ${savedAt}, ${bytes})
-    on conflict ("accountId") do update set
-      bytes = excluded.bytes + case when use."dayFrom" > ${dayAgo} then use.bytes else 0 end,
-      "dayFrom" = case when use."dayFrom" > ${dayAgo} then use."dayFrom" else excluded."dayFrom" end`;
+  await transaction.$executeRaw(countDraft({ accountId, bytes, savedAt }));
   return { kind: 'admitted', newestAlone: quota.kind === 'used-up' };
+}
+
+/**
+ * Adds a draft to its account's day, if `from` gives a row. Every save must run this, even an empty one: a quick save
+ * learns from the row's version that another has come between.
+ */
+export function countDraft({ accountId, bytes, savedAt }: DraftSize, from: Prisma.Sql = Prisma.empty): Prisma.Sql {
+  const isSameDay = Prisma.sql`use."dayFrom" > ${dayBefore(savedAt)}::timestamptz`;
+  return Prisma.sql`
+    insert into "QuotaUse" as use ("accountId", "dayFrom", bytes)
+    select ${accountId}::uuid, ${savedAt}::timestamptz, ${bytes}::int ${from}
+    on conflict ("accountId") do update set
+      bytes = excluded.bytes + case when ${isSameDay} then use.bytes else 0 end,
+      "dayFrom" = case when ${isSameDay} then use."dayFrom" else excluded."dayFrom" end`;
 }

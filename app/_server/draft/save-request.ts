@@ -1,9 +1,12 @@
 /** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
 import type { DraftAnswer } from '../../../contract/draft.ts';
+import { now } from '../../../records/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { isSameOrigin } from '../same-origin.ts';
 import { targetOf, type DraftAddress } from './address.ts';
+import { countWriters, paceMs } from './pace.ts';
+import { quickSave } from './quick-save.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './store.ts';
 
@@ -17,14 +20,10 @@ const statuses = {
   'over-quota': 429,
 } as const;
 
-function answer(status: number, body: DraftAnswer, headers: Record<string, string> = {}): Response {
-  // Without a length, Next compresses even this answer of a hundred bytes.
-  const length = String(Buffer.byteLength(JSON.stringify(body)));
-  return Response.json(body, {
-    status,
-    headers: { 'Cache-Control': 'no-store', 'Content-Length': length, ...headers },
-  });
-}
+const noteWriter = countWriters();
+
+const answer = (status: number, body: DraftAnswer, headers: Record<string, string> = {}): Response =>
+  Response.json(body, { status, headers: { 'Cache-Control': 'no-store', ...headers } });
 
 const refused = (status: number, message: string, headers?: Record<string, string>): Response =>
   answer(status, { kind: 'refused', message }, headers);
@@ -41,18 +40,28 @@ export async function answerDraftSave(
   if (!request.headers.get('content-type')?.startsWith('application/json'))
     return refused(415, 'Drafts must be sent as JSON.');
   try {
-    const actor = await actorOf(session);
-    if (actor === null) return refused(401, 'You’re signed out. Sign in from another tab, then continue here.');
-    const given = parseJson(await request.text());
-    const target = targetOf(address, given);
-    return answerOf('because' in target ? target : await saveDraft(actor, target, given));
+    const outcome = session && (await save(session, address, parseJson(await request.text())));
+    if (session === null || outcome === null)
+      return refused(401, 'You’re signed out. Sign in from another tab, then continue here.');
+    return answerOf(outcome, session);
   } catch (error) {
-    // Any error here is our fault, and a failed transaction saved nothing. The page keeps the draft and retries.
+    // Any error here is our fault, and a repeated save counts once. The page keeps the draft and retries.
     console.error(`drafts: ${error instanceof Error ? error.message : String(error)}`);
     return refused(503, 'Couldn’t save the draft. Retrying automatically.', {
       'Retry-After': '2',
     });
   }
+}
+
+/** Null if the session has ended. */
+async function save(session: Session, address: DraftAddress, given: unknown): Promise<SaveOutcome | null> {
+  // Read the clock before the first statement: a deadline judges a save by its arrival.
+  const savedAt = now();
+  const target = targetOf(address, given);
+  const quick = 'attempt' in target ? await quickSave(session, target.attempt, given, savedAt) : null;
+  if (quick !== null) return quick;
+  const actor = await actorOf(session);
+  return actor && ('because' in target ? target : saveDraft(actor, target, given, savedAt));
 }
 
 function parseJson(body: string): unknown {
@@ -63,10 +72,13 @@ function parseJson(body: string): unknown {
   }
 }
 
-function answerOf(outcome: SaveOutcome): Response {
+function answerOf(outcome: SaveOutcome, { accountId }: Session): Response {
   switch (outcome.kind) {
-    case 'saved':
-      return answer(200, outcome);
+    case 'saved': {
+      const { deadlineAt, ...saved } = outcome;
+      const at = now();
+      return answer(200, { ...saved, nextSaveMs: paceMs(noteWriter(accountId, at.getTime()), deadlineAt, at) });
+    }
     case 'diverged':
       return answer(409, outcome);
     case 'ended':

@@ -1,13 +1,11 @@
 /**
  * Saves a draft of any kind. Each revision has one winner, no save silently overwrites another, and a repeated save
- * counts once.
+ * counts once. quick-save.ts takes the usual case first.
  */
 import { arrivedInTime } from '../../../contract/attempt.ts';
 import { draftLimitBytes, draftTooLarge, type LeisureText } from '../../../contract/draft.ts';
-import { encodeText } from '../../../contract/text/codec.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '../../../records/attempt/stored-draft.ts';
-import { encodeProse, sameBytes } from '../../../records/attempt/stored-prose.ts';
+import { decodeDraft, sizeOf, type NewDraft } from '../../../records/attempt/stored-draft.ts';
 import { now } from '../../../records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { admitDraft } from '../attempt/quota.ts';
@@ -16,7 +14,8 @@ import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { attemptStore, type AttemptTarget } from './attempt-store.ts';
 import { leisureStore } from './leisure-store.ts';
-import { refused, type DraftStore, type Refused, type SaveOutcome } from './store.ts';
+import { holdsSame, largestPart, newDraftOf } from './new-draft.ts';
+import { refused, saved, type DraftStore, type Refused, type SaveOutcome } from './store.ts';
 
 export type DraftTarget = AttemptTarget | { leisure: LeisureText };
 
@@ -25,17 +24,19 @@ const storeOf = (target: DraftTarget): DraftStore =>
 
 /**
  * Parses `given` and saves it as the next revision of the actor's draft, or says why not. Throws only if the database
- * does, and then nothing was saved.
+ * does, and then nothing was saved. A deadline judges the save by `savedAt`, its arrival.
  */
-export async function saveDraft(actor: Actor, target: DraftTarget, given: unknown): Promise<SaveOutcome> {
-  // Read the clock before the first await: a deadline judges a save by its arrival.
-  const savedAt = now();
+export async function saveDraft(
+  actor: Actor,
+  target: DraftTarget,
+  given: unknown,
+  savedAt: Date = now(),
+): Promise<SaveOutcome> {
   const store = storeOf(target);
   const parsed = store.schema.safeParse(given);
   if (!parsed.success) return refused('malformed', 'Invalid draft.');
-  const { tab, base, language, source, prose, unsavedMs } = parsed.data;
-  const bytes = { source: encodeText(source), prose: prose ? encodeProse(prose) : null };
-  const next: NewDraft = { tab, language, ...bytes, savedAt, unsavedMs };
+  const { base } = parsed.data;
+  const next = newDraftOf(parsed.data, savedAt);
   const refusal = await refusalOf(actor, next);
   if (refusal !== null) return refusal;
 
@@ -45,7 +46,7 @@ export async function saveDraft(actor: Actor, target: DraftTarget, given: unknow
     if (draft.kind !== 'locked') return draft;
     const { attempt, last } = draft;
     // The editor repeated a save whose answer was lost, or two editors agree.
-    if (last !== null && holdsSame(last, next)) return saved(attempt, last);
+    if (last !== null && holdsSame(last, next)) return saved(draft, last);
     // If nothing is stored, any base will do, such as one that a restored backup forgot: there is nothing to lose.
     if (last !== null && last.revision !== base) return { kind: 'diverged', attempt, theirs: decodeDraft(last) };
     const isLast = isLastMoment(draft.deadlineAt, savedAt);
@@ -53,30 +54,20 @@ export async function saveDraft(actor: Actor, target: DraftTarget, given: unknow
     if (admission.kind === 'refused') return refused('over-quota', admission.message);
     const row = { ...next, revision: (last?.revision ?? 0) + 1 };
     await draft.write(row, admission.newestAlone);
-    return saved(attempt, row);
+    return saved(draft, row);
   };
   return database().$transaction(save, { timeout: 10_000 });
 }
 
 /** Enforces the size limits and the rate limit; null if the save is within them. */
-async function refusalOf(actor: Actor, { source, prose }: NewDraft): Promise<Refused | null> {
-  if (Math.max(source.byteLength, prose?.byteLength ?? 0) > draftLimitBytes) return refused('too-large', draftTooLarge);
+async function refusalOf(actor: Actor, next: NewDraft): Promise<Refused | null> {
+  if (largestPart(next) > draftLimitBytes) return refused('too-large', draftTooLarge);
   const taken = await limits.drafts.take(actor.id);
   return taken.kind === 'exceeded'
     ? refused('too-often', `Too many saves. Saving resumes in ${inWords(taken.retryInMs)}.`)
     : null;
 }
 
-const holdsSame = (last: StoredDraft, next: NewDraft): boolean =>
-  last.language === next.language && sameBytes(last.source, next.source) && sameBytes(last.prose, next.prose);
-
 /** From shortly before the deadline to the end of its grace. Editors save then even if the learner is still typing. */
 const isLastMoment = (deadlineAt: Date | null, savedAt: Date): boolean =>
   deadlineAt !== null && savedAt.getTime() >= deadlineAt.getTime() - 5000 && arrivedInTime(deadlineAt, savedAt);
-
-const saved = (attempt: string | null, { revision, savedAt }: StoredDraft): SaveOutcome => ({
-  kind: 'saved',
-  attempt,
-  revision,
-  savedAt: savedAt.getTime(),
-});

@@ -35,7 +35,14 @@ export interface LockedDraft {
 type Reason = 'malformed' | 'unknown' | 'not-open' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';
 export type Refused = { kind: 'refused'; because: Reason; message: string };
 export type Ended = Extract<DraftAnswer, { kind: 'ended' }>;
-export type SaveOutcome = Exclude<DraftAnswer, { kind: 'refused' }> | Refused;
+/** The deadline sets the pace of the next save, and is not sent. */
+export type Saved = Extract<DraftAnswer, { kind: 'saved' }> & Pick<LockedDraft, 'deadlineAt'>;
+export type SaveOutcome = Saved | Extract<DraftAnswer, { kind: 'diverged' }> | Ended | Refused;
+
+export const saved = (
+  { attempt, deadlineAt }: Pick<LockedDraft, 'attempt' | 'deadlineAt'>,
+  { revision, savedAt }: StoredDraft,
+): Saved => ({ kind: 'saved', attempt, revision, savedAt: savedAt.getTime(), deadlineAt });
 
 /** `because` picks the HTTP status; the learner reads `message`. */
 export const refused = (because: Reason, message: string): Refused => ({ kind: 'refused', because, message });

@@ -2,7 +2,7 @@
  * Delivers news of changes made by workers and other site processes. Each process has one LISTEN connection, and fans
  * the news out in memory.
  */
-import { judgingChannel, newsSchema } from '../../../contract/queue.ts';
+import { judgingChannel, newsSchema, pagesChannel } from '../../../contract/queue.ts';
 import type { PieceOfNews } from '../../../contract/queue.ts';
 import { Connection } from '../../../prisma/connection.ts';
 
@@ -50,7 +50,7 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
     });
     try {
       await connecting.connect();
-      await connecting.query(`listen ${judgingChannel}`);
+      await connecting.query(`listen ${judgingChannel}; listen ${pagesChannel}`);
       retryMs = 250;
       tell(null);
     } catch (error) {

@@ -10,6 +10,8 @@ export type Taken =
 export interface Limiter {
   /** Counts one try, atomically. */
   take(key: string): Promise<Taken>;
+  /** Whether the next try would exceed the limit. It counts nothing. */
+  isUsedUp(key: string): Promise<boolean>;
   /** Refunds a try that turned out not to count. */
   giveBack(key: string): Promise<void>;
   /** Resets the key's count. */
@@ -66,6 +68,10 @@ function limiterOf(open: () => RateLimiterAbstract): Limiter {
         if (rejection instanceof RateLimiterRes) return { kind: 'exceeded', retryInMs: rejection.msBeforeNext };
         throw rejection;
       }
+    },
+    async isUsedUp(key) {
+      const count = await opened().get(key);
+      return count !== null && count.remainingPoints === 0;
     },
     async giveBack(key) {
       await opened().reward(key);

@@ -238,3 +238,36 @@ test('if the other language turns out to be saved by another tab, this one is st
   await answer(saved(10));
   expect(keeper.current().sync).toMatchObject({ kind: 'saved', known: { revision: 10 } });
 });
+
+test('the editor leaves as long as a busy server asks, but keeps every change in the browser', async () => {
+  const { type, pass, sent, copies, answer } = bench();
+  type('a');
+  pass(1000);
+  await answer({ kind: 'saved', revision: 1, savedAt: 1, nextSaveMs: 8000 });
+  type('ab');
+  expect(copies.at(-1)).toEqual({ source: 'ab', base: 1, unsaved: true });
+  pass(7999);
+  expect(sent).toHaveLength(1);
+  pass(1);
+  expect(sent).toHaveLength(2);
+
+  await answer(saved(2));
+  type('abc');
+  pass(1000);
+  expect(sent).toHaveLength(3);
+});
+
+test('the editor waits 10 s at most, and not at all when the learner submits or leaves', async () => {
+  const { keeper, type, pass, sent, answer } = bench();
+  type('a');
+  pass(1000);
+  await answer({ kind: 'saved', revision: 1, savedAt: 1, nextSaveMs: 1e9 });
+  type('ab');
+  pass(10_000);
+  expect(sent).toHaveLength(2);
+
+  await answer({ kind: 'saved', revision: 2, savedAt: 2, nextSaveMs: 10_000 });
+  type('abc');
+  void keeper.flush();
+  expect(sent.map(({ source }) => source)).toEqual(['a', 'ab', 'abc']);
+});

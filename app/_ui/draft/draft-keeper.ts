@@ -2,6 +2,7 @@
  * Saves a draft in this browser at every change, and on the server after every pause. It connects the state machine in
  * draft-sync.ts to a clock, a network and a storage, all of which are passed in.
  */
+import { slowestPaceMs } from '../../../contract/draft.ts';
 import {
   isUnsaved,
   saveDueAt,
@@ -70,6 +71,8 @@ export function createDraftKeeper(initial: DraftSync, ports: KeeperPorts): Draft
   const listeners = new Set<() => void>();
   let cancelTimer = () => {};
   let stopped = false;
+  /** A busy server has asked for no automatic save before this. */
+  let heldUntil = -Infinity;
 
   function dispatch(event: DraftEvent): void {
     const sync = syncDraft(kept.sync, event);
@@ -83,17 +86,22 @@ export function createDraftKeeper(initial: DraftSync, ports: KeeperPorts): Draft
   function schedule(): void {
     cancelTimer();
     const dueAt = saveDueAt(kept.sync);
-    cancelTimer = dueAt === null ? () => {} : ports.after(Math.max(0, dueAt - ports.now()), () => void save());
+    cancelTimer =
+      dueAt === null ? () => {} : ports.after(Math.max(0, Math.max(dueAt, heldUntil) - ports.now()), () => void save());
   }
 
   /** Returns whether the save succeeded and there is more to save. */
   async function save(): Promise<boolean> {
     if (kept.sync.kind !== 'dirty' && kept.sync.kind !== 'offline') return false;
-    dispatch({ kind: 'sent', at: ports.now() });
+    heldUntil = -Infinity;
+    const sentAt = ports.now();
+    dispatch({ kind: 'sent', at: sentAt });
     const sent = ports.read();
     const answer = await ports.send(sent, kept.sync.known.revision, unsavedFor(kept.sync, ports.now()));
     if (answer.kind === 'saved') {
       const more = ports.saved(sent);
+      // From the sending, so that a slow answer cannot push the wait into an attempt's last minute.
+      if (!more) heldUntil = sentAt + Math.min(answer.nextSaveMs ?? 0, slowestPaceMs);
       dispatch({ ...answer, more, at: ports.now() });
       return more;
     }

@@ -26,7 +26,7 @@ export interface SentDraft {
 
 export type SaveAnswer =
   /** Times are in ms, by the server's clock. */
-  | { kind: 'saved'; revision: number; savedAt: number }
+  | { kind: 'saved'; revision: number; savedAt: number; nextSaveMs?: number }
   /** `theirs` may be this tab's own save, if the answer to it was lost. */
   | { kind: 'diverged'; theirs: ServerDraft }
   | { kind: 'too-large'; message: string }
@@ -73,7 +73,7 @@ export function readAnswer(status: number, body: unknown, language: Language | n
   const answer = parsed.data;
   switch (answer.kind) {
     case 'saved':
-      return { kind: 'saved', revision: answer.revision, savedAt: answer.savedAt };
+      return { kind: 'saved', revision: answer.revision, savedAt: answer.savedAt, nextSaveMs: answer.nextSaveMs };
     case 'ended':
       return { kind: 'ended' };
     case 'diverged':

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { countWriters, paceMs } from './pace.ts';
+
+const deadlineAt = new Date('2026-03-01T11:00:00Z');
+const before = (seconds: number) => new Date(deadlineAt.getTime() - seconds * 1000);
+
+it.each([
+  [1, undefined],
+  [119, undefined],
+  [120, 3000],
+  [200, 5000],
+  [400, 10_000],
+  [4000, 10_000],
+])('asks %i writers to wait %s ms', (writers, ms) => {
+  expect(paceMs(writers, deadlineAt, before(600))).toBe(ms);
+  expect(paceMs(writers, null, before(0))).toBe(ms);
+});
+
+it.each([
+  [70, 10_000],
+  [64, 4000],
+  [60, undefined],
+  [1, undefined],
+  [-3, undefined],
+  [-4, 10_000],
+])('lets no wait reach into the last minute or the grace: %i s before the deadline', (seconds, ms) => {
+  expect(paceMs(4000, deadlineAt, before(seconds))).toBe(ms);
+});
+
+it('counts each account once, for half a minute after its last save', () => {
+  const note = countWriters();
+  expect([note('a', 0), note('b', 10_000), note('a', 20_000), note('c', 39_999)]).toEqual([1, 2, 2, 3]);
+  expect([note('c', 40_000), note('c', 50_000)]).toEqual([2, 1]);
+});
