@@ -6,10 +6,13 @@ import { z } from 'zod';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
-import { selectOptionalPulse } from './pulse.ts';
+import { membersIn, selectOptionalPulse } from './pulse.ts';
 
-/** A class submits all at once, so all news within this interval triggers one read. */
-const soonMs = 500;
+/**
+ * All news within this interval triggers one read. A larger class brings more news, and its page costs more, so it
+ * waits longer.
+ */
+const soonMs = (pulse: string | null): number => Math.min(Math.max(500, membersIn(pulse ?? '') * 25), 5000);
 
 /**
  * Answers GET /api/cohorts/:id/events with the cohort's pulse. 401 if signed out, and 404 unless the actor manages the
@@ -26,7 +29,7 @@ export async function cohortEvents(session: Session | null, given: string, reque
     },
     isDone: (pulse) => pulse === 'archived',
     // Finding out whose news it is would take a query, and reading the pulse also takes just one.
-    concern: (piece) => (piece?.kind === 'run' ? 'no' : 'soon'),
-    soonMs: () => soonMs,
+    concern: (piece) => (piece?.kind === 'run' || piece?.draft || piece?.progress ? 'no' : 'soon'),
+    soonMs,
   });
 }

@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { statementsOf } from '../../../prisma/testing/count-statements.ts';
 import { withClock } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { grant } from '../attempt/grant.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, kata, started, startedAt, submitted } from '../testing/attempt.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { after, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { listening, statesOf } from '../testing/streams.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';
+import { cohortEvents } from './events.ts';
 import { joinCohort } from './members.ts';
 import { selectOptionalPulse } from './pulse.ts';
 
@@ -56,4 +59,28 @@ it('changes with everything that a cohort’s page shows, and with nothing else'
   expect(await selectOptionalPulse(operator, randomUUID())).toBeNull();
   await archiveCohort(operator, made.id, true);
   expect(await pulse()).toBe('archived');
+});
+
+it('an open cohort page reads nothing for a draft, but hears of a new attempt', async () => {
+  const [operator, learner] = [await someActor(true), await someActor()];
+  const made = await makeCohort(operator, 'Autumn');
+  if (made.kind === 'refused') throw new Error(made.message);
+  await database().membership.create({ data: { cohortId: made.id, accountId: learner.id, role: 'learner' } });
+  const attempt = await started(learner, 'practice');
+  await listening();
+  const states = statesOf(await cohortEvents(sessionFor(operator), made.id, new Request('http://dojo.test/')));
+  const first = await states.next();
+
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  const statements = await statementsOf(async () => {
+    await saved(learner, attempt.id, startedAt);
+    await listening();
+    await vi.advanceTimersByTimeAsync(5000);
+    await listening();
+  }).finally(() => vi.useRealTimers());
+  expect(statements.filter((text) => text.includes('sessionVersion'))).toEqual([]);
+
+  await started(learner, 'timed', startedAt, { kata: 'raft-election' });
+  expect(await states.next()).not.toBe(first);
+  await states.close();
 });

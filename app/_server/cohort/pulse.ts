@@ -48,3 +48,6 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
       (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews`;
   return [...Object.values(counts!), Math.floor(now().getTime() / silenceMs)].join(' ');
 }
+
+/** The number of members, with which a pulse begins. */
+export const membersIn = (pulse: string): number => Number.parseInt(pulse) || 0;
