@@ -1,7 +1,14 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { getPriority } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
+import { childNiceness } from '../grader/sandbox/confine/priority.ts';
 import { siteFirst, workerNiceness } from './site-first.ts';
+
+const lowered = Math.min(getPriority() + workerNiceness, 19);
 
 function someProcess(): number {
   const child = spawn(process.execPath, ['-e', 'process.stdin.resume()'], { detached: true });
@@ -12,7 +19,7 @@ function someProcess(): number {
 it('a worker gives way to a site on the same machine', () => {
   const pid = someProcess();
   siteFirst(['web', 'worker'])('worker', pid);
-  expect(getPriority(pid)).toBe(Math.max(workerNiceness, getPriority()));
+  expect(getPriority(pid)).toBe(lowered);
 });
 
 it('the site, and a worker on its own, keep their priority', () => {
@@ -21,3 +28,40 @@ it('the site, and a worker on its own, keep their priority', () => {
   siteFirst(['worker'])('worker', pid);
   expect(getPriority(pid)).toBe(getPriority());
 });
+
+it('children give way more than their parent, but only if it gives way at all', () => {
+  expect([-5, 0, 5, 10].map(childNiceness)).toEqual([-5, 0, 15, 19]);
+});
+
+const script = join(import.meta.dirname, 'testing/judge-processes.ts');
+const nobody = { uid: 65_534, gid: 65_534 };
+const mayBeNobody = process.getuid?.() === 0 && spawnSync(process.execPath, ['--check', script], nobody).status === 0;
+
+const threadsOf = (pid: number): number[] => readdirSync(`/proc/${pid}/task`).map(Number);
+const parentOf = (pid: number): number =>
+  Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]);
+const sessionNiceness = (pid: number): number => Number(readFileSync(`/proc/${pid}/autogroup`, 'utf8').split(' ')[2]);
+
+it
+  .runIf(process.platform === 'linux')
+  .each([['this user', {}], ...(mayBeNobody ? [['an ordinary user', nobody]] : [])] as [string, object][])(
+  'every thread of the sandbox, the parser, the static checker and their keepers gives way, for %s',
+  async (_who, user) => {
+    const started = spawn(process.execPath, [script], { ...user, stdio: ['pipe', 'pipe', 'inherit'] });
+    onTestFinished(async () => void (await Promise.all([once(started, 'close'), started.stdin.end()])));
+    const [line] = (await once(createInterface({ input: started.stdout }), 'line')) as [string];
+    const { worker, children } = JSON.parse(line) as { worker: number; children: number[] };
+    const keepers = children.map(parentOf).filter((pid) => pid !== worker);
+    const nicenessesOf = (pids: number[]) => [...new Set(pids.flatMap(threadsOf).map((one) => getPriority(one)))];
+    expect(nicenessesOf([worker])).toEqual([lowered]);
+    expect(nicenessesOf([...children, ...keepers])).toEqual([childNiceness(lowered)]);
+
+    if (!existsSync('/proc/self/autogroup')) return;
+    // Without a keeper, a child stays in the worker's session.
+    const ofChild = keepers.length > 0 ? childNiceness(lowered) : workerNiceness;
+    await expect
+      .poll(() => [worker, ...children].map(sessionNiceness), { timeout: 30_000 })
+      .toEqual([workerNiceness, ofChild, ofChild, ofChild]);
+  },
+  120_000,
+);

@@ -2,29 +2,22 @@
  * Gives the site priority when it shares processors with the judge, because a slow save costs a learner more than a
  * slow verdict.
  */
-import { writeFileSync } from 'node:fs';
-import { getPriority, setPriority } from 'node:os';
+import { getPriority } from 'node:os';
+import { lowerSession, lowerThreads } from '../grader/sandbox/confine/priority.ts';
 import type { InstallationOptions } from './installation.ts';
 
 /**
- * About a third of the usual share, so that verdicts still come on a busy machine. Their limits count processor time,
- * not waiting.
+ * A third of the usual share, which is plenty for heartbeats and deadlines. The worker's children get a thirtieth
+ * (`childNiceness`). Their limits count processor time, not waiting.
  */
 export const workerNiceness = 5;
 
-/**
- * An `onProcess` that lowers the worker's priority, which its children inherit. The worker must lead a session of its
- * own.
- */
+/** An `onProcess` that lowers the worker's priority at every start. The worker must lead a session of its own. */
 export const siteFirst =
   (parts: InstallationOptions['parts']) =>
-  (part: 'web' | 'worker', pid: number): void => {
+  (part: string, pid: number): void => {
     if (part !== 'worker' || !parts.includes('web')) return;
-    try {
-      setPriority(pid, Math.max(workerNiceness, getPriority(pid)));
-      // Linux may share the processors among sessions first, and then a process's niceness counts only within its own.
-      writeFileSync(`/proc/${pid}/autogroup`, String(workerNiceness), { flag: 'r+' });
-    } catch {
-      // The system has no such groups or refuses, or the worker is gone already. It judges at any priority.
-    }
+    // The site inherits our niceness, so the worker's counts from there.
+    lowerThreads(pid, Math.min(getPriority() + workerNiceness, 19));
+    lowerSession(pid, workerNiceness);
   };

@@ -11,36 +11,59 @@ import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
 
 /** Wall-clock milliseconds after which a step is stopped. */
-const stepMs = 1_500;
+const firstStepMs = 1_500;
+/** The same for a starved process. */
+const stepMsMax = 45_000;
 /** An endless step has used at least this many milliseconds of CPU time by then. Other steps need only a few. */
 const busyMs = 500;
 /** How many profiler samples to inspect. There is about one per millisecond. */
 const samples = 300;
 
 /** Undefined if every step finished, or if no single function stands out. */
-export async function findEndless(script: LoadedScript, request: JudgeRequest): Promise<Endless | undefined> {
+export async function findEndless(
+  script: LoadedScript,
+  request: JudgeRequest,
+  stepMs = firstStepMs,
+): Promise<Endless | undefined> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   const { context, entry } = await enter(isolate, script);
   const guest = await compileGuest(isolate, context, request.guest);
   if (guest.kind === 'uncompilable') return undefined;
   isolate.startCpuProfiler('job');
-  const schedule = endlessSchedule(entry, guest.module, request);
-  if (schedule === undefined) return undefined;
+  const stopped = stoppedStep(entry, guest.module, request, stepMs);
+  if (stopped === undefined) return undefined;
+  const { schedule, cpuMs, wallMs } = stopped;
   const profiles = await isolate.stopCpuProfiler('job');
+  if (cpuMs < busyMs) {
+    if (wallMs < stepMs || stepMs !== firstStepMs) return undefined;
+    // The machine is busy and gave the step too little CPU time to tell. It gets one longer try.
+    isolate.dispose();
+    return findEndless(script, request, Math.min(Math.ceil((2 * busyMs * stepMs) / cpuMs), stepMsMax));
+  }
   // There is one profile per step, and the longest belongs to the step that was stopped.
   profiles.sort((one, other) => other.profile.samples.length - one.profile.samples.length);
   const innermost = profiles[0] && innermostOf(profiles[0].profile);
   return innermost && { ...innermost, schedule };
 }
 
-/**
- * Judges one schedule at a time. Returns the number of the one that never finished, from 1, or undefined if all did.
- */
-function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, limits, job }: JudgeRequest): number | undefined {
+/** A step that did not finish: its schedule's number, from 1, and how long it ran. */
+interface Stopped {
+  schedule: number;
+  cpuMs: number;
+  wallMs: number;
+}
+
+/** Judges one schedule at a time. Undefined if all finished. */
+function stoppedStep(
+  entry: Entry,
+  module: ivm.Reference,
+  { seed, limits, job }: JudgeRequest,
+  stepMs: number,
+): Stopped | undefined {
   let schedule = 1;
-  let stepAt = 0;
+  let began = { cpuMs: 0, wallMs: 0 };
   const step = (command: string, guest?: ivm.Reference): string => {
-    stepAt = cpuMsUsed();
+    began = { cpuMs: cpuMsUsed(), wallMs: performance.now() };
     return entry.applySync(undefined, [command, guest?.derefInto()], { timeout: stepMs }) as unknown as string;
   };
   const ask = (command: RealmCommand, guest?: ivm.Reference): RealmReply => {
@@ -61,7 +84,7 @@ function endlessSchedule(entry: Entry, module: ivm.Reference, { seed, limits, jo
       schedule = reply.schedules + 1;
     }
   } catch {
-    return cpuMsUsed() - stepAt >= busyMs ? schedule : undefined;
+    return { schedule, cpuMs: cpuMsUsed() - began.cpuMs, wallMs: performance.now() - began.wallMs };
   }
 }
 

@@ -76,6 +76,7 @@ function trial({ drops }: Step): Program {
     command: [process.execPath, '--no-node-snapshot', '--eval', trialScript, library, ...doubtful],
     env: {},
     reads: [...code, ...packageFolders()],
+    urgent: true,
   };
 }
 

@@ -2,11 +2,12 @@
 import { spawn, type ChildProcessWithoutNullStreams, type StdioOptions } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { constants } from 'node:os';
+import { constants, getPriority } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { confinedCommand, pidDescriptor, type FindTool } from './command.ts';
 import type { Visible } from './empty-root.ts';
 import { nodeLibraries } from './node-libraries.ts';
+import { childNiceness, lowerSession } from './priority.ts';
 import { hasKeeper, type Step } from './steps.ts';
 
 export interface Program {
@@ -18,6 +19,8 @@ export interface Program {
   reads: readonly string[];
   /** Set for a Node.js process that uses `process.send`. */
   ipc?: true;
+  /** Set for a trial, which keeps our priority: it runs against the clock, and starving it would weaken the walls. */
+  urgent?: true;
 }
 
 export interface Confined {
@@ -33,16 +36,29 @@ export interface Confined {
 
 const libraries = ['/lib', '/lib64', '/usr/lib', '/usr/lib64', '/usr/local/lib', '/usr/share/nodejs'];
 
-const findTool: FindTool = (name) => {
+function findOptionalTool(name: string): string | undefined {
   const folders = [...(process.env.PATH ?? '').split(delimiter).filter(isAbsolute), '/usr/bin', '/bin'];
-  const found = folders.map((folder) => join(folder, name)).find((file) => existsSync(file));
+  return folders.map((folder) => join(folder, name)).find((file) => existsSync(file));
+}
+
+const findTool: FindTool = (name) => {
+  const found = findOptionalTool(name);
   if (found === undefined) throw new Error(`${name} is not installed`);
   return found;
 };
 
+/** The start of a command that adds to its niceness. Setting it from outside would miss threads and forks. */
+function nicerBy(steps: number): string[] {
+  const nice = steps > 0 ? findOptionalTool('nice') : undefined;
+  return nice === undefined ? [] : [nice, '-n', String(steps)];
+}
+
 /** Throws if the step needs a tool that the machine lacks. */
 export function startConfined(step: Step, program: Program): Confined {
-  const [command, ...rest] = confinedCommand(step, program.command, visibleTo(program), findTool);
+  const own = getPriority();
+  const niceness = program.urgent ? own : childNiceness(own);
+  const confined = confinedCommand(step, program.command, visibleTo(program), findTool);
+  const [command, ...rest] = [...nicerBy(niceness - own), ...confined];
   const kept = hasKeeper(step);
   const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', program.ipc ? 'ipc' : 'ignore', kept ? 'pipe' : 'ignore'];
   const child = spawn(command!, rest, {
@@ -53,6 +69,7 @@ export function startConfined(step: Step, program: Program): Confined {
     detached: kept,
     windowsHide: true,
   }) as ChildProcessWithoutNullStreams;
+  if (kept && niceness > 0 && child.pid !== undefined) lowerSession(child.pid, niceness);
 
   const pid = new Promise<number>((resolve, reject) => {
     child.on('error', reject);

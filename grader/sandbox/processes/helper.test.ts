@@ -1,5 +1,8 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createHelper, type Attempt, type HelperProcess } from './helper.ts';
+
+const used = vi.hoisted(() => ({ cpuMs: 0 }));
+vi.mock('./process-usage.ts', () => ({ readUsage: async () => ({ ...used, residentMib: 0 }) }));
 
 const answered: Attempt<string> = { kind: 'answered', answer: 'fine', spent: false };
 const exhausted: Attempt<string> = { kind: 'exhausted', resource: 'time', limit: 9 };
@@ -22,6 +25,7 @@ function scripted(...lives: Life[]) {
         return answers.shift()!;
       },
       gone,
+      pid: () => undefined,
       kill: async () => ends[number - 1]!(),
     };
   };
@@ -73,4 +77,21 @@ describe('a helper', () => {
     await helper.ask('c');
     expect(seen.asked).toEqual(['a of 1', 'b of 2', 'c of 3']);
   });
+});
+
+test.each([
+  ['is starved is left to start', [100, 200, 300], 0],
+  ['stops working as it starts is killed', [100, 100], 1],
+  ['loops as it starts is killed', [59_000, 118_000], 1],
+])('a helper that %s', async (_what, cpuMsByMinute, kills) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const never = new Promise<never>(() => {});
+  const kill = vi.fn(async () => {});
+  void createHelper(() => ({ ready: never, gone: never, attempt: () => never, pid: () => 1, kill })).ready();
+  for (const cpuMs of cpuMsByMinute) {
+    used.cpuMs = cpuMs;
+    await vi.advanceTimersByTimeAsync(60_000);
+  }
+  expect(kill).toHaveBeenCalledTimes(kills);
 });

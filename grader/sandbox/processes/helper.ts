@@ -5,6 +5,7 @@
  * should be judged again.
  */
 import type { Broken, Exhausted } from '../outcome.ts';
+import { readUsage } from './process-usage.ts';
 
 export type Attempt<Answer> =
   /** `spent`: the process must not be asked again. */
@@ -17,6 +18,8 @@ export type Attempt<Answer> =
 export interface HelperProcess<Text, Answer> {
   /** Resolves once the process has handled a harmless text. Rejects if it ends first. */
   ready: Promise<unknown>;
+  /** Undefined until the process exists. */
+  pid(): number | undefined;
   /** Only after `answered` may the process be asked again. */
   attempt(text: Text): Promise<Attempt<Answer>>;
   /** Resolves when the process has ended, for any reason. */
@@ -35,8 +38,20 @@ export interface Helper<Text, Answer, Process> {
   stop(): Promise<void>;
 }
 
-/** Wall-clock time is enough here: the process has read nothing hostile yet, so a slow start is our failure. */
+/** How long a start may use no CPU time, and how much it may use in all. */
 const startMsMax = 60_000;
+
+/** On a busy machine a start can take minutes, so the wall clock alone does not tell that it is stuck. */
+function killIfStuck({ pid, kill }: HelperProcess<never, unknown>): NodeJS.Timeout {
+  let beforeMs = 0;
+  const look = async (): Promise<void> => {
+    const id = pid();
+    const cpuMs = (id === undefined ? undefined : await readUsage(id))?.cpuMs ?? 0;
+    if (cpuMs <= beforeMs || cpuMs > startMsMax) await kill();
+    beforeMs = cpuMs;
+  };
+  return setInterval(() => void look(), startMsMax);
+}
 
 /** Makes a helper. `open` starts a process. */
 export function createHelper<Text, Answer, Process extends HelperProcess<Text, Answer>>(
@@ -47,7 +62,7 @@ export function createHelper<Text, Answer, Process extends HelperProcess<Text, A
 
   const comeUp = async (): Promise<Process> => {
     const process = open();
-    const late = setTimeout(() => void process.kill(), startMsMax);
+    const late = killIfStuck(process);
     try {
       await process.ready;
       return process;
@@ -55,7 +70,7 @@ export function createHelper<Text, Answer, Process extends HelperProcess<Text, A
       void process.kill();
       throw error;
     } finally {
-      clearTimeout(late);
+      clearInterval(late);
     }
   };
 

@@ -1,7 +1,7 @@
 /**
  * Reads another process's CPU time and memory from the operating system.
  *
- * This is not pidusage, because the watcher polls every 4 ms to enforce limits. Measured over 2,000 polls on Linux,
+ * This is not pidusage, because the watcher polls up to every 4 ms to enforce limits. Measured over 2,000 polls on Linux,
  * pidusage 4.1 took 200 to 420 µs of CPU time per poll, against 30 µs here. It also reads through libuv's thread pool,
  * so with four password hashes in that pool one poll took 72 ms, against 0.1 ms here.
  */
@@ -19,7 +19,7 @@ export interface Usage {
 const msPerTick = 10;
 const mibPerPage = pageBytes() / 1_048_576;
 
-/** How this machine reports usage, and the pause between two polls. */
+/** How this machine reports usage, and the shortest pause between two polls. */
 export const usageSource: { name: '/proc' | 'ps'; pauseMs: number } = existsSync('/proc/self/statm')
   ? { name: '/proc', pauseMs: 4 }
   : { name: 'ps', pauseMs: 100 };
@@ -31,7 +31,7 @@ export async function readUsage(pid: number): Promise<Usage | undefined> {
 
 function readProc(pid: number): Usage | undefined {
   try {
-    // Node reads UTF-8 in one native call. Any other encoding allocates a buffer per read, 500 times a second.
+    // Node reads UTF-8 in one native call. Any other encoding allocates a buffer per read.
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     // The command's name may hold anything, in parentheses; fields 14 and 15 are user and system time.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');

@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
 import type * as processUsage from './process-usage.ts';
-import { within } from './watch-process.ts';
+import { usageSource } from './process-usage.ts';
+import { pauseMsBefore, within } from './watch-process.ts';
 
 /** Two of every three polls fail, including the first. */
 vi.mock('./process-usage.ts', async (original) => {
@@ -19,4 +20,13 @@ test('the time limit is enforced even if some polls fail', async () => {
   const outcome = await within(child.pid!, allowance, () => new Promise(() => {}));
   child.kill('SIGKILL');
   expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
+});
+
+test.runIf(usageSource.name === '/proc').each([
+  [{ cpuMs: 10_000, residentMib: 1024 }, 50],
+  [{ cpuMs: 5000, residentMib: 256 }, 32],
+  [{ cpuMs: 5000, residentMib: 20 }, 4],
+  [{ cpuMs: 30, residentMib: 256 }, 4],
+])('polls come sooner as a limit nears: with %o left, after %i ms', (left, pauseMs) => {
+  expect(pauseMsBefore(left)).toBe(pauseMs);
 });

@@ -1,4 +1,4 @@
-/** Enforces a process's limits for one request, by polling the operating system's counters every few milliseconds. */
+/** Enforces a process's limits for one request, by polling the operating system's counters. */
 import type { Exhausted } from '../outcome.ts';
 import { putOnBill } from './processor-time.ts';
 import { readUsage, usageSource, type Usage } from './process-usage.ts';
@@ -11,7 +11,7 @@ export interface Allowance {
   idleMs: number;
   /** MiB of resident memory. */
   memoryMib: number;
-  /** Milliseconds between two polls, if they may be rarer than usual. */
+  /** The least milliseconds between two polls, if they may be rarer than usual. */
   pauseMs?: number;
 }
 
@@ -32,6 +32,17 @@ const idleCpuMs = 20;
  * The most that one poll adds to the idle time. A pause of this process or the whole machine must not count as idling.
  */
 const glanceMsMax = 1_000;
+
+/** Faster than a process gains resident memory: the kernel must clear every page first. */
+const mibPerMsMax = 8;
+/** More threads than a submission keeps busy, with the engine's compilers and collectors. */
+const threadsMax = 8;
+/** Bounds the pause however much is left, because a progress report is dated by the poll before it. */
+const pauseMsMax = 50;
+
+/** Polling is dear, so the next poll waits until the process could first have used up what it has `left`. */
+export const pauseMsBefore = (left: Usage): number =>
+  Math.max(usageSource.pauseMs, Math.min(left.residentMib / mibPerMsMax, left.cpuMs / threadsMax, pauseMsMax));
 
 /**
  * Watches the process `pid` during `action`, which calls `getsOn` whenever it makes progress. Resolves with the
@@ -74,19 +85,23 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
   let busyCpuMs = 0;
   let idleMs = 0;
   let lookedAt = performance.now();
+  let left: Usage = { cpuMs: allowance.cpuMs, residentMib: allowance.memoryMib };
   while (!seen.over) {
-    await new Promise((resolve) => setTimeout(resolve, Math.max(usageSource.pauseMs, allowance.pauseMs ?? 0)));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(pauseMsBefore(left), allowance.pauseMs ?? 0)));
+    if (seen.over) return undefined;
     const usage = (await readUsage(pid)) ?? seen.last;
     if (seen.over) return undefined;
     const before = (seen.first ??= usage);
     seen.last = usage;
     const cpuMs = usage && before ? usage.cpuMs - before.cpuMs : 0;
-    if (usage && before && usage.residentMib - before.residentMib > allowance.memoryMib)
-      return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
+    const grownMib = usage && before ? usage.residentMib - before.residentMib : 0;
+    if (grownMib > allowance.memoryMib) return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
     if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };
     if (cpuMs > patience * allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: patience * allowance.cpuMs };
+    const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, patience * allowance.cpuMs);
+    left = { cpuMs: cpuMsMax - cpuMs, residentMib: allowance.memoryMib - grownMib };
 
     const now = performance.now();
     idleMs += Math.min(now - lookedAt, glanceMsMax);

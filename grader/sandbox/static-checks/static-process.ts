@@ -57,6 +57,7 @@ export function openStaticProcess(file: string, allowance = staticAllowance): St
   const started = startStaticChild(file).then((confined) => {
     lastWords = keepLastWords(confined.child.stderr);
     confined.child.stdout.resume();
+    confined.pid.then((id) => (pid = id), String);
     confined.child.on('message', (message) => inbox.put(message as StaticMessage));
     return confined;
   });

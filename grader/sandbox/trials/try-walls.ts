@@ -33,7 +33,8 @@ export async function tryWalls(targets: Targets): Promise<Findings> {
 /** Finds out what a process confined by `step` can reach. */
 export async function tryFrom(step: Step, targets: Targets): Promise<Findings> {
   const command = [process.execPath, '--no-warnings', trialFile, JSON.stringify(targets)] as const;
-  const { child, pid, ended, kill } = startConfined(step, { command, env: { TZ: 'UTC' }, reads: sandboxCode() });
+  const program = { command, env: { TZ: 'UTC' }, reads: sandboxCode(), urgent: true } as const;
+  const { child, pid, ended, kill } = startConfined(step, program);
   child.stderr.resume();
   const late = setTimeout(kill, trialMsMax);
   try {

@@ -47,14 +47,14 @@ export async function describeWalls(facts: ProbeFacts, found: Findings): Promise
       name: 'Memory limit',
       holds: own !== undefined && own.residentMib > 1,
       note: own
-        ? `Resident memory is read from ${usageSource.name} every ${usageSource.pauseMs} ms.`
+        ? `Resident memory is read from ${usageSource.name} every ${usageSource.pauseMs} ms near the limit.`
         : 'Resident memory cannot be read.',
     },
     {
       name: 'CPU time limit',
       holds: own !== undefined && own.cpuMs > 0,
       note: own
-        ? `CPU time is read from ${usageSource.name} every ${usageSource.pauseMs} ms.`
+        ? `CPU time is read from ${usageSource.name} every ${usageSource.pauseMs} ms near the limit.`
         : 'CPU time cannot be read.',
     },
     wall('No native code', facts.mayLoadNativeCode || facts.mayWrite, {
