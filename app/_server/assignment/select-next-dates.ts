@@ -1,6 +1,5 @@
 /** Reads when the katas of a learner's cohorts open and are due. */
-import type { Assignment } from '../../../prisma/generated/client.ts';
-import { database } from '../database.ts';
+import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { momentOf, wallAt } from './moment-of.ts';
 import type { DateRole } from './moment-of.ts';
 import { nextDateOf } from './next-date.ts';
@@ -28,18 +27,17 @@ export interface OwnDates {
 
 /** Combines the dates of all open cohorts in which the user is a learner. */
 export async function selectNextDates(learner: { id: string }, now: Date): Promise<OwnDates> {
-  const learns = { some: { accountId: learner.id, role: 'learner', leftAt: null } } as const;
-  const rows = await database().assignment.findMany({
-    where: { cohort: { archivedAt: null, memberships: learns } },
-    include: { cohort: { select: { name: true, timeZone: true } } },
-  });
-  const datesOf = ({ opens, due, cohort }: Assignment & { cohort: Place }) => ({
-    opens: dateAt(opens, 'opens', cohort),
-    due: dateAt(due, 'due', cohort),
-  });
+  const cohorts = (await listOwnCohorts(learner.id)).filter(({ assignments }) => assignments.length > 0);
+  const rows = cohorts.flatMap((cohort) =>
+    cohort.assignments.map(({ kata, opens, due }) => ({
+      kata,
+      opens: dateAt(opens, 'opens', cohort),
+      due: dateAt(due, 'due', cohort),
+    })),
+  );
   const next = [...Map.groupBy(rows, ({ kata }) => kata)].flatMap(([kata, ofKata]) => {
-    const date = nextDateOf(ofKata.map(datesOf), now.getTime());
+    const date = nextDateOf(ofKata, now.getTime());
     return date === null ? [] : [[kata, date] as const];
   });
-  return { next: Object.fromEntries(next), mixed: new Set(rows.map(({ cohortId }) => cohortId)).size > 1 };
+  return { next: Object.fromEntries(next), mixed: cohorts.length > 1 };
 }

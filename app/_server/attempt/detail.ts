@@ -6,13 +6,14 @@ import type { Prose } from '../../../contract/draft.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
-import type { Draft, Prisma } from '../../../prisma/generated/client.ts';
+import type { Attempt, Draft } from '../../../prisma/generated/client.ts';
 import { now } from '../../../records/clock.ts';
 import { contentHash } from '../../../records/attempt/content-hash.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
 import { attemptState } from '../../../records/attempt/state.ts';
 import type { AttemptState } from '../../../records/attempt/state.ts';
 import { decodeProse } from '../../../records/attempt/stored-prose.ts';
+import { database } from '../database.ts';
 import { selectWork } from './work.ts';
 
 export type DraftDetail = {
@@ -50,21 +51,19 @@ export type AttemptDetail = {
   serverNow: Date;
 };
 
-export const detailIncludes = {
-  grants: { orderBy: { grantedAt: 'asc' as const }, include: { grantedBy: { select: { name: true } } } },
-  hintUses: { orderBy: { hint: 'asc' as const }, select: { hint: true } },
-  drafts: { orderBy: { revision: 'desc' as const }, take: 1 },
-} satisfies Prisma.AttemptInclude;
-
-export type DetailedAttempt = Prisma.AttemptGetPayload<{ include: typeof detailIncludes }>;
-
 /** Everything that an attempt's page needs. Checks no policy: the caller must have done so. */
-export async function attemptDetail(row: DetailedAttempt): Promise<AttemptDetail> {
+export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   const kata = findKata(row.kata);
   // Records outlive the catalogue, so a kata may be gone from it.
   const texts = kata && (await readKataTexts(kata.slug));
   const mode = modeOf(row.mode);
   const { id, number, incident, startedAt, deadlineAt, limitSeconds } = row;
+  const [{ grants, hintsOpened, ...draft }, work] = await Promise.all([
+    readParts(id),
+    kata && texts
+      ? selectWork(row.accountId, kata, texts, { id, number, mode })
+      : { language: null, sources: {}, prose: null },
+  ]);
   const serverNow = now();
   return {
     id,
@@ -75,26 +74,37 @@ export async function attemptDetail(row: DetailedAttempt): Promise<AttemptDetail
     startedAt,
     deadlineAt,
     limitSeconds,
-    minutesGranted: minutesGranted(row),
+    minutesGranted: grants.map(({ at, ...grant }) => ({ ...grant, at: new Date(at) })),
     state: attemptState(row, serverNow),
     // An empty hash means that the attempt began before hashes were recorded.
     contentChanged: texts !== undefined && row.contentHash !== '' && row.contentHash !== contentHash(texts),
-    draft: row.drafts[0] === undefined ? null : draftDetail(row.drafts[0]),
-    work:
-      kata && texts
-        ? await selectWork(row.accountId, kata, texts, { id, number, mode })
-        : { language: null, sources: {}, prose: null },
-    hintsOpened: row.hintUses.map(({ hint }) => hint),
+    draft: draft.revision === null ? null : draftDetail(draft),
+    work,
+    hintsOpened,
     serverNow,
   };
 }
 
-/** An attempt's grants in the row's order, each with the name of the person who made it. */
-export const minutesGranted = ({ grants }: Pick<DetailedAttempt, 'grants'>): MinutesGranted[] =>
-  grants.map(({ minutes, grantedBy, grantedAt }) => ({ minutes, by: grantedBy.name, at: grantedAt }));
+type StoredDraft = Pick<Draft, keyof DraftDetail>;
+type Parts = { grants: { minutes: number; by: string; at: string }[]; hintsOpened: number[] } & (
+  StoredDraft | { revision: null }
+);
+
+/** An attempt's grants, opened hints and newest draft. Prisma's `include` would send a statement for each. */
+async function readParts(id: string): Promise<Parts> {
+  const [parts] = await database().$queryRaw<[Parts]>`
+    select revision, tab, language, source, prose, "savedAt",
+      (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', name, 'at', "grantedAt")
+          order by "grantedAt", "Grant".id), '[]')
+        from "Grant" join "Account" on "Account".id = "grantedById" where "attemptId" = attempt.id) as grants,
+      array(select hint from "HintUse" where "attemptId" = attempt.id order by hint) as "hintsOpened"
+    from (select ${id}::uuid as id) as attempt
+    left join lateral (select * from "Draft" where "attemptId" = attempt.id order by revision desc limit 1) as draft on true`;
+  return parts;
+}
 
 /** Decodes a stored revision. Unreadable prose becomes null; an unknown language throws. */
-export const draftDetail = ({ revision, tab, language, source, prose, savedAt }: Draft): DraftDetail => ({
+export const draftDetail = ({ revision, tab, language, source, prose, savedAt }: StoredDraft): DraftDetail => ({
   revision,
   tab,
   language: languageSchema.nullable().parse(language),

@@ -11,7 +11,7 @@ import { answerJson } from '../json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { enqueue } from '../submission/queue.ts';
 import { lockAttempt } from './current.ts';
-import { attemptDetail, detailIncludes } from './detail.ts';
+import { attemptDetail } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
 import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
 import { handInRest, leavesCode } from '../../../records/attempt/hand-in-rest.ts';
@@ -59,7 +59,7 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
     return { kind: 'ended' as const, submission: rest.submission, writing: rest.writing };
   });
   if (outcome.kind === 'refused') return outcome;
-  const row = await database().attempt.findUniqueOrThrow({ where: { id }, include: detailIncludes });
+  const row = await database().attempt.findUniqueOrThrow({ where: { id } });
   return { ...outcome, attempt: await attemptDetail(row) };
 }
 

@@ -1,4 +1,5 @@
 /** What an open from-memory attempt hides. Every query that returns old work checks this first. */
+import { cache } from 'react';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -6,15 +7,17 @@ import type { Hiding } from './policy.ts';
 
 /**
  * An attempt counts as open until its row says otherwise, so nothing has been revealed if time is granted at the last
- * moment.
+ * moment. Read once per page.
  */
-export async function listHidings(actor: Actor): Promise<Hiding[]> {
+export const listHidings = (actor: Actor): Promise<Hiding[]> => readHidings(actor.id);
+
+const readHidings = cache(async (accountId: string): Promise<Hiding[]> => {
   const rows = await database().attempt.findMany({
-    where: { accountId: actor.id, mode: 'from_memory', endedAt: null },
+    where: { accountId, mode: 'from_memory', endedAt: null },
     select: { kata: true, id: true, startedAt: true },
   });
   return rows.map(({ kata, id, startedAt }) => ({ kata, attempt: id, since: startedAt }));
-}
+});
 
 /** `maySeeOldWork` as a condition on attempts. */
 export const seenAttempts = (hidings: readonly Hiding[]): Prisma.AttemptWhereInput => ({

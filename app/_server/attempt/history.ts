@@ -3,7 +3,6 @@ import { findKata } from '../../../content/catalogue.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -42,14 +41,18 @@ export type AttemptRow = {
   passed: { submission: string; at: Date; usedMs: number; inTime: boolean; pastedPercent: number | null } | null;
 };
 
-interface Outcome {
-  attempt: string;
+/** What an attempt's hints, drafts, submissions and argument add up to. */
+interface Summary {
+  id: string;
+  hintsOpened: number;
+  language: string | null;
   submissions: number;
-  byDeadline: boolean;
+  byDeadline: boolean | null;
   passed: string | null;
   passedAt: Date | null;
   pastedPercent: number | null;
   last: Verdict['kind'] | null;
+  argumentComplete: boolean | null;
 }
 
 /** A list continues after this attempt. */
@@ -74,27 +77,25 @@ export async function listAttempts(
     },
     orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
     take: limit,
-    include: { _count: { select: { hintUses: true } } },
   });
-  const ids = rows.map(({ id }) => id);
-  const [outcomes, languages, handedIn] = await Promise.all([outcomesOf(ids), languagesOf(ids), argumentsOf(ids)]);
+  const summaries = await summariesOf(rows.map(({ id }) => id));
   const at = now();
-  return rows.map(({ _count, mode, contentHash: _contentHash, accountId: _accountId, endedAt, end, ...row }) => {
-    const outcome = outcomes.get(row.id);
+  return rows.map(({ mode, contentHash: _contentHash, accountId: _accountId, endedAt, end, ...row }) => {
+    const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = summaries.get(row.id)!;
     const passed =
-      outcome?.passed && outcome.passedAt
+      outcome.passed && outcome.passedAt
         ? { submission: outcome.passed, at: outcome.passedAt, pastedPercent: outcome.pastedPercent }
         : null;
     return {
       ...row,
       mode: modeOf(mode),
       state: attemptState({ ...row, endedAt, end }, at),
-      language: isProse(row.kata) ? null : (languages.get(row.id) ?? null),
-      hintsOpened: _count.hintUses,
-      submissions: outcome?.submissions ?? 0,
-      draftHandedIn: outcome?.byDeadline ?? false,
-      argument: handedIn.get(row.id) ?? null,
-      outcome: passed ? 'passed' : (outcome?.last ?? null),
+      language: isProse(row.kata) ? null : languageSchema.nullable().parse(language),
+      hintsOpened,
+      submissions,
+      draftHandedIn: byDeadline ?? false,
+      argument: argumentComplete === null ? null : argumentComplete ? 'complete' : 'unfinished',
+      outcome: passed ? 'passed' : outcome.last,
       passed: passed && { ...passed, usedMs: usedMs(row, passed.at), inTime: inTime(row, passed.at) },
     };
   });
@@ -103,38 +104,27 @@ export async function listAttempts(
 /** Earlier versions saved analyses with a language, but an analysis has none. */
 const isProse = (kata: string): boolean => findKata(kata)?.languages.length === 0;
 
-async function outcomesOf(attempts: string[]): Promise<Map<string, Outcome>> {
+/** Reads each submission's derived `outcome`, because its verdict would have to be unpacked, traces and all. */
+async function summariesOf(attempts: string[]): Promise<Map<string, Summary>> {
   if (attempts.length === 0) return new Map();
-  const rows = await database().$queryRaw<Outcome[]>`
-    select "attemptId" as attempt, count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
-      (array_agg(id order by "createdAt", id) filter (where verdict->>'kind' = 'passed'))[1] as passed,
-      min("createdAt") filter (where verdict->>'kind' = 'passed') as "passedAt",
-      (array_agg("pastedPercent" order by "createdAt", id) filter (where verdict->>'kind' = 'passed'))[1] as "pastedPercent",
-      (array_agg(verdict->>'kind' order by "createdAt" desc, id desc) filter (where verdict is not null))[1] as last
-    from "Submission" where "attemptId" in (${Prisma.join(attempts.map((id) => Prisma.sql`${id}::uuid`))})
-    group by "attemptId"`;
-  return new Map(rows.map((row) => [row.attempt, row]));
-}
-
-async function argumentsOf(attempts: string[]): Promise<Map<string, 'complete' | 'unfinished'>> {
-  const rows = await database().writing.findMany({
-    where: { attemptId: { in: attempts }, kind: 'argument' },
-    orderBy: { createdAt: 'asc' },
-    select: { attemptId: true, complete: true },
-  });
-  return new Map(rows.map(({ attemptId, complete }) => [attemptId!, complete ? 'complete' : 'unfinished']));
-}
-
-async function languagesOf(attempts: string[]): Promise<Map<string, Language>> {
-  if (attempts.length === 0) return new Map();
-  const ids = Prisma.join(attempts.map((id) => Prisma.sql`${id}::uuid`));
-  const rows = await database().$queryRaw<{ attempt: string; language: string }[]>`
-    select distinct on (attempt) attempt, language from (
-      select "attemptId" as attempt, language, "savedAt" as at from "Draft"
-      where "attemptId" in (${ids}) and language is not null
-      union all select "attemptId", language, "createdAt" from "Submission" where "attemptId" in (${ids})
-    ) as work order by attempt, at desc`;
-  return new Map(rows.map(({ attempt, language }) => [attempt, languageSchema.parse(language)]));
+  const rows = await database().$queryRaw<Summary[]>`
+    select attempt.id, submitted.*,
+      (select count(*)::int from "HintUse" where "attemptId" = attempt.id) as "hintsOpened",
+      (select language from (
+          select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id and language is not null
+          union all select language, "createdAt" from "Submission" where "attemptId" = attempt.id
+        ) as work order by at desc limit 1) as language,
+      (select complete from "Writing" where "attemptId" = attempt.id and kind = 'argument'
+        order by "createdAt" desc, id desc limit 1) as "argumentComplete"
+    from unnest(${attempts}::uuid[]) as attempt (id),
+    lateral (
+      select count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
+        (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
+        min("createdAt") filter (where outcome = 'passed') as "passedAt",
+        (array_agg("pastedPercent" order by "createdAt", id) filter (where outcome = 'passed'))[1] as "pastedPercent",
+        (array_agg(outcome order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as last
+      from "Submission" where "attemptId" = attempt.id) as submitted`;
+  return new Map(rows.map((row) => [row.id, row]));
 }
 
 export type DraftRow = {

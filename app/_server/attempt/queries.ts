@@ -10,7 +10,7 @@ import type { Work } from '../../../contract/newest-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { attemptDetail, detailIncludes } from './detail.ts';
+import { attemptDetail } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
 import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeKataTexts, maySeeOldWork } from './policy.ts';
@@ -29,7 +29,6 @@ export async function selectOpenAttempt(actor: Actor, kata: string): Promise<Att
   const row = await database().attempt.findFirst({
     where: { accountId: actor.id, kata },
     orderBy: { number: 'desc' },
-    include: detailIncludes,
   });
   return row !== null && takesWork(row) ? attemptDetail(row) : null;
 }
@@ -37,7 +36,7 @@ export async function selectOpenAttempt(actor: Actor, kata: string): Promise<Att
 /** Null if the attempt does not exist or this actor may not see it now. */
 export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
   if (!idSchema.safeParse(id).success) return null;
-  const row = await database().attempt.findUnique({ where: { id }, include: detailIncludes });
+  const row = await database().attempt.findUnique({ where: { id } });
   if (row === null) return null;
   const seen = maySeeAttempt(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
   if (seen.kind === 'denied') return null;

@@ -13,7 +13,7 @@ import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { lockNewest } from './current.ts';
-import { attemptDetail, detailIncludes } from './detail.ts';
+import { attemptDetail } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
 import { openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
@@ -62,17 +62,14 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
     // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
     const at = now();
     if (newest !== null && newest.endedAt === null) {
-      if (newest.mode !== 'practice' || mode === 'practice') return { kind: 'already-open' as const, id: newest.id };
+      if (newest.mode !== 'practice' || mode === 'practice') return { kind: 'already-open' as const, attempt: newest };
       await transaction.attempt.update({ where: { id: newest.id }, data: { endedAt: at, end: 'abandoned' } });
       await tell(transaction, { kind: 'attempt', id: newest.id });
     }
     const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
     const attempt = await openAttempt(transaction, opening, (newest?.number ?? 0) + 1);
-    return { kind: 'started' as const, id: attempt.id };
+    return { kind: 'started' as const, attempt };
   };
-  const { kind, id } = await database().$transaction(open, { timeout: 10_000 });
-  const attempt = await attemptDetail(
-    await database().attempt.findUniqueOrThrow({ where: { id }, include: detailIncludes }),
-  );
-  return { kind, attempt };
+  const { kind, attempt } = await database().$transaction(open, { timeout: 10_000 });
+  return { kind, attempt: await attemptDetail(attempt) };
 }

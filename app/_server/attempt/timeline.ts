@@ -10,7 +10,6 @@ import { listWritings } from '../review/queries.ts';
 import type { WritingRow } from '../review/queries.ts';
 import { listSubmissions } from '../submission/queries.ts';
 import type { SubmissionRow } from '../submission/queries.ts';
-import { minutesGranted } from './detail.ts';
 import { sightOfAttempt } from './history-sight.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
 import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
@@ -110,7 +109,12 @@ export async function selectOptionalTimeline(
   const events: TimelineEvent[] = [
     { kind: 'started', at: startedAt },
     ...row.hintUses.map(({ hint, openedAt }): TimelineEvent => ({ kind: 'hint', at: openedAt, hint })),
-    ...minutesGranted(row).map(({ at, ...grant }): TimelineEvent => ({ kind: 'granted', at, ...grant })),
+    ...row.grants.map(({ grantedAt: at, minutes, grantedBy }): TimelineEvent => ({
+      kind: 'granted',
+      at,
+      minutes,
+      by: grantedBy.name,
+    })),
     ...drafts.map(({ revision, language, savedAt, prose }): TimelineEvent => {
       const change = changes.get(revision) ?? { added: 0, removed: 0 };
       return {

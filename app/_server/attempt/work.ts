@@ -22,44 +22,29 @@ export async function selectWork(
 ): Promise<Work> {
   const mode = attempt?.mode ?? 'practice';
   // Practice continues from all earlier attempts, and never from a later one.
-  const upToNow = { accountId, kata: kata.slug, ...(attempt && { number: { lte: attempt.number } }) };
-  const among = attempt === null || mode === 'practice' ? upToNow : { id: attempt.id };
-  const [newest, draft] = await Promise.all([
-    Promise.all(kata.languages.map((language) => newestIn(language, among))),
-    database().draft.findFirst({
-      where: { attempt: among, prose: { not: null } },
-      orderBy: [{ savedAt: 'desc' }, { revision: 'desc' }],
-      select: { prose: true },
-    }),
-  ]);
-  const last = newest.reduce<Newest | null>(
-    (latest, one) => (one !== null && (latest === null || one.at > latest.at) ? one : latest),
-    null,
-  );
+  const [first, last] = [attempt && mode !== 'practice' ? attempt.number : 0, attempt?.number ?? null];
+  // One row per language, and one without a language for the prose. Of a draft and a submission from the same moment,
+  // the draft wins.
+  const rows = await database().$queryRaw<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
+    with among as (
+      select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
+        and number between ${first}::int and coalesce(${last}::int, number))
+    select language, text from (
+      (select distinct on (language) language, source as text, at from (
+          select language, source, "savedAt" as at, revision from "Draft" join among on among.id = "attemptId"
+          union all select language, source, "createdAt", 0 from "Submission" join among on among.id = "attemptId"
+        ) as work
+        where language = any(${[...kata.languages]}::text[]) order by language, at desc, revision desc)
+      union all
+      (select null, prose, "savedAt" from "Draft" join among on among.id = "attemptId"
+        where prose is not null order by "savedAt" desc, revision desc limit 1)
+    ) as newest
+    order by at desc, array_position(${[...kata.languages]}::text[], language)`;
   const sources = { ...untouched(mode, texts) };
-  for (const one of newest) if (one !== null) sources[one.language] = one.source;
-  return { language: last?.language ?? kata.languages[0] ?? null, sources, prose: decodeProse(draft?.prose ?? null) };
-}
-
-interface Newest {
-  language: Language;
-  source: string;
-  at: Date;
-}
-
-async function newestIn(language: Language, attempt: object): Promise<Newest | null> {
-  const where = { language, attempt };
-  const [draft, submission] = await Promise.all([
-    database().draft.findFirst({ where, orderBy: [{ savedAt: 'desc' }, { revision: 'desc' }] }),
-    database().submission.findFirst({
-      where,
-      orderBy: { createdAt: 'desc' },
-      select: { source: true, createdAt: true },
-    }),
-  ]);
-  const found =
-    submission !== null && (draft === null || submission.createdAt > draft.savedAt)
-      ? { source: submission.source, at: submission.createdAt }
-      : draft && { source: draft.source, at: draft.savedAt };
-  return found && { language, source: decodeText(found.source), at: found.at };
+  for (const { language, text } of rows) if (language !== null) sources[language] = decodeText(text);
+  return {
+    language: rows.find(({ language }) => language !== null)?.language ?? kata.languages[0] ?? null,
+    sources,
+    prose: decodeProse(rows.find(({ language }) => language === null)?.text ?? null),
+  };
 }

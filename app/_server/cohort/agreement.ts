@@ -5,6 +5,7 @@ import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import { isOfCohort } from '../review/policy.ts';
 import type { CohortDone } from './cohorts.ts';
+import { listOwnCohorts } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';
 
 /** A user's membership of a cohort, as Settings describes it: who sees what. */
@@ -68,16 +69,10 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
 
 /** The next cohort whose sharing question the actor has not answered, or null. */
 export async function selectOptionalQuestion(actor: Actor): Promise<{ id: string; name: string } | null> {
-  return database().cohort.findFirst({
-    where: {
-      archivedAt: null,
-      memberships: {
-        some: { accountId: actor.id, role: 'learner', leftAt: null, sharesSince: null, declinedAt: null },
-      },
-    },
-    select: { id: true, name: true },
-    orderBy: { id: 'asc' },
-  });
+  const unanswered = (await listOwnCohorts(actor.id)).filter(({ answeredSharing }) => !answeredSharing);
+  // Ids are in the order of creation.
+  const [oldest] = unanswered.toSorted((one, other) => (one.id < other.id ? -1 : 1));
+  return oldest ? { id: oldest.id, name: oldest.name } : null;
 }
 
 /** Stores a learner's answer. They can withdraw their agreement only by leaving. */

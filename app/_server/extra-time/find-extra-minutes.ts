@@ -1,33 +1,25 @@
 /** Finds the extra time for a learner's next attempt at a kata. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
+import { learnsIn, readMemberships, type OwnMembership } from '../cohort/own-memberships.ts';
 import { extraMinutesOf } from './extra-time.ts';
 import type { ExtraTime } from './extra-time.ts';
 
-/** Lists the extra time from each open cohort that gives the learner any. `by` is the account that set it. */
-export async function listExtraTimes(
-  reading: Pick<Prisma.TransactionClient, 'membership'>,
-  accountId: string,
-): Promise<(ExtraTime & { by: string | null })[]> {
-  const places = await reading.membership.findMany({
-    where: {
-      ...{ accountId, role: 'learner', leftAt: null, cohort: { archivedAt: null } },
-      OR: [{ extraPercent: { gt: 0 } }, { extraMinutes: { gt: 0 } }],
-    },
-    select: { extraPercent: true, extraMinutes: true, extraById: true },
-  });
-  return places.map(({ extraPercent: percent, extraMinutes: minutes, extraById: by }) => ({ percent, minutes, by }));
-}
+/** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
+export const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>
+  memberships
+    .filter((one) => learnsIn(one) && (one.extraPercent > 0 || one.extraMinutes > 0))
+    .map(({ extraPercent: percent, extraMinutes: minutes, extraById: by }) => ({ percent, minutes, by }));
 
 /**
  * Returns the largest extra time among the learner's cohorts, never their sum, or null if none gives any. `by` is the
  * account that set it.
  */
 export async function findExtraMinutes(
-  reading: Pick<Prisma.TransactionClient, 'membership' | 'account'>,
+  reading: Pick<Prisma.TransactionClient, '$queryRaw' | 'account'>,
   accountId: string,
   limitMinutes: number,
 ): Promise<{ minutes: number; by: string } | null> {
-  const [most] = (await listExtraTimes(reading, accountId))
+  const [most] = extraTimesOf(await readMemberships(reading, accountId))
     .map((extra) => ({ minutes: extraMinutesOf(extra, limitMinutes), by: extra.by }))
     .toSorted((one, other) => other.minutes - one.minutes);
   if (most === undefined) return null;

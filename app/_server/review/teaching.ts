@@ -3,7 +3,7 @@ import { notFound } from 'next/navigation';
 import { cache } from 'react';
 import { requireActor } from '../account/session.ts';
 import type { Actor } from '../account/session.ts';
-import { database } from '../database.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { listWaiting } from './queries.ts';
 
 /** `waiting`: how many writings await this actor's review. */
@@ -11,11 +11,8 @@ export type Teaching = { instructs: boolean; waiting: number };
 
 /** Instructors of archived cohorts count too, because they can reopen them. Read once per request and actor. */
 export const selectTeaching: (actor: Actor) => Promise<Teaching> = cache(async (actor) => {
-  const membership = await database().membership.findFirst({
-    where: { accountId: actor.id, role: 'instructor', leftAt: null },
-    select: { cohortId: true },
-  });
-  if (membership === null) return { instructs: false, waiting: 0 };
+  const memberships = await listOwnMemberships(actor.id);
+  if (!memberships.some(({ role }) => role === 'instructor')) return { instructs: false, waiting: 0 };
   return { instructs: true, waiting: (await listWaiting(actor)).length };
 });
 

@@ -8,7 +8,7 @@ import type { Actor } from '../account/actor.ts';
 import { inOrderOfDates, isOwed, type NextDate } from '../assignment/next-date.ts';
 import { selectNextDates } from '../assignment/select-next-dates.ts';
 import { now } from '../../../records/clock.ts';
-import { database } from '../database.ts';
+import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
 import { selectRecords } from './queries.ts';
 import type { LearnerRecords } from './records.ts';
@@ -39,12 +39,13 @@ export interface Progress {
 
 /** Reads the actor's own progress. `at` decides which dates are still ahead. */
 export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
-  const [read, katas, { next, mixed }, names] = await Promise.all([
+  const [read, katas, { next, mixed }, cohorts] = await Promise.all([
     selectRecords(actor),
     selectOwnKatas(actor),
     selectNextDates(actor, at),
-    listCohortNames(actor),
+    listOwnCohorts(actor.id),
   ]);
+  const names = cohorts.map(({ name }) => name);
   const standing = standingOf(read.records, katas);
   const cohort = names.length > 0 ? { names, standing: standingOf(forCohort(read.records), katas) } : null;
   const { requirements } = cohort?.standing ?? standing;
@@ -53,16 +54,6 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     .flatMap(({ requirement }) => (requirement.katas.length === 1 ? requirement.katas : []));
   const dates = Object.fromEntries(Object.entries(next).filter(([kata]) => owed.includes(kata)));
   return { read, katas, standing, cohort, byDate: inOrderOfDates(requirements, dates), dates, mixed };
-}
-
-/** The open cohorts in which the actor is a learner. */
-async function listCohortNames({ id: accountId }: Actor): Promise<string[]> {
-  const cohorts = await database().cohort.findMany({
-    where: { archivedAt: null, memberships: { some: { accountId, role: 'learner', leftAt: null } } },
-    orderBy: { name: 'asc' },
-    select: { name: true },
-  });
-  return cohorts.map(({ name }) => name);
 }
 
 /** The step that the home page would suggest. */

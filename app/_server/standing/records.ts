@@ -9,6 +9,7 @@ import type {
   SubmissionRecord,
   WritingRecord,
 } from '../../../content/standing/standing-record.ts';
+import type { Writing } from '../../../prisma/generated/client.ts';
 import { decodeWriting } from '../../../records/writing/texts.ts';
 import { database } from '../database.ts';
 import { endOf, modeOf } from '../../../records/attempt/mode.ts';
@@ -32,12 +33,12 @@ export async function listRecords(
   ids: readonly string[],
   hidings?: readonly Hiding[],
 ): Promise<Map<string, LearnerRecords>> {
-  const [attempts, submissions, writings, memberships] = await Promise.all([
+  const [attempts, submissions, writings] = await Promise.all([
     readAttempts(ids),
     readSubmissions(ids),
     readWritings(ids),
-    readMemberships(ids),
   ]);
+  const memberships = writings.length === 0 ? [] : await readMemberships(ids);
   const byId = new Map(attempts.map(({ record }) => [record.id, record]));
   const inCohort = (row: WritingRow): boolean =>
     memberships.some((membership) => membership.accountId === row.accountId && isOfCohort(membership, row));
@@ -117,45 +118,27 @@ function submissionRecord(
   };
 }
 
-const writingFields = {
-  id: true,
-  accountId: true,
-  kind: true,
-  kata: true,
-  incident: true,
-  attemptId: true,
-  words: true,
-  complete: true,
-  createdAt: true,
-  reviews: {
-    select: {
-      id: true,
-      outcome: true,
-      selfAssessed: true,
-      createdAt: true,
-      reasons: true,
-      reviewer: { select: { name: true } },
-    },
-  },
-} as const;
+type WritingRow = Omit<Writing, 'by' | 'text'> & {
+  /** Null unless it is an explanation, which is one sentence. */
+  text: Uint8Array | null;
+  reviews: (Omit<ReviewRecord, 'at'> & { at: string })[];
+};
 
-/** Reads the text of explanations only, which are one sentence each. */
-async function readWritings(ids: readonly string[]) {
-  const where = { accountId: { in: [...ids] } };
-  const [rows, explanations] = await Promise.all([
-    database().writing.findMany({ where, select: writingFields, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] }),
-    database().writing.findMany({ where: { ...where, kind: 'explanation' }, select: { id: true, text: true } }),
-  ]);
-  const sentences = new Map(explanations.map(({ id, text }) => [id, sentenceOf(text)]));
-  return rows.map((row) => ({ ...row, sentence: sentences.get(row.id) ?? null }));
-}
+const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
+  database().$queryRaw<WritingRow[]>`
+    select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt",
+      case when kind = 'explanation' then text end as text,
+      (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
+          'reasons', reasons, 'by', name, 'at', r."createdAt") order by r."createdAt", r.id), '[]')
+        from "Review" r join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
+    from "Writing" w
+    where "accountId" = any(${[...ids]}::uuid[])
+    order by "createdAt", id`;
 
 function sentenceOf(bytes: Uint8Array): string | null {
   const text = decodeWriting('explanation', bytes);
   return text.kind === 'explanation' ? text.sentence : null;
 }
-
-type WritingRow = Awaited<ReturnType<typeof readWritings>>[number];
 
 function writingRecord(
   row: WritingRow,
@@ -164,13 +147,13 @@ function writingRecord(
   hiding: ReadonlyMap<string, string>,
 ): WritingRecord {
   const { id, kind, kata, incident, words, createdAt: at } = row;
-  const sentence = hiding.has(kata) ? null : row.sentence;
+  const sentence = row.text === null || hiding.has(kata) ? null : sentenceOf(row.text);
   const used = attempt && usedMs(attempt, at);
   return { kind, id, kata, incident, attempt, at, usedMs: used, words, sentence, review: reviewOf(row, inCohort) };
 }
 
 function reviewOf(row: WritingRow, inCohort: boolean): WritingRecord['review'] {
-  const reviews = row.reviews.map((review) => ({ ...review, by: review.reviewer.name, at: review.createdAt }));
+  const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.at) }));
   const state = writingState(row.complete, reviews);
   switch (state.kind) {
     case 'incomplete':

@@ -17,8 +17,7 @@ import type { EditorSettings } from './settings.ts';
 import { takeText } from './take-text.ts';
 import type { TypeState } from './type-state.ts';
 import { keepTypedLines } from './typed-lines.ts';
-import { vimSwitch } from './vim-switch.ts';
-import type { VimOptions } from './vim.ts';
+import { startVim, type VimOptions } from './vim.ts';
 
 /** A verdict's remark on a source line, shown alongside the language service's markers. */
 export interface LineRemark {
@@ -49,8 +48,7 @@ export interface EditorHandle {
   /** Formats the source in one undo step, and tells `onFormat` how it went. */
   format(): void;
   configure(settings: EditorSettings): void;
-  /** Rejects if vim's script does not load. */
-  startVim(options: VimOptions): Promise<void>;
+  startVim(options: VimOptions): void;
   stopVim(): void;
   /** Makes the editor read-only, or editable again. */
   lock(locked: boolean): void;
@@ -117,7 +115,11 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};
   const formatter = provideFormatter(options.counted, options.onFormat);
   let formatting = false;
-  const vim = vimSwitch(editor);
+  let endVim: (() => void) | null = null;
+  const stopVim = () => {
+    endVim?.();
+    endVim = null;
+  };
   const views = new Map<Language, monaco.editor.ICodeEditorViewState | null>();
 
   let disposed = false;
@@ -180,13 +182,15 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       void action?.run().finally(() => (formatting = false));
     },
     configure: (settings) => editor.updateOptions(chosenAppearance(settings)),
-    startVim: (vimOptions) =>
-      vim.start({
+    startVim(vimOptions) {
+      stopVim();
+      endVim = startVim(editor, {
         ...vimOptions,
         onPasteRefused: options.pasteOff ? options.onPasteRefused : null,
         isRewriting: () => taking || formatting,
-      }),
-    stopVim: vim.stop,
+      });
+    },
+    stopVim,
     reveal: (line, column) => revealLine(editor, modelOf(shown), line, column),
     remark(language, remarks) {
       const model = modelOf(language);
@@ -212,7 +216,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       disposed = true;
       clearTimeout(pause);
       stopTheme();
-      vim.stop();
+      stopVim();
       formatter.dispose();
       allowPaste();
       tabFocus.dispose();

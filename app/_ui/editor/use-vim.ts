@@ -1,28 +1,17 @@
 'use client';
 /** Keeps an editor's vim keys in step with the setting. */
-import { useEffect, useEffectEvent, useRef, useState, type RefObject } from 'react';
+import { useEffect, useEffectEvent, useRef, type RefObject } from 'react';
 import type { EditorHandle } from './mount-editor.ts';
 
-export interface Vim {
-  /** For the element that shows the mode. */
-  statusRef: RefObject<HTMLSpanElement | null>;
-  /** The script did not load. */
-  failed: boolean;
-}
-
-/** `editor` is null until Monaco has loaded. */
-export function useVim(editor: EditorHandle | null, on: boolean, write: () => void): Vim {
+/** Returns the ref for the element that shows the mode. `editor` is null until Monaco has loaded. */
+export function useVim(editor: EditorHandle | null, on: boolean, write: () => void): RefObject<HTMLSpanElement | null> {
   const statusRef = useRef<HTMLSpanElement>(null);
-  const [failed, setFailed] = useState(false);
   const onWrite = useEffectEvent(write);
   useEffect(() => {
     const status = statusRef.current;
     if (!on || !editor || !status) return;
-    editor.startVim({ status, onWrite: () => onWrite() }).catch(() => setFailed(true));
-    return () => {
-      editor.stopVim();
-      setFailed(false);
-    };
+    editor.startVim({ status, onWrite: () => onWrite() });
+    return () => editor.stopVim();
   }, [editor, on]);
-  return { statusRef, failed };
+  return statusRef;
 }

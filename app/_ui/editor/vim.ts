@@ -1,4 +1,4 @@
-/** Vim keys for one editor, by monaco-vim. Client only; loaded when a learner turns them on. */
+/** Vim keys for one editor, by monaco-vim. Client only. */
 import { initVimMode, VimMode } from 'monaco-vim';
 import type { monaco } from './monaco.ts';
 import { refuseArrivals } from './no-paste.ts';

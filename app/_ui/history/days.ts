@@ -25,9 +25,19 @@ export function byDay<Thing extends { at: number }>(
   return days;
 }
 
+/** Creating a formatter costs many times as much as using it, and the server needs several for each row of a list. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** A formatter without a zone is never kept, because the reader's zone may change while a page is open. */
+function dateFormat(options: Intl.DateTimeFormatOptions, timeZone: string | undefined): Intl.DateTimeFormat {
+  const key = `${timeZone} ${JSON.stringify(options)}`;
+  const format = formats.get(key) ?? new Intl.DateTimeFormat('en-GB', { ...options, timeZone });
+  if (timeZone !== undefined) formats.set(key, format);
+  return format;
+}
+
 function dayName(at: number, now: number, timeZone: string | undefined): string {
-  const format = (ms: number, options: Intl.DateTimeFormatOptions) =>
-    new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(ms);
+  const format = (ms: number, options: Intl.DateTimeFormatOptions) => dateFormat(options, timeZone).format(ms);
   const date = (ms: number) => format(ms, { dateStyle: 'short' });
   if (date(at) === date(now)) return 'Today';
   // A day may have 23 or 25 hours, but 24 hours before noon is always yesterday.
@@ -41,4 +51,4 @@ function dayName(at: number, now: number, timeZone: string | undefined): string 
 
 /** "18:04" */
 export const timeOfDay = (at: number, timeZone?: string): string =>
-  new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', timeZone }).format(at);
+  dateFormat({ hour: '2-digit', minute: '2-digit' }, timeZone).format(at);

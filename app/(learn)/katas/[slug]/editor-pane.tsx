@@ -48,7 +48,7 @@ export function EditorPane({ solution, kata, starter, tabs }: EditorPaneProps) {
   };
   const inCode = shown === 'code';
   const beginning = solution.pasteOff ? 'signatures' : 'starter';
-  const { settings, changeSettings, format, vim } = useEditorMenu(solution, inCode);
+  const { settings, changeSettings, format, vimRef } = useEditorMenu(solution, inCode);
   const canUndoReset = wasReset === language && solution.source === starter;
   const resetWords = canUndoReset ? 'Undo reset' : kata.prose === 'argument' ? 'Reset' : `Reset to ${beginning}`;
   const resetting = canUndoReset
@@ -81,8 +81,8 @@ export function EditorPane({ solution, kata, starter, tabs }: EditorPaneProps) {
       {/* Never unmounted, so Monaco keeps its position, undo history and language service. */}
       <div className={inCode ? 'flex min-h-0 flex-1 flex-col' : 'hidden'}>
         <CodeEditor options={() => solution.editorOptions(settings)} onReady={solution.onReady} />
-        <TypesLine solution={solution} vimFailed={vim.failed} />
-        <EditorFoot solution={solution} kata={kata} vimRef={vim.statusRef} />
+        <TypesLine solution={solution} />
+        <EditorFoot solution={solution} kata={kata} vimRef={vimRef} />
       </div>
       {!inCode && (
         <ArgumentEditor

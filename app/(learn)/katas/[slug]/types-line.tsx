@@ -10,20 +10,14 @@ import { describeContract, describeTypes } from '../../../_ui/editor/type-state.
 import { smallIcon } from '../../../_ui/icon.ts';
 import type { Solution } from './use-solution.ts';
 
-interface TypesLineProps {
-  solution: Solution;
-  /** Vim keys are on, but their script did not load. */
-  vimFailed: boolean;
-}
-
-export function TypesLine({ solution, vimFailed }: TypesLineProps) {
+export function TypesLine({ solution }: { solution: Solution }) {
   const contract = describeContract(solution.types);
   const differing = solution.types.kind === 'ready' ? solution.types.contract : [];
   const details = differing.flatMap((problem) =>
     problem.kind === 'differs' ? [`${problem.name}: ${problem.message}`] : [],
   );
   const format = solution.format && !solution.pasteRefused ? describeFormat(solution.format) : null;
-  const obstacle = obstacleTo(solution, vimFailed);
+  const obstacle = obstacleTo(solution);
   return (
     <p className="pane-foot types-line" role="status" title={details.join('\n') || undefined}>
       <Info {...smallIcon} />
@@ -44,9 +38,8 @@ export function TypesLine({ solution, vimFailed }: TypesLineProps) {
   );
 }
 
-function obstacleTo({ pasteRefused, source, recovered, draft }: Solution, vimFailed: boolean): string | null {
+function obstacleTo({ pasteRefused, source, recovered, draft }: Solution): string | null {
   if (pasteRefused) return 'Pasting is disabled in this attempt.';
-  if (vimFailed) return 'Couldn’t load vim keys. Check your connection and reload.';
   const bytes = byteLength(source ?? '');
   if (bytes > sourceLimitBytes)
     return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit. A deadline submits the last draft that fitted.`;

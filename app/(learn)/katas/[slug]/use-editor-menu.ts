@@ -10,12 +10,12 @@ import type { Solution } from './use-solution.ts';
 export function useEditorMenu({ mounted, ready, draft }: Solution, inCode: boolean) {
   const [settings, changeSettings] = useEditorSettings();
   useEffect(() => mounted?.configure(settings), [mounted, settings]);
-  const vim = useVim(mounted, settings.vim, () => void draft.keeper?.flush());
+  const vimRef = useVim(mounted, settings.vim, () => void draft.keeper?.flush());
   const format = () => {
     mounted?.focus();
     mounted?.format();
   };
   const toggleWrap = () => changeSettings({ wordWrap: !settings.wordWrap });
   useCaughtKeys(inCode && ready ? { 'Alt+z': toggleWrap, 'Shift+Alt+f': format } : {});
-  return { settings, changeSettings, format, vim };
+  return { settings, changeSettings, format, vimRef };
 }

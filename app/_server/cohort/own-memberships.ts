@@ -1,0 +1,44 @@
+/** The cohorts that a user is in. A page asks several questions about them, which one statement answers. */
+import { cache } from 'react';
+import type { Assignment, CohortRole, Prisma } from '../../../prisma/generated/client.ts';
+import { database } from '../database.ts';
+
+export interface OwnMembership {
+  /** The cohort's id. */
+  id: string;
+  name: string;
+  timeZone: string;
+  archived: boolean;
+  role: CohortRole;
+  /** Whether the user has agreed or declined to share their work. */
+  answeredSharing: boolean;
+  extraPercent: number;
+  extraMinutes: number;
+  extraById: string | null;
+  assignments: Pick<Assignment, 'kata' | 'opens' | 'due'>[];
+}
+
+/** In the order of the cohorts' names, and without those that the user has left. */
+export const readMemberships = (
+  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  accountId: string,
+): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
+  select c.id, c.name, c."timeZone", c."closedAt" is not null as archived, m.role::text,
+    (m."sharesSince" is not null or m."declinedAt" is not null) as "answeredSharing",
+    m."extraPercent", m."extraMinutes", m."extraById",
+    (select coalesce(json_agg(json_build_object('kata', kata, 'opens', opens, 'due', due) order by kata), '[]')
+      from "Assignment" where "cohortId" = c.id) as assignments
+  from "Membership" m join "Cohort" c on c.id = m."cohortId"
+  where m."accountId" = ${accountId}::uuid and m."leftAt" is null
+  order by c.name, c.id`;
+
+/** Read once per page. */
+export const listOwnMemberships: (accountId: string) => Promise<readonly OwnMembership[]> = cache(
+  async (accountId) => await readMemberships(database(), accountId),
+);
+
+export const learnsIn = ({ role, archived }: OwnMembership): boolean => role === 'learner' && !archived;
+
+/** The open cohorts in which the user is a learner. */
+export const listOwnCohorts = async (accountId: string): Promise<OwnMembership[]> =>
+  (await listOwnMemberships(accountId)).filter(learnsIn);
