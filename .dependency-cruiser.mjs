@@ -23,6 +23,8 @@ const samples = `${kata}samples/`;
 const records = '^records/';
 const worker = '^worker/';
 const server = '^app/_server/';
+/** What the site's front process answers itself. */
+const hotRoutes = '^app/_server/hot/';
 const ui = '^app/_ui/';
 /** Next looks for some of the site's modules at the root. */
 const pages = '^(app/(?!_server/|_ui/)|[^/.]+[.]ts$)';
@@ -61,6 +63,11 @@ export default {
       { path: ['^grader/', `${kata}(suite|solutions|mutants)/`] },
     ),
     never('keys-stay-on-the-server', { path: [ui, pages, publicContent], pathNot: test }, { path: keys }),
+    never(
+      'hot-routes-never-load-next',
+      { path: hotRoutes, pathNot: test },
+      { path: 'node_modules/next/', reachable: true },
+    ),
     never('tests-are-imported-by-nobody', { pathNot: [test, e2e, trials] }, { path: test }),
   ],
   allowedSeverity: 'error',
@@ -121,6 +128,8 @@ export default {
 
     // Commands start the site and the worker as processes, and import neither.
     may(ops, contract, prisma, '^grader/', publicContent, records, '^[^/]+[.]json$'),
+    // The one exception: the front is part of the site, and asks it which route is at an address.
+    { from: { path: '^ops/web/' }, to: { path: `${hotRoutes}find-route[.]ts$` } },
     may(trials, keys, samples, '^content/testing/'),
     may(e2e, contract, prisma, publicContent, keys, samples, records, ops, '/testing/'),
     may(configs, ops, e2e),

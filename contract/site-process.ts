@@ -1,10 +1,17 @@
-/** Values that the site's server (ops/web.ts) passes to the routes, which Next bundles separately. */
+/** What the site's front process (ops/web.ts) tells the routes and pages. */
 
-/** `1` or `0`. The server sets it on every request, whatever the client sent. */
+/** `1` or `0`. The front sets it on every request, whatever the client sent. */
 export const fromThisMachineHeader = 'x-from-this-machine';
 
-/** Bundles share no modules with the server, only the global object. */
-export const siteProcess = globalThis as typeof globalThis & {
-  /** Request durations, memory and the like, in Prometheus' text format. */
-  quorumDojoProcessMetrics?: () => Promise<string>;
-};
+/** A page's own path and query, which Next does not tell it. The front overwrites the client's. */
+export const ownPathHeader = 'x-own-path';
+
+/** The variable in which a page process finds when its front started, in milliseconds since 1970. */
+export const siteStartVariable = 'SITE_STARTED_AT_MS';
+
+export interface Front {
+  /** Whether a page process is running. */
+  servesPages(): boolean;
+  /** Request durations, memory and the like, for all of the site's processes, in Prometheus' text format. */
+  processMetrics(): Promise<string>;
+}

@@ -4,7 +4,7 @@
  *
  *     PORT=4000 DATA_DIR=.data-mine NEXT_DIST_DIR=.next-mine npm run dev
  *
- * After a change to the worker or to this command, stop it and start it again.
+ * After a change to the worker, a hot route (app/_server/hot) or this command, stop it and start it again.
  */
 import { runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';

@@ -2,6 +2,7 @@
  * What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up
  * and down in order.
  */
+import { availableParallelism, totalmem } from 'node:os';
 import { createLog } from '../contract/log/log.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { tryPort } from '../prisma/free-port.ts';
@@ -13,6 +14,7 @@ import { openDatabase } from './database.ts';
 import { OperatorError } from '../contract/command/failure.ts';
 import { processEnvironment, type Settings } from './settings.ts';
 import { supervise, type Supervised } from './supervise.ts';
+import { pageProcessCount } from './web/page-process-count.ts';
 
 export interface Installation {
   databaseUrl: string;
@@ -28,7 +30,9 @@ export interface InstallationOptions {
   mode: 'production' | 'development';
   parts: readonly ('web' | 'worker')[];
   log(line: string): void;
-  /** Called each time that one of this installation's processes starts. */
+  /** By default, as many as suit this machine. Development always has one. */
+  pageProcesses?: number;
+  /** Called each time that the worker or the site's front starts. The page processes are the front's children. */
   onProcess?(part: 'web' | 'worker', pid: number): void;
 }
 
@@ -38,6 +42,7 @@ export async function startInstallation({
   mode,
   parts,
   log,
+  pageProcesses = pageProcessesHere(settings, parts),
   onProcess,
 }: InstallationOptions): Promise<Installation> {
   // Later events go to the real log. `log` is for the person watching the start.
@@ -69,16 +74,17 @@ export async function startInstallation({
       NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: undefined,
     };
     const workerEnv = { ...env, ...secrets };
-    const begin = (part: 'web' | 'worker', name: string, module: string, environment: NodeJS.ProcessEnv) =>
+    const begin = (part: 'web' | 'worker', name: string, program: string[], environment: NodeJS.ProcessEnv) =>
       (running[part] = supervise({
         name,
-        arguments: [module],
+        arguments: program,
         env: environment,
         log: note,
         onStart: (pid) => onProcess?.(part, pid),
       }));
-    if (parts.includes('worker')) begin('worker', 'The worker', 'worker/main.ts', workerEnv);
-    if (parts.includes('web')) await begin('web', 'The site', 'ops/web.ts', env).ready;
+    if (parts.includes('worker')) begin('worker', 'The worker', ['worker/main.ts'], workerEnv);
+    const front = ['ops/web.ts', String(mode === 'development' ? 1 : pageProcesses)];
+    if (parts.includes('web')) await begin('web', 'The site', front, env).ready;
     // For commands that print links to the site (operator.ts). With an external database there may be no data
     // directory.
     if (parts.includes('web') && database.builtIn) writeNote(settings.dataDir, 'site-address', settings.publicUrl);
@@ -90,6 +96,14 @@ export async function startInstallation({
     throw error;
   }
 }
+
+/** Both figures respect a container's limits. */
+const pageProcessesHere = (settings: Settings, parts: InstallationOptions['parts']): number =>
+  pageProcessCount({
+    cores: availableParallelism(),
+    memoryBytes: Math.min(totalmem(), process.constrainedMemory() || Infinity),
+    judgeSlots: parts.includes('worker') ? settings.judgeChildren : 0,
+  });
 
 /** Checks early for problems that would fail the start later, and throws an OperatorError. */
 export async function requireReachable(settings: Settings, parts: InstallationOptions['parts']): Promise<void> {

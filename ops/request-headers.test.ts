@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { describe, expect, it } from 'vitest';
-import { contentSecurityPolicy, isWellFormed, keepEventStreamPlain, normaliseForwarding } from './request-headers.ts';
+import { isWellFormed, normaliseForwarding, pathOf, prepareForPage } from './request-headers.ts';
 
 const requestOf = (headers: IncomingHttpHeaders, url = '/') =>
   ({ headers: { ...headers }, url, socket: { remoteAddress: '203.0.113.9' } }) as unknown as IncomingMessage;
@@ -69,23 +69,45 @@ describe('forwarding headers', () => {
   });
 });
 
-describe('event streams', () => {
-  it('are never compressed, and nothing else is touched', () => {
-    const stream = requestOf({ 'accept-encoding': 'gzip' }, '/api/submissions/1/events?from=2');
-    const page = requestOf({ 'accept-encoding': 'gzip' }, '/events');
-    keepEventStreamPlain(stream);
-    keepEventStreamPlain(page);
-    expect(stream.headers).toEqual({});
-    expect(page.headers).toEqual({ 'accept-encoding': 'gzip' });
+describe('a page process', () => {
+  const told = (url: string, headers: IncomingHttpHeaders = {}) => {
+    const request = requestOf(headers, url);
+    prepareForPage(request, { policy: 'ours', requestId: '7' });
+    return request.headers;
+  };
+
+  it('learns the page’s path, its policy and the request’s id, whatever a client claims', () => {
+    const claims = { 'x-own-path': '/other', 'content-security-policy': 'theirs', 'x-request-id': '1' };
+    expect(told('/attempts?kata=a%20b', claims)).toEqual({
+      'x-own-path': '/attempts?kata=a%20b',
+      'content-security-policy': 'ours',
+      'x-request-id': '7',
+    });
+  });
+
+  it('does not take the router’s parameter for part of the path', () => {
+    expect(told('/attempts?_rsc=1x')['x-own-path']).toBe('/attempts');
+    expect(told('/attempts?kata=a&_rsc=1x')['x-own-path']).toBe('/attempts?kata=a');
+  });
+
+  it('compresses a page for a browser, but not for itself', () => {
+    const gzip = { 'accept-encoding': 'gzip' };
+    expect(told('/', gzip)).toMatchObject(gzip);
+    expect(told('/', { ...gzip, 'x-action-redirect': '/;push' })).not.toMatchObject(gzip);
   });
 });
 
-describe('the content security policy', () => {
-  it('lets in scripts of this site and of this answer alone', () => {
-    const policy = contentSecurityPolicy('abc', false);
-    expect(policy).toContain(`script-src 'self' 'nonce-abc';`);
-    expect(policy).not.toMatch(/https?:|\*|unsafe-eval/);
-  });
+it.each([
+  ['/api/health?next=//a\\b', '/api/health'],
+  ['/api/drafts/../health', '/api/health'],
+  ['/_next/static/%2e%2e/server/x.js', '/_next/server/x.js'],
+  ['//api/health', null],
+  ['/api//health', null],
+  ['/api\\health', null],
+  ['http://site/api/health', null],
+  ['*', null],
+])('the front reads %s as the path %s', (url, path) => {
+  expect(pathOf(url)).toBe(path);
 });
 
 it('a path that encodes no text is told from one that does', () => {

@@ -1,5 +1,6 @@
-/** Header changes that the server makes before the site sees a request. */
+/** Header changes that the front makes before a route or a page sees a request. */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
+import { ownPathHeader } from '../contract/site-process.ts';
 import type { Settings } from './settings.ts';
 
 /**
@@ -9,8 +10,8 @@ import type { Settings } from './settings.ts';
  *   is the last entry, the only one that the proxy itself wrote.
  * - X-Forwarded-Host becomes the host in Origin if one of the site's own pages sent the request. Next accepts a form
  *   only if the two match, and a proxy may request another host than the browser did, as nginx does by default.
- * - X-Forwarded-Proto is removed. Next uses it to fetch the page that follows a form from this very process, which
- *   speaks no HTTPS.
+ * - X-Forwarded-Proto is removed. Next uses it to fetch the page that follows a form from the front, which speaks no
+ *   HTTPS.
  */
 export function normaliseForwarding(
   { headers, socket }: IncomingMessage,
@@ -37,29 +38,24 @@ function ownPageHost({ origin, 'sec-fetch-site': site }: IncomingHttpHeaders, pu
   return isOwn ? URL.parse(origin ?? '')?.host : undefined;
 }
 
-/** An event stream is never compressed: the compressor would hold events back. */
-export function keepEventStreamPlain(request: IncomingMessage): void {
-  if (/^\/api\/.*\/events$/.test((request.url ?? '').split('?')[0]!)) delete request.headers['accept-encoding'];
+/** Tells a page process what only the front knows, whatever the client sent. */
+export function prepareForPage(
+  { headers, url = '/' }: IncomingMessage,
+  { policy, requestId }: { policy: string; requestId: string },
+): void {
+  headers['content-security-policy'] = policy; // Where Next looks for the nonce.
+  headers['x-request-id'] = requestId;
+  const own = URL.parse(url, 'http://site');
+  // Next's router adds this to tell its own requests apart in caches.
+  if (own?.searchParams.has('_rsc')) own.searchParams.delete('_rsc');
+  headers[ownPathHeader] = own === null ? '/' : own.pathname + own.search;
+  // Next is fetching the page that follows a form from itself, and would only decompress it again.
+  if (headers['x-action-redirect'] !== undefined) delete headers['accept-encoding'];
 }
 
-/**
- * Allows nothing from other origins, and no inline script except Next's, which carry the nonce. Monaco needs inline
- * styles and blob workers. Development also needs `eval`, for React's stacks.
- */
-export function contentSecurityPolicy(nonce: string, development: boolean): string {
-  return [
-    `default-src 'self'`,
-    `script-src 'self' 'nonce-${nonce}'${development ? ` 'unsafe-eval'` : ''}`,
-    `style-src 'self' 'unsafe-inline'`,
-    `img-src 'self' data:`,
-    `font-src 'self' data:`,
-    `worker-src 'self' blob:`,
-    `object-src 'none'`,
-    `base-uri 'self'`,
-    `form-action 'self'`,
-    `frame-ancestors 'none'`,
-  ].join('; ');
-}
+/** A request's path with its dots resolved. Null if Next would redirect it: it has a backslash or two slashes in a row. */
+export const pathOf = (url: string): string | null =>
+  url.startsWith('/') && !/^[^?]*(\\|\/\/)/.test(url) ? new URL(url, 'http://site').pathname : null;
 
 /** Whether a request's path can be percent-decoded. */
 export function isWellFormed(url: string | undefined): boolean {

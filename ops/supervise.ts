@@ -17,6 +17,8 @@ export interface SuperviseOptions {
   log(line: string): void;
   /** Called each time that the process starts. */
   onStart?: ((pid: number) => void) | undefined;
+  onMessage?(message: unknown): void;
+  onExit?(): void;
 }
 
 const patienceMs = 8000;
@@ -30,7 +32,15 @@ export const backoffMs = (attempt: number): number => Math.min(250 * 2 ** attemp
  * which then stops things in order. If the supervisor vanishes, even by kill -9, the IPC channel closes. The process
  * must take that 'disconnect' as an order to stop.
  */
-export function supervise({ name, arguments: args, env, log, onStart }: SuperviseOptions): Supervised {
+export function supervise({
+  name,
+  arguments: args,
+  env,
+  log,
+  onStart,
+  onMessage,
+  onExit,
+}: SuperviseOptions): Supervised {
   let child: ChildProcess;
   let exited = Promise.resolve();
   let stopping = false;
@@ -48,9 +58,10 @@ export function supervise({ name, arguments: args, env, log, onStart }: Supervis
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     if (child.pid !== undefined) onStart?.(child.pid);
-    child.on('message', (message) => message === 'ready' && ready.resolve());
+    child.on('message', (message) => (message === 'ready' ? ready.resolve() : onMessage?.(message)));
     exited = new Promise((resolve) => {
       child.once('exit', (code, signal) => {
+        onExit?.();
         resolve();
         const how = signal ?? `exit code ${code}`;
         ready.reject(new Error(`${name} exited before it was ready (${how})`));

@@ -1,6 +1,7 @@
 /**
  * The settings that the site reads at request time. The launcher validates them (ops/settings.ts) and passes them down.
  */
+import { siteStartVariable } from '../../contract/site-process.ts';
 
 /** Sign-up is open unless SIGN_UP is `closed`. */
 export const signUpSetting = (): 'open' | 'closed' => (process.env['SIGN_UP'] === 'closed' ? 'closed' : 'open');
@@ -22,6 +23,10 @@ export const metricsToken = (): string | null => process.env['METRICS_TOKEN'] ||
 
 /** Where browsers reach the site, without a trailing slash. */
 export const publicUrl = (): string => process.env['PUBLIC_URL'] ?? '';
+
+/** Since the front started, so that all page processes agree. */
+export const siteUpSeconds = (): number =>
+  (Date.now() - Number(process.env[siteStartVariable] ?? performance.timeOrigin)) / 1000;
 
 const isLoopback = (host: string): boolean => /^(localhost|127\.[\d.]+|\[?::1\]?)$/.test(host);
 

@@ -20,6 +20,7 @@ const download = (some: readonly Role[]): Row<Answer> => rowOf<Answer>('not-foun
 const anybody = rowOf<Answer>('opens');
 const visitorsPage = rowOf<Answer>('elsewhere', { 'signed out': 'opens' });
 const accountsPage = page({}, 'opens');
+const accountsApi = rowOf<Answer>('opens', { 'signed out': 'refused' });
 const readersPage = page(all(readers, 'opens'));
 const managersPage = page(all(managers, 'opens'));
 const operatorsPage = page({ operator: 'opens' });
@@ -59,6 +60,9 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /settings/data': accountsPage,
   '/spotting': accountsPage,
   '/standing': accountsPage,
+  'POST /api/submissions': accountsApi,
+  'POST /api/runs': accountsApi,
+  'GET /api/katas/[slug]/submissions': accountsApi,
 
   // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner.ts).
   '/shared/[cohort]': page({ owner: 'opens', classmate: 'opens' }),

@@ -34,6 +34,8 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/auth/[...nextauth]': usualLimit,
   'PUT /api/drafts/[attempt]': draftLimit,
   'PUT /api/drafts/leisure/[kind]/[of]': draftLimit,
+  'POST /api/submissions': workLimit,
+  'POST /api/runs': workLimit,
   'POST /api/publications/[incident]': reportLimit,
 
   '/katas/[slug]': workLimit,

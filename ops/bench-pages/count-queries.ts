@@ -1,9 +1,10 @@
 /**
- * Preloaded into the site's process with `--import`. Counts database queries and the time spent waiting for them. After
- * each response, it writes both running totals to the file named by QUERY_COUNTS.
+ * Preloaded into each of the site's processes with `--import`. Counts database queries and the time spent waiting for them. After
+ * each response, it writes both running totals to a file of its own in the folder QUERY_COUNTS.
  */
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import pg from 'pg';
 
 type Settled = (...results: unknown[]) => void;
@@ -37,5 +38,5 @@ pg.Client.prototype.query = function (this: pg.Client, ...given: unknown[]): unk
 } as typeof pg.Client.prototype.query;
 
 subscribe('http.server.response.finish', () => {
-  writeFileSync(process.env['QUERY_COUNTS']!, JSON.stringify({ queries, waitedMs }));
+  writeFileSync(join(process.env['QUERY_COUNTS']!, String(process.pid)), JSON.stringify({ queries, waitedMs }));
 });

@@ -1,5 +1,6 @@
 /** Requests one page repeatedly, one request at a time. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { medianOf } from '../../content/trouble/broken-rules.ts';
 
@@ -16,14 +17,19 @@ export interface Measured {
 export interface Visitor {
   cookie: string;
   /** Where count-queries.ts writes. */
-  countsFile: string;
+  countsFolder: string;
+}
+
+interface Counts {
+  queries: number;
+  waitedMs: number;
 }
 
 const warmUps = 5;
 const requests = 20;
 
 /** Null if there is no such page. */
-export async function measurePage(url: string, { cookie, countsFile }: Visitor): Promise<Measured | null> {
+export async function measurePage(url: string, { cookie, countsFolder }: Visitor): Promise<Measured | null> {
   const ask = async (): Promise<{ ms: number; bytes: number; status: number }> => {
     const startedAt = performance.now();
     // Some pages redirect to their first item, and the user waits for both.
@@ -32,9 +38,11 @@ export async function measurePage(url: string, { cookie, countsFile }: Visitor):
     const { byteLength } = await response.arrayBuffer();
     return { ms: performance.now() - startedAt, bytes: byteLength, status: response.status };
   };
-  const readCounts = async (): Promise<{ queries: number; waitedMs: number }> => {
+  const readCounts = async (): Promise<Counts> => {
     await pause(100); // The site records the last response only after sending it.
-    return JSON.parse(readFileSync(countsFile, 'utf8')) as { queries: number; waitedMs: number };
+    return readdirSync(countsFolder)
+      .map((name) => JSON.parse(readFileSync(join(countsFolder, name), 'utf8')) as Counts)
+      .reduce((sum, one) => ({ queries: sum.queries + one.queries, waitedMs: sum.waitedMs + one.waitedMs }));
   };
   const { status, bytes } = await ask();
   if (status === 404) return null;

@@ -21,7 +21,7 @@ const small: Size = { learners: 40 };
 const large: Size = { learners: 600, submissions: 40_000 };
 
 interface Site extends MeasuredSite {
-  countsFile: string;
+  countsFolder: string;
 }
 
 export async function measurePages(log: (line: string) => void): Promise<PageFigures[]> {
@@ -42,21 +42,20 @@ export async function measurePages(log: (line: string) => void): Promise<PageFig
 
 /** Runs `action` against a temporary site that counts its queries. */
 async function withSite<T>(log: (line: string) => void, action: (site: Site) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bench-'));
-  const countsFile = join(folder, 'counts.json');
+  const countsFolder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bench-'));
   process.env['NODE_OPTIONS'] = `--import=${import.meta.resolve('./count-queries.ts')}`;
-  process.env['QUERY_COUNTS'] = countsFile;
+  process.env['QUERY_COUNTS'] = countsFolder;
   try {
-    return await withMeasuredSite(log, (site) => action({ ...site, countsFile }));
+    return await withMeasuredSite(log, (site) => action({ ...site, countsFolder }));
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(countsFolder, { recursive: true, force: true });
   }
 }
 
 /** One page after the other, signed in as the instructor. */
-async function measureAll({ url, database, countsFile, sessionOf }: Site): Promise<Map<string, Measured | null>> {
+async function measureAll({ url, database, countsFolder, sessionOf }: Site): Promise<Map<string, Measured | null>> {
   const { id } = await database.account.findUniqueOrThrow({ where: { email: instructorEmail } });
-  const visitor = { cookie: `${sessionCookie}=${await sessionOf(id)}`, countsFile };
+  const visitor = { cookie: `${sessionCookie}=${await sessionOf(id)}`, countsFolder };
   const measured = new Map<string, Measured | null>();
   for (const [page, path] of await pagesOf(database)) measured.set(page, await measurePage(`${url}${path}`, visitor));
   return measured;

@@ -1,4 +1,4 @@
-/** Requests that Next would answer with 500 and a stack in the log, although the fault is the client's. */
+/** The front's refusals. Next would answer most of these requests with 500 and a stack, although the client is at fault. */
 import type { IncomingMessage } from 'node:http';
 import { bodyTooLarge } from '../../contract/access/body-limits.ts';
 import { isWellFormed } from '../request-headers.ts';
@@ -33,11 +33,20 @@ export function refusalOf({
 }
 
 /** Routes under /api refuse in JSON. Next shows a page's script only an answer in plain text. */
-export const tooLarge = ({ url }: Pick<IncomingMessage, 'url'>): Refusal =>
+const refusal = (url: string | undefined, status: number, message: string, headers = {}): Refusal =>
   url?.startsWith('/api/')
     ? {
-        status: 413,
-        text: JSON.stringify({ kind: 'refused', message: bodyTooLarge }),
-        headers: { 'Content-Type': 'application/json' },
+        status,
+        text: JSON.stringify({ kind: 'refused', message }),
+        headers: { ...headers, 'Content-Type': 'application/json' },
       }
-    : { status: 413, text: bodyTooLarge };
+    : { status, text: message, headers };
+
+export const tooLarge = ({ url }: Pick<IncomingMessage, 'url'>): Refusal => refusal(url, 413, bodyTooLarge);
+
+/** No page process answered. */
+export const pagesAway = ({ url }: Pick<IncomingMessage, 'url'>): Refusal =>
+  refusal(url, 503, 'The site is restarting. Try again in a moment.', {
+    'Retry-After': '5',
+    'Cache-Control': 'no-store',
+  });

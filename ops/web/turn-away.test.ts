@@ -16,7 +16,7 @@ const server = createServer(async (arrived, response) => {
   server.emit('decided', admitted);
   if (admitted === null) return;
   reached += 1;
-  response.end(String((await buffer(admitted)).length));
+  response.end(String((admitted.kind === 'read' ? admitted.bytes : await buffer(arrived)).length));
 });
 beforeAll(() => once(server.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => void server.close().closeAllConnections());

@@ -14,6 +14,13 @@ export function requestContext(): { requestId?: string } {
   return request?.open ? { requestId: request.requestId } : {};
 }
 
+/** Runs `answer` so that what it logs carries the request's id. */
+export function duringRequest(requestId: string, response: ServerResponse, answer: () => void): void {
+  const context = { requestId, open: true };
+  response.once('close', () => (context.open = false));
+  current.run(context, answer);
+}
+
 const slowMs = 3000;
 
 /**
@@ -39,24 +46,22 @@ export function watchRequests(log: Log, registry: Registry): Watch {
   });
   return (request, response, answer) => {
     const began = performance.now();
-    const context = { requestId: randomUUID(), open: true };
-    // Read now: Next rewrites the address and removes its own headers.
+    const requestId = randomUUID();
     const { name: route, path, kind } = routeOf(request.url ?? '/');
     const isPrefetch = request.headers['next-router-prefetch'] !== undefined;
     const { method = 'GET' } = request;
-    response.setHeader('X-Request-Id', context.requestId);
+    response.setHeader('X-Request-Id', requestId);
     response.once('close', () => {
-      context.open = false;
       const ms = performance.now() - began;
       // As nginx does: 499 if the client left before the answer.
       const status = response.headersSent ? response.statusCode : 499;
       const labels = { method: /^(GET|POST|PUT)$/.test(method) ? method : 'other', route };
       if (kind !== 'stream') durations.observe({ ...labels, status: `${Math.floor(status / 100)}xx` }, ms / 1000);
       log[levelOf(isPrefetch ? 'routine' : kind, status, ms)](
-        { requestId: context.requestId, method, route, status, ms: Math.round(ms) },
+        { requestId, method, route, status, ms: Math.round(ms) },
         `${method} ${path} ${status} in ${Math.round(ms)} ms`,
       );
     });
-    current.run(context, answer);
+    duringRequest(requestId, response, answer);
   };
 }

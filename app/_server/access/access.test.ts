@@ -5,6 +5,7 @@ import { transform } from 'esbuild';
 import { expect, it } from 'vitest';
 import { addresses } from '../../../contract/access/addresses.ts';
 import { serverActions } from '../../../contract/access/server-actions.ts';
+import { hotRoutes } from '../hot/routes.ts';
 
 const app = join(import.meta.dirname, '../..');
 const files = readdirSync(app, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
@@ -23,8 +24,8 @@ function addressOf(file: string): string | null {
   return `/${folders.filter((folder) => folder !== '.' && !folder.startsWith('(')).join('/')}`;
 }
 
-it('lists what each role gets from every page and route', async () => {
-  const found: string[] = [];
+it('lists what each role gets from every page and route, each of which has one implementation', async () => {
+  const found = Object.keys(hotRoutes);
   for (const file of files) {
     const address = /(^|\/)(page\.tsx|route\.ts)$/.test(file) ? addressOf(file) : null;
     if (address === null) continue;

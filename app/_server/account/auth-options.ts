@@ -9,6 +9,7 @@ import { addressOf } from '../limit/address.ts';
 import { authenticate } from './authenticate.ts';
 import { endSession } from './end-sessions.ts';
 import { rememberBrowser, thisBrowser } from './remember-browser.ts';
+import { sessionCookie } from './session-cookie.ts';
 import { recordSession } from './sessions.ts';
 import { sessionMaxAgeSeconds, sessionOf } from './session-token.ts';
 
@@ -20,14 +21,6 @@ declare module 'next-auth' {
     session: string;
   }
 }
-
-const isSecure = (): boolean => process.env['NEXTAUTH_URL']?.startsWith('https://') ?? false;
-
-/** The cookie's name and attributes, spelt out because session.ts also renews sessions without next-auth. */
-export const sessionCookie = () => ({
-  name: isSecure() ? '__Secure-quorum-dojo' : 'quorum-dojo',
-  options: { httpOnly: true, sameSite: 'lax' as const, path: '/', secure: isSecure() },
-});
 
 /** A function, because a build evaluates modules without any settings. */
 export const authOptions = (): NextAuthOptions => ({

@@ -3,9 +3,9 @@ import { decode, encode } from 'next-auth/jwt';
 import { NextRequest } from 'next/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GET } from '../../api/auth/[...nextauth]/route.ts';
-import { PUT } from '../../api/drafts/[attempt]/route.ts';
 import { endAttempt, startAttempt } from '../attempt/actions.ts';
 import { database } from '../database.ts';
+import { askRoute } from '../hot/testing/ask-route.ts';
 import { submitSolution } from '../submission/actions.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { authOptions } from './auth-options.ts';
@@ -62,11 +62,14 @@ async function signedIn(): Promise<string> {
   return id;
 }
 
-const save = (attempt: string, base: number): Promise<Response> => {
+const save = async (attempt: string, base: number): Promise<Response> => {
   const body = JSON.stringify({ tab: randomUUID(), base, language: 'typescript', source: `revision ${base}` });
   const headers = { 'Content-Type': 'application/json', 'Sec-Fetch-Site': 'same-origin' };
-  const request = new Request(`http://dojo.test/api/drafts/${attempt}`, { method: 'PUT', headers, body });
-  return PUT(request, { params: Promise.resolve({ attempt }) });
+  const cookie = `quorum-dojo=${browser.cookie!.value}`;
+  const response = await askRoute(`/api/drafts/${attempt}`, { method: 'PUT', headers: { ...headers, cookie }, body });
+  const [, value, maxAge] = /^quorum-dojo=(.+?);.* Max-Age=(\d+)/.exec(response.headers.get('set-cookie') ?? '') ?? [];
+  if (value) browser.cookie = { value, maxAge: Number(maxAge), endsAt: Date.now() + Number(maxAge) * 1000 };
+  return response;
 };
 
 /** Runs our part of a sign-out. next-auth does the rest. */

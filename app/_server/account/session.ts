@@ -1,17 +1,18 @@
 /**
- * The only module that knows how sessions are stored. It identifies the user on every request, from the database's
- * current state.
+ * The session of a page, an action or one of Next's routes. It identifies the user on every request, from the database's
+ * current state. Hot routes have hot/with-session.ts.
  */
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
+import { ownPathHeader } from '../../../contract/site-process.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { authOptions, sessionCookie } from './auth-options.ts';
 import { actorOfSession } from './actor.ts';
 import type { Actor } from './actor.ts';
 import { signInPath } from './own-path.ts';
 import { rememberBrowser } from './remember-browser.ts';
+import { sessionCookie, sessionSecret } from './session-cookie.ts';
 import { isDueForRenewal, openToken, sealToken, sessionMaxAgeSeconds } from './session-token.ts';
 import type { Session } from './session-token.ts';
 import { keepSeen, listOwnSessions, recordSession } from './sessions.ts';
@@ -50,13 +51,6 @@ export async function tellSession(): Promise<{ expires?: Date; accountId?: strin
   return { expires: endsAt, accountId, version };
 }
 
-/** The session in a route's cookie, renewed if that is due. The route must ask the database whether it has ended. */
-export async function currentSession(): Promise<Session | null> {
-  const session = await ownSession();
-  if (session !== null && isDueForRenewal(session, now())) await currentActor();
-  return session;
-}
-
 /**
  * The user who requests a page or posts one of its forms. Redirects a signed-out user to sign in, and then back to that
  * page.
@@ -64,7 +58,7 @@ export async function currentSession(): Promise<Session | null> {
 export async function requireActor(): Promise<Actor> {
   const found = await present();
   if (found !== null) return found.actor;
-  redirect(signInPath((await headers()).get('x-own-path')));
+  redirect(signInPath((await headers()).get(ownPathHeader)));
 }
 
 /** The signed-in user, if they are an operator. Other users get a 404. */
@@ -89,12 +83,12 @@ export async function ownSessions(): Promise<OwnSession[]> {
 export async function beginSession(accountId: string, sessionVersion: number): Promise<void> {
   const session = { accountId, version: sessionVersion };
   const id = await recordSession(database(), session, (await headers()).get('user-agent'));
-  setSessionCookie(await cookies(), await sealToken({ ...session, id }, secret()));
+  setSessionCookie(await cookies(), await sealToken({ ...session, id }, sessionSecret()));
   await rememberBrowser(accountId);
 }
 
 async function renew(session: Session): Promise<void> {
-  const token = await sealToken(session, secret());
+  const token = await sealToken(session, sessionSecret());
   const jar = await cookies();
   try {
     setSessionCookie(jar, token);
@@ -109,16 +103,10 @@ async function renew(session: Session): Promise<void> {
 /** The session in this browser's cookie. Only the database knows whether it has ended since. */
 async function ownSession(): Promise<Session | null> {
   const token = (await cookies()).get(sessionCookie().name)?.value;
-  return token === undefined ? null : openToken(token, secret());
+  return token === undefined ? null : openToken(token, sessionSecret());
 }
 
 function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: string): void {
   const { name, options } = sessionCookie();
   jar.set(name, token, { ...options, maxAge: sessionMaxAgeSeconds });
-}
-
-function secret(): string {
-  const { secret } = authOptions();
-  if (secret === undefined) throw new Error('NEXTAUTH_SECRET is not set.');
-  return secret;
 }

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { withPatience } from '../../../prisma/patience.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { isDatabaseBuiltIn } from '../settings.ts';
+import { isDatabaseBuiltIn, siteUpSeconds } from '../settings.ts';
 import { readBackup, type Backup } from './backup.ts';
 import { databaseBytes, readDisk, type Disk } from './disk.ts';
 import { messageOf, patienceMs, selectHealth } from './health.ts';
@@ -19,7 +19,7 @@ import { readVerdicts, type Verdicts } from './verdict-figures.ts';
 
 export interface Figures {
   atMs: number;
-  /** Describes the responding process and its machine. `load` is the one-minute load average. */
+  /** Describes the responding site and its machine. `load` is the one-minute load average. */
   site: { version: string; upSeconds: number; cores: number; load: number };
   database: { version: string; builtIn: boolean; bytes: number; writable: boolean };
   migrations: MigrationGap & { applied: number };
@@ -59,7 +59,7 @@ async function gather(): Promise<Figures | null> {
   const [disk, backup, version] = await Promise.all([readDisk(), readBackup(), readVersion()]);
   return {
     atMs: now().getTime(),
-    site: { version, upSeconds: process.uptime(), cores: availableParallelism(), load: loadavg()[0]! },
+    site: { version, upSeconds: siteUpSeconds(), cores: availableParallelism(), load: loadavg()[0]! },
     database: { version: status.database.version, builtIn: isDatabaseBuiltIn(), bytes, writable: health === 'ok' },
     migrations: { ...gap, applied: status.database.migrations },
     workers: status.workers.map(({ id, warm, walls }) => ({ id, warm, walls })),

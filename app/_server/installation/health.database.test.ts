@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { expect, it, vi } from 'vitest';
-import { GET } from '../../api/health/route.ts';
 import { database, databaseUrl } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { canWrite } from './health.ts';
+import { answerHealth } from './monitor-requests.ts';
 
 withServerDatabase();
 
@@ -21,7 +21,7 @@ it('a monitor learns that nothing can be saved, though pages can still be read',
   const log = vi.spyOn(console, 'error').mockReturnValue();
   await setTo('set default_transaction_read_only = on');
   const answer = await vi.waitFor(async () => {
-    const response = await GET();
+    const response = await answerHealth({ servesPages: () => true });
     const body: unknown = await response.json();
     expect(body).toEqual({ status: 'read-only' });
     return response;

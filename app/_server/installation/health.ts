@@ -6,7 +6,7 @@ export type Health =
   | 'ok'
   /** Pages can be read, but nothing can be saved or submitted, for example because the disk is full. */
   | 'read-only'
-  /** The database does not answer. */
+  /** The database does not answer, or no page process is running. */
   | 'unavailable';
 
 /** Anyone may poll the health check, so it tests writing at most once per this interval. */

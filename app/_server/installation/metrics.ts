@@ -7,7 +7,7 @@ import { backupAgeSeconds, warningsOf, worstFirst } from './warnings.ts';
 export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
 
 /** Omits unknown values rather than reporting 0. If `figures` is null, that is nearly all of them. */
-export function metricsOf(figures: Figures | null): Promise<string> {
+export function metricsOf(figures: Figures | null, servesPages = true): Promise<string> {
   const registry = new Registry();
   const registers = [registry];
   const gauge = (name: string, help: string, value: number | boolean | null | undefined): void => {
@@ -18,7 +18,7 @@ export function metricsOf(figures: Figures | null): Promise<string> {
     for (const [key, value] of Object.entries(values)) metric.set({ [label]: key }, value);
   };
 
-  gauge('dojo_ready', '1 if /api/ready answers 200.', readinessOf(figures).status === 'ready');
+  gauge('dojo_ready', '1 if /api/ready answers 200.', servesPages && readinessOf(figures).status === 'ready');
   gauge('dojo_database_up', '1 if the database answers.', figures !== null);
   if (figures === null) return registry.metrics();
 

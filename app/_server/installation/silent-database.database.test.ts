@@ -2,9 +2,9 @@ import { performance } from 'node:perf_hooks';
 import { expect, it, vi } from 'vitest';
 import { withTestDatabase } from '../../../prisma/testing/database.ts';
 import { type SilentNetwork, startSilentNetwork } from '../../../prisma/testing/silent-network.ts';
-import { GET } from '../../api/health/route.ts';
 import { GET as getReady } from '../../api/ready/route.ts';
 import { database } from '../database.ts';
+import { answerHealth } from './monitor-requests.ts';
 
 let network: SilentNetwork;
 withTestDatabase({
@@ -23,17 +23,17 @@ it('a monitor learns within 3 s that the database is silent, and that it is back
   vi.spyOn(console, 'error').mockReturnValue();
   vi.spyOn(performance, 'eventLoopUtilization').mockReturnValue({ active: 0, idle: 0, utilization: 0 });
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  expect((await GET()).status).toBe(200);
+  expect((await answerHealth({ servesPages: () => true })).status).toBe(200);
 
   const sent = network.silence();
-  const asking = GET();
+  const asking = answerHealth({ servesPages: () => true });
   await sent;
   await vi.advanceTimersByTimeAsync(3000);
   const answer = await asking;
   expect([answer.status, await answer.json()]).toEqual([503, { status: 'unavailable' }]);
 
   network.restore();
-  expect((await GET()).status).toBe(200);
+  expect((await answerHealth({ servesPages: () => true })).status).toBe(200);
 });
 
 it('the readiness check gives up as soon, and says no more than which check failed', async () => {

@@ -1,0 +1,43 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { fromThisMachineHeader } from '../../../contract/site-process.ts';
+import { findRoute } from './find-route.ts';
+import { askRoute } from './testing/ask-route.ts';
+
+test.each(['/api/health', '/api/%68ealth', '/api/drafts/a%2Fb', '/api/drafts/leisure', '/api/drafts/leisure/a/b'])(
+  '%s is a hot route',
+  (path) => expect(findRoute(path)).not.toBeNull(),
+);
+
+test.each(['/', '/api/ready', '/API/health', '/api/health/', '/api%2Fhealth', '/api/drafts/', '/api/drafts/leisure/a'])(
+  '%s is left to Next',
+  (path) => expect(findRoute(path)).toBeNull(),
+);
+
+test.each([
+  ['OPTIONS', '/api/drafts/x', 204, 'GET, HEAD, OPTIONS, PUT'],
+  ['DELETE', '/api/drafts/x', 405, 'GET, HEAD, OPTIONS, PUT'],
+  ['HEAD', '/api/runs', 405, 'OPTIONS, POST'],
+  ['HEAD', '/api/attempts/x?y=1', 401, null],
+])('%s %s answers %i', async (method, address, status, allowed) => {
+  const answer = await askRoute(address, { method });
+  expect([answer.status, answer.headers.get('allow')]).toEqual([status, allowed]);
+});
+
+test('a load balancer learns that a site without a page process is unavailable', async () => {
+  const answer = await askRoute('/api/health', {}, { servesPages: () => false });
+  expect([answer.status, await answer.json()]).toEqual([503, { status: 'unavailable' }]);
+});
+
+test('another machine reads no metrics without a token', async () => {
+  expect((await askRoute('/metrics', { headers: { [fromThisMachineHeader]: '0' } })).status).toBe(403);
+});
+
+test('Node loads the hot routes as they are, and nothing of Next with them', () => {
+  const program = `
+    (await import('node:module')).registerHooks({
+      resolve: (name, context, next) => (/^(next|react)($|[/])/.test(name) && console.log(context.parentURL), next(name, context)),
+    });
+    await import(${JSON.stringify(new URL('find-route.ts', import.meta.url))});`;
+  expect(execFileSync(process.execPath, ['--input-type=module', '--eval', program], { encoding: 'utf8' })).toBe('');
+});

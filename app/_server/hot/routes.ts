@@ -1,0 +1,48 @@
+/**
+ * The routes that the site's front process answers itself, so that they never wait for a page to render. Nothing that
+ * they import may load Next. They are keyed as contract/access/addresses.ts is.
+ */
+import type { Front } from '../../../contract/site-process.ts';
+import type { Session } from '../account/session-token.ts';
+import { attemptEvents, attemptNow } from '../attempt/events.ts';
+import { cohortEvents } from '../cohort/events.ts';
+import { answerDraftText, answerLeisureDraft } from '../draft/read-request.ts';
+import { answerDraftSave } from '../draft/save-request.ts';
+import { jobEvents } from '../event-stream/job-events.ts';
+import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
+import { answerHandIn, answerSubmissionList } from '../submission/requests.ts';
+import { withSession } from './with-session.ts';
+
+/** A route gets only the parameters that its address names. */
+export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug', string>;
+
+export type HotRoute = (request: Request, params: Params, front: Front) => Promise<Response>;
+
+const signed =
+  (answer: (session: Session | null, params: Params, request: Request) => Promise<Response>): HotRoute =>
+  (request, params) =>
+    withSession(request, (session) => answer(session, params, request));
+
+export const hotRoutes: Readonly<Record<string, HotRoute>> = {
+  // Not server actions, which run one at a time, break on deployment and cannot outlive their page.
+  'PUT /api/drafts/[attempt]': signed(answerDraftSave),
+  'GET /api/drafts/[attempt]': signed((session, { attempt }, request) => answerDraftText(session, attempt, request)),
+  'PUT /api/drafts/leisure/[kind]/[of]': signed(answerDraftSave),
+  'GET /api/drafts/leisure/[kind]/[of]': signed(answerLeisureDraft),
+
+  'POST /api/submissions': signed((session, _params, request) => answerHandIn(session, 'submission', request)),
+  'POST /api/runs': signed((session, _params, request) => answerHandIn(session, 'run', request)),
+  'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
+  'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),
+
+  // All streams are here, so one process counts them and holds the site's one LISTEN connection.
+  'GET /api/attempts/[id]/events': signed((session, { id }, request) => attemptEvents(session, id, request)),
+  'GET /api/cohorts/[id]/events': signed((session, { id }, request) => cohortEvents(session, id, request)),
+  'GET /api/runs/[id]/events': signed((session, { id }, request) => jobEvents(session, 'run', id, request)),
+  'GET /api/submissions/[id]/events': signed((session, { id }, request) =>
+    jobEvents(session, 'submission', id, request),
+  ),
+
+  'GET /api/health': (_request, _params, front) => answerHealth(front),
+  'GET /metrics': (request, _params, front) => answerMetrics(request, front),
+};

@@ -1,0 +1,50 @@
+/** Gives a hot route its request's session, as account/session.ts does for pages and actions. */
+import { now } from '../../../records/clock.ts';
+import { actorOf } from '../account/actor.ts';
+import { cookieFor, sessionSecret, tokenIn } from '../account/session-cookie.ts';
+import { isDueForRenewal, openToken, sealToken, type Session } from '../account/session-token.ts';
+import { keepSeen } from '../account/sessions.ts';
+import { database } from '../database.ts';
+
+/** About a kilobyte each. */
+const rememberedMax = 10_000;
+
+/** Tokens that we sealed, oldest first. Decrypting one costs nearly as much as saving a draft. */
+const remembered = new Map<string, Session>();
+
+/** Only the database knows whether the session has ended since, so `answer` must ask it. */
+export async function withSession(
+  request: Request,
+  answer: (session: Session | null) => Promise<Response>,
+): Promise<Response> {
+  const token = tokenIn(request.headers.get('cookie'));
+  const session = token === undefined ? null : await open(token);
+  if (session === null || !isDueForRenewal(session, now())) return answer(session);
+  const [response, cookie] = await Promise.all([answer(session), renew(session, request)]);
+  if (cookie !== null) response.headers.append('Set-Cookie', cookie);
+  return response;
+}
+
+async function open(token: string): Promise<Session | null> {
+  const known = remembered.get(token);
+  if (known !== undefined && known.endsAt > now()) return known;
+  remembered.delete(token);
+  const session = await openToken(token, sessionSecret());
+  if (session === null) return null;
+  // A copy, because a slice would keep the whole header alive.
+  remembered.set(structuredClone(token), session);
+  if (remembered.size > rememberedMax) remembered.delete(remembered.keys().next().value!);
+  return session;
+}
+
+/** The new cookie, or null if the session has ended. A failure must not spoil the answer: the next request retries. */
+async function renew(session: Session, { headers }: Request): Promise<string | null> {
+  try {
+    if ((await actorOf(session)) === null) return null;
+    await keepSeen(database(), session, headers.get('user-agent'));
+    return cookieFor(await sealToken(session, sessionSecret()));
+  } catch (error) {
+    console.error('accounts: a session was not renewed:', error);
+    return null;
+  }
+}

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { contentSecurityPolicy, securityHeaders } from './security-headers.ts';
+
+test('a page may run scripts of this site and of this answer alone', () => {
+  const policy = contentSecurityPolicy('abc', false);
+  expect(policy).toContain(`script-src 'self' 'nonce-abc';`);
+  expect(policy).not.toMatch(/https?:|\*|unsafe-eval/);
+});
+
+test('every other answer has the same policy without a nonce', () => {
+  const policy = securityHeaders({ publicUrl: 'http://dojo' }, false).get('Content-Security-Policy');
+  expect(policy).toBe(contentSecurityPolicy('abc', false).replace(` 'nonce-abc'`, ''));
+});
+
+test('browsers are bound to HTTPS only if the site is reached that way', () => {
+  const binding = (publicUrl: string) => securityHeaders({ publicUrl }, false).get('Strict-Transport-Security');
+  expect([binding('https://dojo'), binding('http://dojo')]).toEqual(['max-age=31536000', undefined]);
+});

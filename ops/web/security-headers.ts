@@ -1,0 +1,38 @@
+/** The security headers of every answer, whichever process wrote it. */
+import type { Settings } from '../settings.ts';
+
+export const securityHeaders = (
+  { publicUrl }: Pick<Settings, 'publicUrl'>,
+  development: boolean,
+): Map<string, string> =>
+  new Map(
+    Object.entries({
+      // A page gets one with a nonce instead. A worker obeys the policy that came with its script.
+      'Content-Security-Policy': contentSecurityPolicy(null, development),
+      'X-Content-Type-Options': 'nosniff',
+      'Referrer-Policy': 'same-origin',
+      'Cross-Origin-Opener-Policy': 'same-origin',
+      'Permissions-Policy': 'camera=(), geolocation=(), microphone=(), payment=(), usb=()',
+      // Only for this host, because we must not bind the operator's other hosts.
+      ...(publicUrl.startsWith('https:') && { 'Strict-Transport-Security': 'max-age=31536000' }),
+    }),
+  );
+
+/**
+ * Allows nothing from other origins, and no inline script except Next's, which carry the nonce. Monaco needs inline
+ * styles and blob workers. Development also needs `eval`, for React's stacks.
+ */
+export function contentSecurityPolicy(nonce: string | null, development: boolean): string {
+  return [
+    `default-src 'self'`,
+    `script-src 'self'${nonce === null ? '' : ` 'nonce-${nonce}'`}${development ? ` 'unsafe-eval'` : ''}`,
+    `style-src 'self' 'unsafe-inline'`,
+    `img-src 'self' data:`,
+    `font-src 'self' data:`,
+    `worker-src 'self' blob:`,
+    `object-src 'none'`,
+    `base-uri 'self'`,
+    `form-action 'self'`,
+    `frame-ancestors 'none'`,
+  ].join('; ');
+}
