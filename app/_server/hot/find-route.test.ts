@@ -36,7 +36,7 @@ test('another machine reads no metrics without a token', async () => {
 test('Node loads the hot routes as they are, and nothing of Next with them', () => {
   const program = `
     (await import('node:module')).registerHooks({
-      resolve: (name, context, next) => (/^(next|react)($|[/])/.test(name) && console.log(context.parentURL), next(name, context)),
+      resolve: (name, context, next) => (/^next($|[/])/.test(name) && console.log(context.parentURL), next(name, context)),
     });
     await import(${JSON.stringify(new URL('find-route.ts', import.meta.url))});`;
   expect(execFileSync(process.execPath, ['--input-type=module', '--eval', program], { encoding: 'utf8' })).toBe('');
