@@ -53,7 +53,7 @@ export function prepareForPage(
   if (headers['x-action-redirect'] !== undefined) delete headers['accept-encoding'];
 }
 
-/** A request's path with its dots resolved. Null if Next would redirect it: it has a backslash or two slashes in a row. */
+/** A request's path with its dots resolved. Null for a backslash or two slashes in a row, which Next redirects. */
 export const pathOf = (url: string): string | null =>
   url.startsWith('/') && !/^[^?]*(\\|\/\/)/.test(url) ? new URL(url, 'http://site').pathname : null;
 

@@ -1,6 +1,6 @@
 /**
- * Preloaded into each of the site's processes with `--import`. Counts database queries and the time spent waiting for them. After
- * each response, it writes both running totals to a file of its own in the folder QUERY_COUNTS.
+ * Preloaded into each of the site's processes with `--import`. Counts database queries and the time spent waiting for
+ * them. After each response, it writes both running totals to its own file in the folder QUERY_COUNTS.
  */
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFileSync } from 'node:fs';

@@ -49,18 +49,31 @@ export function startPageProcesses(
       },
     });
   });
+  const running = (): PageProcess[] => places.filter((page) => page !== null);
+  // A process that hangs would not notice that the front has gone.
+  process.once('exit', () => running().forEach((page) => end(page, 'SIGKILL')));
   const ready = Promise.all(supervised.map(({ ready }) => ready));
   ready.catch(() => {});
   return {
     ready,
-    running: () => places.filter((running) => running !== null),
+    running,
     stop: () => Promise.all(supervised.map((one) => one.stop())),
   };
 }
 
+/** Unless the front is stopping, a new process with a new socket takes its place. */
+export function end({ pid, socketPath }: PageProcess, signal: NodeJS.Signals): void {
+  removeSocket(socketPath);
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // It has ended already.
+  }
+}
+
 /**
- * These pages keep a limit in memory, which holds only if one process answers them all: rosters are counted and read one
- * at a time, and guesses at records' links are counted (app/_server/limit/limits.ts).
+ * These pages keep a limit in memory, which holds only if one process answers them all: rosters are counted and read
+ * one at a time, and guesses at records' links are counted (app/_server/limit/limits.ts).
  */
 const inOneProcess = /^POST \/cohorts\/\[id\]\/people$| \/records\/\[token\]$/;
 

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Body } from './admit-body.ts';
-import { choose, type PageProcess, type PageProcesses } from './page-processes.ts';
+import { choose, end, type PageProcess, type PageProcesses } from './page-processes.ts';
 import { headerBytesMax } from './page-socket.ts';
 import { pagesAway } from './refusal.ts';
 import { routeOf } from './route-of.ts';
@@ -73,7 +73,8 @@ function sendTo(target: PageProcess, { request, body, response }: Exchange): Pro
     });
     sent.on('error', ({ code, syscall }: NodeJS.ErrnoException) => {
       if (!response.headersSent) response.off('close', abandon);
-      if (code === 'ENOENT') restart(target);
+      // Something has cleaned the temporary folder.
+      if (code === 'ENOENT') end(target, 'SIGTERM');
       resolve(syscall === 'connect' ? 'unsent' : 'lost');
     });
   });
@@ -86,15 +87,6 @@ function relay(answer: IncomingMessage, response: ServerResponse): void {
   response.writeHead(answer.statusCode!);
   // A page that breaks off must not look complete.
   answer.once('error', () => response.destroy()).pipe(response);
-}
-
-/** Something has cleaned the temporary folder. The next process makes a new socket. */
-function restart({ pid }: PageProcess): void {
-  try {
-    process.kill(pid, 'SIGTERM');
-  } catch {
-    // It has ended already.
-  }
 }
 
 /** Headers about one connection (RFC 9110, section 7.6.1), and Expect, which the front has answered. */

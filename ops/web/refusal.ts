@@ -1,4 +1,4 @@
-/** The front's refusals. Next would answer most of these requests with 500 and a stack, although the client is at fault. */
+/** The front's refusals. Next would answer most with 500 and a stack in the log, although the client is at fault. */
 import type { IncomingMessage } from 'node:http';
 import { bodyTooLarge } from '../../contract/access/body-limits.ts';
 import { isWellFormed } from '../request-headers.ts';
