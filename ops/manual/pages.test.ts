@@ -1,15 +1,15 @@
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { addresses as served } from '../../contract/access/addresses.ts';
 import { commandsOf, excused } from './testing/commands.ts';
 import { anchorsOf, captures, codeIn, pages, proseOf, root, textOf } from './testing/pages.ts';
 
 const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
 const siteFiles = globSync('app/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.includes('.test.'));
 const siteText = siteFiles.map(textOf).join('\n');
-const routes = siteFiles
-  .filter((file) => /\/(page\.tsx|route\.ts)$/.test(file))
-  .map((file) => dirname(file).replace(/^app|\/\(\w+\)/g, ''))
+const routes = Object.keys(served)
+  .map((address) => address.split(' ').at(-1)!)
   .map((route) => new RegExp(`^${route.replace(/\[.+?\]/g, '[^/]+')}$`));
 
 describe.each(pages)('%s', (page) => {
@@ -37,7 +37,7 @@ describe.each(pages)('%s', (page) => {
   });
 
   test('names only addresses that the site serves', () => {
-    const addresses = codeIn(proseOf(page)).filter((code) => /^\/(?!etc\/|var\/|proc$)\S*\w$/.test(code));
+    const addresses = codeIn(proseOf(page)).filter((code) => /^\/(?!etc\/|var\/|proc\b)\S*\w$/.test(code));
     expect(addresses.filter((address) => !routes.some((route) => route.test(address)))).toEqual([]);
   });
 
