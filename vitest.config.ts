@@ -1,54 +1,64 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { shareCompiledCode } from './ops/compile-cache.ts';
+
+shareCompiledCode();
 
 const database = '**/*.database.test.ts';
 /** Tests that start processes or keep state for their module's lifetime. */
-const judge = ['{grader,worker,ops/bench}/**/*.test.ts', 'ops/grade.test.ts', 'content/katas/*/**/*.test.ts'];
+const judge = [
+  '{grader,worker,ops/bench}/**/*.test.ts',
+  'ops/grade.test.ts',
+  'content/katas/*/**/*.test.ts',
+  'content/examples/recipe.test.ts',
+];
 /** An example's test runs once the example is copied into content/katas. */
 const examples = 'content/examples/*/*.test.ts';
 const ignored = [examples, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
-// isolated-vm loads only in its own process, and only if Node starts without its snapshot.
-const processes = { pool: 'forks' as const, execArgv: ['--no-node-snapshot'] };
-/** Only a hanging test takes this long, so no test fails because the machine is slow or busy. */
-const patience = { testTimeout: 120_000, hookTimeout: 120_000 };
+
+const shared = {
+  allowOnly: false,
+  // A process per file would take longer to load its packages than most files take to run their tests.
+  isolate: false,
+  // isolated-vm loads only in its own process, and only if Node starts without its snapshot.
+  pool: 'forks' as const,
+  execArgv: ['--no-node-snapshot'],
+  // Only a hanging test takes this long, so no test fails because the machine is slow or busy.
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+};
+const freshStart = 'contract/testing/fresh-start.ts';
+/** Node loads the suites itself. Vitest turns each use of an import into a call, which slows their inner loops. */
+const suites = /\/(grader\/(sim|check|kit)|content\/katas\/[^/]+\/suite)\/(?!.*\.test\.ts$).*\.ts$/;
 
 export default defineConfig({
   test: {
     // By default vitest leaves one core free, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
+    // Projects start in the order of their names. The short unit tests come last, so no core waits long for the other.
     projects: [
       {
         test: {
-          name: 'unit',
-          allowOnly: false,
-          include: ['**/*.test.{ts,tsx}'],
-          exclude: [...ignored, database, ...judge],
-          // These are mostly pure functions, and a process per file would take longer than its tests.
-          isolate: false,
-          ...patience,
-          ...processes,
-        },
-      },
-      {
-        test: {
-          name: 'judge',
-          allowOnly: false,
-          include: judge,
-          exclude: [...ignored, database],
-          ...patience,
-          ...processes,
-        },
-      },
-      {
-        test: {
+          ...shared,
           name: 'database',
-          allowOnly: false,
           include: [database],
           exclude: ignored,
           globalSetup: 'prisma/testing/global-setup.ts',
-          ...patience,
-          ...processes,
+          setupFiles: freshStart,
         },
+      },
+      {
+        test: {
+          ...shared,
+          name: 'judge',
+          include: judge,
+          exclude: [...ignored, database],
+          setupFiles: freshStart,
+          server: { deps: { external: [suites] } },
+        },
+      },
+      {
+        test: { ...shared, name: 'unit', include: ['**/*.test.{ts,tsx}'], exclude: [...ignored, database, ...judge] },
       },
     ],
   },

@@ -44,9 +44,11 @@ export interface EmbeddedOptions {
   port?: number | undefined;
   /** Gets the running server's own messages, such as which of its processes died. */
   log?: ((line: string) => void) | undefined;
+  /** For tests only: never waits for the disk, so a power cut destroys the data. */
+  disposable?: boolean;
 }
 
-/** Small and safe: one machine, one site, a worker or two. Durability is never traded. */
+/** Small and safe: one machine, one site, a worker or two. An installation never trades durability. */
 const serverSettings = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '',
@@ -62,6 +64,8 @@ const serverSettings = {
   default_toast_compression: 'pglz',
   wal_compression: 'off',
 };
+
+const disposableSettings = { ...serverSettings, fsync: 'off', full_page_writes: 'off' };
 
 /**
  * Starts the server on its data directory, after stopping any that a killed start left behind. Throws if it does not
@@ -88,7 +92,7 @@ async function run(
   port: number,
   created: boolean,
 ): Promise<EmbeddedPostgres> {
-  const server = spawnServer(programs, options.directory, port);
+  const server = spawnServer(programs, options, port);
   const ended = new Promise<string>((resolve) => {
     server.once('exit', (code, signal) => resolve(`PostgreSQL exited (${signal ?? `exit code ${code}`})`));
   });
@@ -118,12 +122,16 @@ async function run(
 /**
  * A server in a temporary directory, for tests and comparisons: gone, with all its data, when `action` has returned.
  */
-export async function withScratchPostgres<T>(action: (databaseUrl: string) => Promise<T>): Promise<T> {
+export async function withScratchPostgres<T>(
+  action: (databaseUrl: string) => Promise<T>,
+  { disposable = false } = {},
+): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-scratch-'));
   try {
     const postgres = await startEmbedded({
       directory: join(folder, 'postgres'),
       password: randomBytes(16).toString('hex'),
+      disposable,
     });
     try {
       return await action(postgres.databaseUrl);
@@ -142,8 +150,9 @@ export async function withScratchPostgres<T>(action: (databaseUrl: string) => Pr
  */
 const startScript = `exec 3<&0; ( { cat <&3 >/dev/null 2>&1; kill -INT $$ 2>/dev/null; } & ); exec "$@" </dev/null 3<&-`;
 
-function spawnServer(programs: Programs, directory: string, port: number): ChildProcess {
-  const flags = Object.entries(serverSettings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
+function spawnServer(programs: Programs, { directory, disposable }: EmbeddedOptions, port: number): ChildProcess {
+  const settings = disposable ? disposableSettings : serverSettings;
+  const flags = Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
   const command = [programs.postgres, '-D', programs.seenFromInside(directory), '-p', String(port), ...flags];
   return spawn('/bin/sh', ['-c', startScript, 'sh', ...command], {
     cwd: directory,

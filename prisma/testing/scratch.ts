@@ -35,8 +35,9 @@ export interface Ended {
 /** Runs a module of ours with none of the caller's settings, except those that lead to PostgreSQL's programs. */
 export const runModule = ([module, ...args]: [string, ...string[]], env: Record<string, string>): Promise<Ended> =>
   new Promise((resolve) => {
-    const { PATH, HOME, QUORUM_DOJO_HOME, POSTGRES_BIN } = process.env;
-    const options = { env: { PATH, HOME, QUORUM_DOJO_HOME, POSTGRES_BIN, ...env } as unknown as NodeJS.ProcessEnv };
+    const { PATH, HOME, QUORUM_DOJO_HOME, POSTGRES_BIN, NODE_COMPILE_CACHE } = process.env;
+    const kept = { PATH, HOME, QUORUM_DOJO_HOME, POSTGRES_BIN, NODE_COMPILE_CACHE };
+    const options = { env: { ...kept, ...env } as unknown as NodeJS.ProcessEnv };
     execFile(
       process.execPath,
       [join(import.meta.dirname, '../..', module), ...args],

@@ -6,8 +6,11 @@ import { once } from 'node:events';
 import { withScratchPostgres } from '../embedded/server.ts';
 import { applyMigrations } from '../migrate.ts';
 
-await withScratchPostgres(async (databaseUrl) => {
-  await applyMigrations(databaseUrl, null);
-  console.log(databaseUrl);
-  await once(process.stdin.resume(), 'end');
-});
+await withScratchPostgres(
+  async (databaseUrl) => {
+    await applyMigrations(databaseUrl, null);
+    console.log(databaseUrl);
+    await once(process.stdin.resume(), 'end');
+  },
+  { disposable: true },
+);

@@ -25,9 +25,12 @@ export interface ParserProcess extends HelperProcess<ParserText, Parsed> {
 }
 
 export function openParserProcess(allowance = parserAllowance): ParserProcess {
+  // The thread runs only our own code, and starts in a third of the time if Node may reuse its compiled form.
+  const { NODE_COMPILE_CACHE } = process.env;
+  const compiled = NODE_COMPILE_CACHE ? { NODE_COMPILE_CACHE } : {};
   // esbuild passes a large source in a temporary file, which the service could not see. If it cannot write one, it uses
   // the pipe.
-  const env = { TMPDIR: '/dev/null', ...ownParser() } as unknown as NodeJS.ProcessEnv;
+  const env = { TMPDIR: '/dev/null', ...ownParser(), ...compiled } as unknown as NodeJS.ProcessEnv;
   const thread = new Worker(new URL('./parser-thread.ts', import.meta.url), { env, execArgv: [] });
   void chooseStep().then(({ step }) => thread.postMessage({ step, environment }));
   const inbox = createInbox<Exclude<ThreadMessage, { kind: 'started' }>>();
