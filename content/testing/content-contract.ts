@@ -1,25 +1,27 @@
 /**
  * The content contract checks that a kata's folder has the required files, and that the real judge, sandbox included,
  * passes each solution and kills each mutant. Each kata calls this from its own test file, so that katas run in
- * parallel.
+ * parallel. `npm test` plays one seed, and follows only a sample of the mutants from the broken rule to the diagram.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
 import { fileNameIn, languageOfFile } from '../../contract/languages.ts';
+import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { type RuleResult, rulesOf, type Verdict } from '../../contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
-import { createJudge, type Judge } from '../../grader/judge.ts';
+import { createJudge } from '../../grader/judge.ts';
 import { catalogue } from '../catalogue.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
 import type { Kata } from '../kata.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
+import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
-import { mutantsOf } from './mutants.ts';
+import { type Mutant, mutantsOf, sampleOf } from './mutants.ts';
 import { typeProblems } from './type-problems.ts';
 
 const katas = join(import.meta.dirname, '../katas');
@@ -30,6 +32,7 @@ const filesIn = (...path: string[]) => {
 const textOf = (...path: string[]) => readFileSync(join(katas, ...path), 'utf8');
 
 const timeout = { timeout: 300_000 };
+const otherSeed = 7301;
 const outcomeOf = (verdict: Verdict): string =>
   verdict.kind === 'failed'
     ? `failed: ${verdict.violations.map(({ invariant, message }) => `${invariant}: ${message}`).join(' | ')}`
@@ -73,38 +76,29 @@ function testTextsOf({ slug }: Kata): void {
 
 async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): Promise<void> {
   const { slug } = kata;
-  let judge: Judge;
-  /** Has its own sandbox process, with a different history of jobs. That history must not affect a verdict. */
-  let elsewhere: Judge;
+  const judged = suiteFiles().find((one) => one.slug === slug)!;
   const trouble: string[] = [];
-  beforeAll(async () => {
-    const log = (line: string) => void trouble.push(line);
-    judge = createJudge({ katas: suiteFiles(), children: 1, log });
-    elsewhere = createJudge({ katas: suiteFiles(), children: 1, log });
-    await Promise.all([judge.warm(), elsewhere.warm()]);
-  }, 60_000);
+  const options = { katas: [judged], children: 1, log: (line: string) => void trouble.push(line) };
+  const judge = createJudge(options);
+  /** Has its own sandbox process, with a different history of jobs. That history must not affect a verdict. */
+  const elsewhere = createJudge(options);
   afterAll(async () => {
     await Promise.all([judge.close(), elsewhere.close()]);
     expect(trouble).toEqual([]);
   });
 
   const known = readShortestKnown();
-  let jobsDealt = 0;
   const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
   /**
-   * Judges with the submission's default seed and with `seeds`, alternating between the two processes. If `compared`,
-   * both processes judge the default seed and must return the same bytes.
+   * Judges with the submission's default seed and, at full depth, with `seeds`. If `compared`, the other process must
+   * return the same bytes for the default seed.
    */
   const judgeWith = async (file: string, source: string, seeds: readonly number[], compared: boolean) => {
     const request = { kata: slug, language: languageOfFile(file), source };
-    const all = [...(compared ? [undefined] : []), undefined, ...seeds];
-    const verdicts = await Promise.all(
-      all.map((seed) => (jobsDealt++ % 2 === 0 ? judge : elsewhere).grade({ ...request, seed })),
-    );
-    if (!compared) return verdicts;
-    const [first, ...others] = verdicts;
-    expect(bytesOf(others[0]!)).toBe(bytesOf(first!));
-    return others;
+    const verdicts = [await judge.grade(request)];
+    if (compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
+    for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
+    return verdicts;
   };
 
   const solutions = filesIn(slug, 'solutions');
@@ -154,42 +148,46 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
   });
 
-  // Several at a time, so that neither process waits for the other.
-  test.concurrent.each(solutions)(
-    'passes solutions/%s, with any seed, with the same bytes in another process',
+  test.each(solutions)('passes solutions/%s, and puts every rule to the test', timeout, async (file) => {
+    const compared = isFull || file === solutions[0];
+    for (const verdict of await judgeWith(file, textOf(slug, 'solutions', file), [2, otherSeed], compared)) {
+      expect(outcomeOf(verdict)).toBe('passed');
+      // Otherwise the suite has a rule that no schedule puts to the test.
+      expect(idsOf(verdict, 'not-reached')).toEqual([]);
+      expect(idsOf(verdict, 'held')).toHaveLength(verdict.invariants);
+      if (verdict.kind !== 'passed') continue;
+      expect(troubleSeeingSample(verdict.kata, verdict.sample)).toEqual([]);
+      expectTypical?.(verdict.sample);
+    }
+  });
+
+  const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
+  const expectKilledLegibly = async ({ file, source, invariant: named }: Mutant, compared: boolean) => {
+    for (const verdict of await judgeWith(file, source, [otherSeed], compared)) {
+      expect(outcomeOf(verdict)).toMatch(/^failed/);
+      const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
+      if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
+      expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
+      expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
+      const shown = verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant);
+      expect(idsOf(verdict, 'broken')).toEqual(expect.arrayContaining(shown));
+    }
+  };
+
+  const sampled = sampleOf(mutants);
+  test.each(sampled)(
+    'kills $file for the invariant it names, in at most twice the shortest known, and shows it legibly',
     timeout,
-    async (file) => {
-      const verdicts = await judgeWith(file, textOf(slug, 'solutions', file), [2, 7301], true);
-      expect(verdicts.map(outcomeOf)).toEqual(['passed', 'passed', 'passed']);
-      for (const verdict of verdicts) {
-        // Otherwise the suite has a rule that no schedule puts to the test.
-        expect(idsOf(verdict, 'not-reached')).toEqual([]);
-        expect(idsOf(verdict, 'held')).toHaveLength(verdict.invariants);
-        if (verdict.kind !== 'passed') continue;
-        expect(troubleSeeingSample(verdict.kata, verdict.sample)).toEqual([]);
-        expectTypical?.(verdict.sample);
-      }
-    },
+    // State leaking from one job to the next would show in any mutant, so comparing one in ten is enough.
+    (mutant) => expectKilledLegibly(mutant, sampled.indexOf(mutant) % 10 === 0),
   );
 
-  test.concurrent.each(mutants)(
-    'kills $file for the invariant it names, in at most twice the shortest known, with any seed, and shows it legibly',
+  test.each(mutants.filter((mutant) => !sampled.includes(mutant)))(
+    'kills $file for the invariant it names',
     timeout,
-    async ({ file, source, invariant: named }) => {
-      // State leaking from one job to the next would show in any mutant, so comparing one in ten is enough.
-      const compared = mutants.findIndex((mutant) => mutant.file === file) % 10 === 0;
-      const verdicts = await judgeWith(file, source, [7301], compared);
-      expect(verdicts).toHaveLength(2);
-      for (const verdict of verdicts) {
-        expect(outcomeOf(verdict)).toMatch(/^failed/);
-        const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
-        if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
-        const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
-        expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
-        expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
-        const shown = verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant);
-        expect(idsOf(verdict, 'broken')).toEqual(expect.arrayContaining(shown));
-      }
+    async (mutant) => {
+      if (await killsEarly(judged, mutant, otherSeed)) expect(known[slug], advice).toHaveProperty([mutant.file]);
+      else await expectKilledLegibly(mutant, false);
     },
   );
 

@@ -2,6 +2,12 @@
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({
+  'charges-without-the-store': {
+    of: 'waits-with-sleep.ts',
+    killedBy: 'unavailable-is-503',
+    bug: 'Charges all the same when the store is unavailable: better paid than lost.',
+    edits: [["return problem(503, 'store unavailable');", 'return pay(request, key, environment);']],
+  },
   'saves-ten-times-a-second': {
     of: 'plain.js',
     killedBy: 'every-request-answered',
@@ -15,12 +21,6 @@ export default mutants({
         ],
       ],
     ],
-  },
-  'charges-without-the-store': {
-    of: 'waits-with-sleep.ts',
-    killedBy: 'unavailable-is-503',
-    bug: 'Charges all the same when the store is unavailable: better paid than lost.',
-    edits: [["return problem(503, 'store unavailable');", 'return pay(request, key, environment);']],
   },
   'store-failure-after-the-charge-is-500': {
     of: 'state-machine.js',

@@ -2,6 +2,12 @@
 import { mutants } from '../../../testing/mutants.ts';
 
 export default mutants({
+  'leader-keeps-its-election-timer': {
+    of: 'epochs.ts',
+    killedBy: 'leader-stays',
+    bug: 'Winning does not end the epoch of the election timer: it rings in office, and the leader runs against itself.',
+    edits: [[["this.state = 'Leader';", 'this.epoch += 1;'], "this.state = 'Leader';"]],
+  },
   'own-generator-with-a-fixed-seed': {
     of: 'class-with-fields.ts',
     killedBy: 'leader-elected',
@@ -16,12 +22,6 @@ export default mutants({
         ],
       ],
     ],
-  },
-  'leader-keeps-its-election-timer': {
-    of: 'epochs.ts',
-    killedBy: 'leader-stays',
-    bug: 'Winning does not end the epoch of the election timer: it rings in office, and the leader runs against itself.',
-    edits: [[["this.state = 'Leader';", 'this.epoch += 1;'], "this.state = 'Leader';"]],
   },
   'leader-retires': {
     of: 'plain.js',

@@ -1,0 +1,31 @@
+/**
+ * The cheap way to kill a mutant: play its suite in this process, and stop as soon as the named rule breaks. Most of a
+ * verdict's time goes into what follows, which is searching for further rules and shrinking their counterexamples.
+ */
+import type { JudgedKata } from '../../contract/judged-kata.ts';
+import type { Suite } from '../../contract/judge-session.ts';
+import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
+import { taken } from '../../ops/bench/first-violation.ts';
+import type { Mutant } from './mutants.ts';
+
+/**
+ * Whether the mutant breaks its rule in the first schedules that the judge would play with this seed. If not, only the
+ * judge can tell whether it survives.
+ */
+export async function killsEarly(kata: JudgedKata, { source, invariant }: Mutant, seed: number): Promise<boolean> {
+  const { default: suite } = (await import(kata.suiteFile)) as { default: Suite };
+  // Only the judge runs static checks, and only its sandbox has a virtual clock.
+  if (!suite.invariants.includes(invariant) || /\bDate\b/.test(source)) return false;
+  // Without effort, a session shrinks nothing. Without a number of schedules it has no budget of events, and so plays
+  // the remaining directed schedules even if another rule breaks first.
+  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules: Infinity, effort: 0 });
+  for (let brokenBefore = 0; ;) {
+    const { schedules, broken, finished } = session.exploring ? await taken(session.exploring(1)) : session.explore(1);
+    if (broken > brokenBefore) {
+      const { rules } = session.concluding ? await taken(session.concluding()) : session.conclude();
+      if (rules?.some(({ id, outcome }) => id === invariant && outcome === 'broken')) return true;
+    }
+    if (finished || schedules >= kata.schedules) return false;
+    brokenBefore = broken;
+  }
+}
