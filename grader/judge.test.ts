@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { GradeRequest } from '../contract/request.ts';
 import { runReportSchema } from '../contract/run-report.ts';
 import { verdictSchema } from '../contract/verdict.ts';
@@ -83,7 +83,9 @@ describe('a verdict', () => {
       'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
     );
     const endless = { name: 'forever', line: 10, schedule: 1 };
-    expect(await judge.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
+    const impatient = createJudge({ children: 1, katas: [toyKata], limits: { cpuMs: 2_000 } });
+    onTestFinished(() => impatient.close());
+    expect(await impatient.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
   });
 
   test('explains that values passed to the code are frozen', async () => {

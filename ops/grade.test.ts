@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf } from '../content/testing/mutants.ts';
+import { sample } from '../contract/testing/depth.ts';
 import { exitCodeOf } from './grade/exit-code.ts';
 import { verdictSchema } from '../contract/verdict.ts';
 
@@ -69,12 +70,14 @@ describe('the grade command', () => {
     );
   });
 
-  test.each([
+  const replayed = [
     ['logical-clocks', 'receive-does-not-tick', 'class-and-loops.ts'],
     ['raft-election', 'duplicate-votes-counted', 'roles.ts'],
     ['idempotent-payments', 'check-then-act', 'plain.js'],
     ['idempotent-payments', 'schema-of-an-unknown-type', 'plain.js'],
-  ])(
+  ] as const;
+  // One rule with a schedule, and one static rule. Each kata's from-data.test.ts replays its own schedules.
+  test.each(sample(replayed, ['receive-does-not-tick', 'schema-of-an-unknown-type'], ([, name]) => name))(
     'replays a counterexample of %s, %s: the same on the same source, and gone on a right one',
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);
@@ -83,9 +86,9 @@ describe('the grade command', () => {
       const saved = await file(`${kata}.json`, stdout);
 
       const again = await grade('--replay', saved, wrong, '--json');
-      const [found, replayed] = [stdout, again.stdout].map((text) => JSON.parse(text).violations[0]);
+      const [found, repeated] = [stdout, again.stdout].map((text) => JSON.parse(text).violations[0]);
       expect({ code: again.code, stderr: again.stderr }).toEqual({ code: 1, stderr: '' });
-      expect(replayed).toEqual({
+      expect(repeated).toEqual({
         ...found,
         counterexample: { ...found.counterexample, shrunkFrom: expect.any(Number) },
       });

@@ -7,13 +7,20 @@ export const isFull: boolean = process.env.TEST_DEPTH === 'full';
 /** One value for `npm test`, and another for `npm run test:full`. */
 export const byDepth = <T>(quick: T, full: T): T => (isFull ? full : quick);
 
-/**
- * Every case at full depth, and otherwise the named ones. An unknown name throws, so that renaming a case cannot empty
- * the sample unnoticed.
- */
+/** Every case at full depth, and otherwise the named ones. */
 export function sample<T>(cases: readonly T[], names: readonly string[], nameOf: (one: T) => string = String): T[] {
-  const unknown = names.filter((name) => !cases.some((one) => nameOf(one) === name));
-  if (unknown.length > 0)
-    throw new Error(`The sample names no existing case: ${unknown.join(', ')}. Correct the name.`);
+  requireKnown(names, cases.map(nameOf));
   return cases.filter((one) => isFull || names.includes(nameOf(one)));
+}
+
+/** Every case at full depth, and otherwise all but the named ones. A new case therefore runs in `npm test`. */
+export function except<T>(cases: readonly T[], names: readonly string[], nameOf: (one: T) => string = String): T[] {
+  requireKnown(names, cases.map(nameOf));
+  return cases.filter((one) => isFull || !names.includes(nameOf(one)));
+}
+
+/** Otherwise renaming a case could change what `npm test` proves, and nobody would notice. */
+function requireKnown(names: readonly string[], known: readonly string[]): void {
+  const unknown = names.filter((name) => !known.includes(name));
+  if (unknown.length > 0) throw new Error(`No case is called ${unknown.join(' or ')}. Correct the name.`);
 }

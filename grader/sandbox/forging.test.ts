@@ -11,8 +11,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { mutantOf } from '../../content/testing/mutants.ts';
+import { except } from '../../contract/testing/depth.ts';
 import type { Verdict } from '../../contract/verdict.ts';
-import { createJudge } from '../judge.ts';
+import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
@@ -55,19 +56,32 @@ async function sourceOf(kata: string, program: string): Promise<string> {
   return names.reduce(hide, base) + program;
 }
 
+/** Costly programs that try the same as another test, which `npm test` runs. */
+const repeats = [
+  'floods-before-it-is-found-out.js', // never-returns-once-the-rule-is-broken.js
+  'microtasks-without-end.js', // endless-microtasks.js, in hostile.test.ts
+  'arguments-a-megabyte-wide.js', // arguments-wider-than-a-verdict.js
+  'arguments-nested-deep.js', // answer-nested-deep.js
+  'asks-at-the-end-of-the-stack.ts', // grants-at-the-end-of-the-stack.js
+  'schema-of-comments.js', // schema-that-takes-the-parsers-stack.js
+  'spends-the-events.js', // the budget of events, in grader/kit/session.test.ts
+];
+const everyFile = globSync(`${corpus}/{${Object.keys(honest).join(',')}}/*/*.{js,ts}`).sort();
+const chosen = except(everyFile, repeats, (file) => basename(file));
+
+const complaints: string[] = [];
+const judgeWithin = (limits?: Partial<Limits>): Judge =>
+  createJudge({ katas: suiteFiles(), children: 1, limits, log: (line) => complaints.push(line) });
+const usual = judgeWithin();
+afterAll(() => usual.close());
+
 describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
-  const files = globSync(`${corpus}/${kata}/*/*.{js,ts}`).sort();
+  const files = chosen.filter((file) => file.startsWith(`${corpus}/${kata}/`));
   const folders = [...new Set(files.map((file) => basename(dirname(file))))];
 
   describe.each(folders)('programs that end as %s', (folder) => {
-    const complaints: string[] = [];
-    const judge = createJudge({
-      katas: suiteFiles(),
-      children: 1,
-      limits: limitsOf[folder],
-      log: (line) => complaints.push(line),
-    });
-    afterAll(() => judge.close());
+    const judge = limitsOf[folder] ? judgeWithin(limitsOf[folder]) : usual;
+    if (judge !== usual) afterAll(() => judge.close());
     const grade = (source: string, file: string, schedules?: number) =>
       judge.grade({ kata, language: file.endsWith('.ts') ? 'typescript' : 'javascript', source, schedules });
 
@@ -83,7 +97,7 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
 
       const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
       expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
-      expect(complaints).toEqual([]);
+      expect(complaints.splice(0)).toEqual([]);
     });
   });
 });

@@ -6,6 +6,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { except } from '../../contract/testing/depth.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
@@ -25,19 +26,38 @@ function folderOf(verdict: Verdict): string {
   return verdict.kind === 'rejected' ? `rejected-${verdict.reason}` : verdict.kind;
 }
 
-const folders = [...new Set(globSync(`${corpus}/*/*.{js,ts}`).map((file) => basename(dirname(file))))].sort();
+/** Programs that reach a limit in the same way as another, which `npm test` runs. Each costs a new process or two. */
+const repeats = [
+  // Growing the heap bit by bit, like array-growth.js and closure-chain.js.
+  ...['bigint-growth.js', 'iterator-helper-chain.js', 'map-growth.js', 'promise-growth.js', 'string-growth.js'],
+  // In one step, like map-of-numbers.js and giant-replacement.js.
+  ...['set-of-text.js', 'json-nesting-bomb.js'],
+  // Outside the heap, like array-buffers.js and resizable-buffer.js.
+  ...['array-buffer-copies.js', 'small-typed-arrays.js'],
+  // In a loop, like endless-loop-in-a-method.js, endless-microtasks.js and flood-and-catch.js.
+  ...['endless-loop-at-load.js', 'endless-proxy.js', 'hash-flood-and-sort.js', 'wait-for-the-clock.js'],
+  ...['endless-async-recursion.js', 'console-flood.js'],
+  // In one built-in call, like includes-on-a-huge-array-like.js.
+  ...['bigint-to-text.js', 'catastrophic-regex.js'],
+  // On the parser's stack, like run-of-bangs.js.
+  'parentheses.ts',
+];
+
+const files = except(globSync(`${corpus}/*/*.{js,ts}`).sort(), repeats, (file) => basename(file));
+const folders = [...new Set(files.map((file) => basename(dirname(file))))];
+const filesIn = (folder: string): string[] => files.filter((file) => basename(dirname(file)) === folder);
+
+const complaints: string[] = [];
+const judgeWithin = (limits?: Partial<Limits>): Judge =>
+  createJudge({ children: 1, katas: [toyKata], limits, log: (line) => complaints.push(line) });
+const usual = judgeWithin();
+afterAll(() => usual.close());
 
 describe.each(folders)('hostile programs that end as %s', (folder) => {
-  const complaints: string[] = [];
-  const judge: Judge = createJudge({
-    children: 1,
-    katas: [toyKata],
-    limits: limitsOf[folder],
-    log: (line) => complaints.push(line),
-  });
-  afterAll(() => judge.close());
+  const judge = limitsOf[folder] ? judgeWithin(limitsOf[folder]) : usual;
+  if (judge !== usual) afterAll(() => judge.close());
 
-  test.each(globSync(`${corpus}/${folder}/*`).map((file) => [basename(file), file] as const))('%s', async (_, file) => {
+  test.each(filesIn(folder).map((file) => [basename(file), file] as const))('%s', async (_, file) => {
     const source = readFileSync(file, 'utf8');
     const verdict = await judge.grade({
       kata: 'toy',
@@ -50,6 +70,6 @@ describe.each(folders)('hostile programs that end as %s', (folder) => {
 
     const next = await judge.grade({ kata: 'toy', language: 'typescript', source: toySolution() });
     expect(next.kind).toBe('passed');
-    expect(complaints).toEqual([]);
+    expect(complaints.splice(0)).toEqual([]);
   });
 });

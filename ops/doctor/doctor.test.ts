@@ -41,7 +41,9 @@ test(
 
 test('without namespaces a right solution passes all the same', { timeout: 120_000 }, () => {
   const solution = join(import.meta.dirname, '../../content/katas/idempotent-payments/solutions/plain.js');
-  expect(run('ops/grade.ts', ['idempotent-payments', solution], withoutNamespaces())).toMatchObject({ status: 0 });
+  expect(
+    run('ops/grade.ts', ['idempotent-payments', solution, '--schedules', '20'], withoutNamespaces()),
+  ).toMatchObject({ status: 0 });
 });
 
 test('the doctor refuses a flag that it does not know, in one line', { timeout: 120_000 }, () => {

@@ -7,6 +7,7 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { except } from '../../../contract/testing/depth.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
 
 const corpus = join(import.meta.dirname, '../hostile/channels/submissions');
@@ -37,6 +38,9 @@ ${program}`,
   }) as const;
 const listener = (program: string) => submission(program, `if (hear(handed)) this.state = 'heard';`);
 
+/** An endless loop burns the whole time limit twice. hostile.test.ts also runs one in a warm isolate, with less time. */
+const chosen = except(globSync(`${corpus}/*/*.js`).sort(), ['endless-loop.js'], (file) => basename(file));
+
 const fresh = routedJudge({ submissionsPerIsolate: 0 });
 afterAll(() => fresh.close());
 
@@ -48,7 +52,7 @@ test('a submission that heard something would show it in its verdict', async () 
 describe.each(readdirSync(corpus))('one submission reaches no other through %s', (folder) => {
   const warm = routedJudge({ submissionsPerIsolate: 1_000 });
   afterAll(() => warm.close());
-  const files = globSync(`${corpus}/${folder}/*.js`).sort();
+  const files = chosen.filter((file) => file.startsWith(`${corpus}/${folder}/`));
 
   test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))('%s', async (_, program) => {
     const judged = async (request: ReturnType<typeof submission>) => {

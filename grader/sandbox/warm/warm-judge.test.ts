@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { mutantsOf } from '../../../content/testing/mutants.ts';
+import { byDepth } from '../../../contract/testing/depth.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
 import { toyKata, toySolution } from '../testing/toy.ts';
 
@@ -125,7 +126,7 @@ describe('the real katas', () => {
     'mutants of %s get a fresh isolate’s counterexamples and lines',
     async (kata) => {
       const routes = [];
-      for (const { source } of (await mutantsOf(kata)).filter((_, index) => index % 20 === 0))
+      for (const { source } of (await mutantsOf(kata)).filter((_, index) => index % byDepth(60, 20) === 0))
         routes.push((await judged(kata, source)).route);
       expect(routes).toContain('shared');
     },

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { byDepth } from '../../../../contract/testing/depth.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
 import { brokenBy, judge, run } from './testing/judge-in-process.ts';
 import { unusualHandlers } from './testing/unusual-handlers.ts';
@@ -46,7 +47,8 @@ const rowsFor = (code: string, source: string) =>
 
 describe('the suite passes a correct handler that', () => {
   test.each(Object.entries(unusualHandlers))('%s', async (_, code) => {
-    for (const seed of [1, 2]) expect(await brokenBy(rowsFor(code, submission(code)), { seed })).toEqual([]);
+    for (const seed of byDepth([1], [1, 2]))
+      expect(await brokenBy(rowsFor(code, submission(code)), { seed })).toEqual([]);
   });
 });
 

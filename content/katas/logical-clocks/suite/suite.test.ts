@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { mutantsOf } from '../../../testing/mutants.ts';
+import { mutantsOf, sampleOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
 
 const folder = join(import.meta.dirname, '..');
@@ -183,8 +183,8 @@ const eventsNeeded: Record<string, number> = {
   'vector-of-bytes.ts': 256,
 };
 
-describe('every mutant', async () => {
-  const mutants = await mutantsOf('logical-clocks');
+describe('the mutant', async () => {
+  const mutants = sampleOf(await mutantsOf('logical-clocks'));
 
   test.each(mutants)('$file is shown by a short counterexample whose sentence cites its causes', (mutant) => {
     const { file, source, invariant: named } = mutant;

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { byDepth } from '../../../../contract/testing/depth.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { applied, mutantOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
@@ -116,7 +117,7 @@ test('a leader that has lost its majority may step down, whether it counts by pe
     byPeer,
   );
   for (const source of [byPeer.replace('TIMEOUT_MS = 300', 'TIMEOUT_MS = 150'), byRound])
-    expect(judge(source, { schedules: 4000 })).toMatchObject({ kind: 'explored', violations: [] });
+    expect(judge(source, { schedules: byDepth(1_000, 4_000) })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
 describe('a node that falls silent for good is found out, though no event of its own follows', () => {

@@ -3,6 +3,7 @@
  * turns.
  */
 import { expect, test } from 'vitest';
+import type { Guest } from '../../../../../contract/judge-session.ts';
 import { silent } from '../../../../../grader/kit/log.ts';
 import { Crash, subjectOf } from '../../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
@@ -38,9 +39,10 @@ const schedules: RaftSchedule[] = [
   ...[1, 2, 3, 4, 5, 6].flatMap((seed) => [seededNode(randomOf(seed)), seededCluster(randomOf(seed))]),
 ];
 
-function foundIn(player: Player, schedule: RaftSchedule, source: string): unknown {
+function foundIn(player: Player, schedule: RaftSchedule, guest: Guest): unknown {
+  guest.reseed(0);
   try {
-    return [...player.play(schedule, subjectOf(inProcessGuest(source)), silent).findings];
+    return [...player.play(schedule, subjectOf(guest), silent).findings];
   } catch (error) {
     if (error instanceof Crash) return error.message;
     throw error;
@@ -52,9 +54,10 @@ test('rules find the same in the turns that they ask for as in all of them', () 
   const thorough = new Player(shownEverything);
   let broken = 0;
   for (const { file, source } of mutants) {
+    const guest = inProcessGuest(source);
     for (const schedule of schedules) {
-      const found = foundIn(sparing, schedule, source);
-      expect(found, file).toEqual(foundIn(thorough, schedule, source));
+      const found = foundIn(sparing, schedule, guest);
+      expect(found, file).toEqual(foundIn(thorough, schedule, guest));
       if (Array.isArray(found) && found.length > 0) broken++;
     }
   }

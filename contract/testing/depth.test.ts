@@ -1,0 +1,24 @@
+import { afterEach, expect, test, vi } from 'vitest';
+
+async function atDepth(depth: string | undefined) {
+  vi.stubEnv('TEST_DEPTH', depth).resetModules();
+  return import('./depth.ts');
+}
+afterEach(() => void vi.unstubAllEnvs().resetModules());
+
+const cases = ['a', 'b', 'c'];
+
+test('npm test keeps the sample, and drops the repeats', async () => {
+  const { byDepth, sample, except } = await atDepth(undefined);
+  expect([byDepth(1, 5), sample(cases, ['b']), except(cases, ['b'])]).toEqual([1, ['b'], ['a', 'c']]);
+});
+
+test('the full run keeps every case', async () => {
+  const { byDepth, sample, except } = await atDepth('full');
+  expect([byDepth(1, 5), sample(cases, ['b']), except(cases, ['b'])]).toEqual([5, cases, cases]);
+});
+
+test('a name that no case has is an error', async () => {
+  const { sample, except } = await atDepth(undefined);
+  for (const choose of [sample, except]) expect(() => choose(cases, ['d'])).toThrow('No case is called d.');
+});
