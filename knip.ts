@@ -3,8 +3,8 @@ import type { KnipConfig } from 'knip';
 export default {
   entry: [
     'app/**/{page,layout,loading,error,not-found,global-error,route,template,default}.{ts,tsx}',
-    'app/_ui/editor/*.worker.ts',
-    // next.config.mjs substitutes it for one of Monaco's modules.
+    'app/_ui/editor/{bundle,*.worker}.ts',
+    // ops/editor-bundle.ts substitutes it for one of Monaco's modules.
     'app/_ui/editor/create-worker.ts',
     'worker/main.ts',
     'ops/bench/fresh-process.ts',
@@ -16,6 +16,7 @@ export default {
     'grader/sandbox/static-checks/static-child.ts',
     'grader/sandbox/trials/trial-child.ts',
     'ops/doctor.ts',
+    'ops/testing/judge-processes.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
     'content/{katas,examples}/*/suite/{index,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',
@@ -24,10 +25,11 @@ export default {
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,bench,build,compare-verdicts,grade,katas,migrate,package}.ts',
+    'ops/{backup,bench,build,build-site,check-code,compare-verdicts,grade,katas,migrate,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',
+    'contract/testing/fresh-start.ts',
     'prisma/testing/{global-setup,template-database}.ts',
     'e2e/**/*.spec.ts',
   ],

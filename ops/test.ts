@@ -1,22 +1,28 @@
 /**
- * `npm test` runs this once everything is installed. The static checks run beside the build. The unit tests and the
- * browser tests follow, each using every core. A failed step stops only the steps that need it.
+ * `npm test` runs this once everything is installed. The static checks run beside the build and then beside the unit
+ * tests, so that no core waits. The browser tests follow. A failed step stops only the steps that need it.
+ *
+ * `npm run test:full` adds `--full`, which turns on the sweeps (contract/testing/depth.ts). Other arguments choose test
+ * files by path.
  *
  * Failures are printed last, with their output, followed by one line, `N passed, N failed`. It counts unit and browser
  * tests, and each failed check as one failure. A browser test that passes on its retry counts as passed, and is named.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { globSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { canaries, findLeaks } from './bundle-secrets.ts';
 import { requireChromium } from './chromium.ts';
+import { shareCompiledCode } from './compile-cache.ts';
 import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { stopSignal } from './stop-signal.ts';
+import { chooseTests } from './test-choice.ts';
 import { readBrowserReport, readUnitReport, type Count, type Flaky } from './test-reports.ts';
 import { runStep, StepFailure } from './test-step.ts';
 
 const root = join(import.meta.dirname, '..');
 const reports = join(root, 'test-results');
+const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'records', 'worker'];
 const distDir = process.env.NEXT_DIST_DIR ?? '.next';
 const log = (line: string): void => console.log(line);
 const signal = stopSignal();
@@ -32,10 +38,10 @@ const tool = (name: string, program: string, ...args: string[]) => ({
   args,
 });
 
-/** Runs one part, and saves its failure for the end. Returns whether it passed. */
-async function holds(part: () => Promise<void>): Promise<boolean> {
+/** Runs one step, and saves its failure for the end. Returns whether it passed. */
+async function holds(step: () => Promise<void>): Promise<boolean> {
   try {
-    await part();
+    await step();
     return true;
   } catch (error) {
     signal.throwIfAborted();
@@ -54,11 +60,9 @@ function unexpected(error: unknown): StepFailure {
 }
 
 async function checks(): Promise<void> {
-  const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'records', 'worker'];
   const cruised = [...folders, 'proxy.ts', 'instrumentation-client.ts'];
   for (const check of [
-    tool('types', 'tsc', '-p', '.', '--noEmit', '--pretty', 'false'),
-    tool('lint', 'eslint', '.', '--max-warnings', '0'),
+    { signal, name: 'types and lint', command: process.execPath, args: ['ops/check-code.ts'] },
     tool('format', 'prettier', '--check', '--log-level', 'warn', '.'),
     tool('dependency rules', 'depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
     tool('unused code', 'knip', '--no-config-hints'),
@@ -83,17 +87,20 @@ function add({ passed, failed }: Count, held: boolean): void {
   total.failed += held ? failed : Math.max(failed, 1);
 }
 
-async function unitTests(): Promise<void> {
+/** Runs them all unless `files` names some. */
+async function unitTests(files: readonly string[] = []): Promise<void> {
   const report = join(reports, 'unit.json');
   const reporters = ['minimal', 'json', './ops/unit-progress.ts'].map((name) => `--reporter=${name}`);
-  const run = tool('unit tests and the content contract', 'vitest', 'run', ...reporters, `--outputFile.json=${report}`);
+  const options = [...reporters, `--outputFile.json=${report}`];
+  const run = tool('unit tests and the content contract', 'vitest', 'run', ...files, ...options);
   const held = await holds(() => runStep({ ...run, tellsProgress: true }, log));
   add(readUnitReport(report), held);
 }
 
-async function browserTests(): Promise<void> {
+async function browserTests(files: readonly string[] = []): Promise<void> {
   const report = join(reports, 'browser.json');
-  const run = tool('browser tests', 'playwright', 'test', '--reporter=dot,json,./e2e/harness/browser-progress.ts');
+  const reporters = '--reporter=dot,json,./e2e/harness/browser-progress.ts';
+  const run = tool('browser tests', 'playwright', 'test', ...files, reporters);
   const held = await holds(async () => {
     const env = { CHROMIUM_PATH: requireChromium(log), PLAYWRIGHT_JSON_OUTPUT_NAME: report, NEXT_DIST_DIR: distDir };
     await runStep({ ...run, env, tellsProgress: true }, log);
@@ -103,15 +110,30 @@ async function browserTests(): Promise<void> {
   flaky.push(...read.flaky);
 }
 
+async function everything(): Promise<void> {
+  const building = holds(build);
+  const [built] = await Promise.all([building, checks(), building.then(() => unitTests())]);
+  if (built) await browserTests();
+  else total.failed += 1;
+}
+
+async function part({ unit, browser }: { unit: string[]; browser: string[] }): Promise<void> {
+  if (unit.length > 0) await unitTests(unit);
+  if (browser.length === 0) return;
+  if (await holds(build)) await browserTests(browser);
+  else total.failed += 1;
+}
+
 await runCommand(async () => {
+  const args = process.argv.slice(2);
+  if (args.includes('--full')) process.env.TEST_DEPTH = 'full';
+  const names = args.filter((arg) => arg !== '--full');
+  const choice = chooseTests(names, globSync(`{${folders.join(',')}}/**/*.{test,spec}.{ts,tsx}`, { cwd: root }));
+  shareCompiledCode();
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
-  if (await holds(() => ensureGenerated(log, signal))) {
-    const [built] = await Promise.all([holds(build), checks()]);
-    await unitTests();
-    if (built) await browserTests();
-    else total.failed += 1;
-  } else total.failed += 1;
+  if (await holds(() => ensureGenerated(log, signal))) await (choice.kind === 'part' ? part(choice) : everything());
+  else total.failed += 1;
 
   for (const { message, output } of failures) log(`\n✗ ${message}:\n${output}`);
   for (const { test, reason } of flaky) log(`\nPassed only on retry: ${test}\n  ${reason}`);
