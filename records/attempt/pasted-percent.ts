@@ -41,20 +41,35 @@ export function mayHaveArrivedAtOnce(before: string, { text, unsavedMs }: Arrive
  * with `source` itself.
  */
 export function pastedPercentOf(source: string, given: readonly string[], texts: readonly ArrivedText[]): number {
-  const starter = new Set<string>();
-  for (const text of given) addGrams(starter, bare(text));
-  const known = new Set(starter);
+  const starter = indexOf(given);
+  const seen = new Set<string>();
+  const known: Grams = { has: (gram) => starter.has(gram) || seen.has(gram) };
   const pieces: Set<string>[] = [];
   for (const { changed, unsavedMs } of latestChanges(texts)) {
     const fresh = runsWithout(known, changed);
     if (isFasterThanTyping(lengthOf(fresh), unsavedMs)) pieces.push(gramsOf(fresh));
-    addGrams(known, changed);
+    addGrams(seen, changed);
   }
   const written = runsWithout(starter, bare(source));
   const all = lengthOf(written);
   const left = (piece: Set<string>): number => lengthOf(written.flatMap((run) => runsWithout(piece, run)));
   const largest = Math.max(0, ...pieces.map((piece) => all - left(piece)));
   return all === 0 ? 0 : Math.round((100 * largest) / all);
+}
+
+type Grams = Pick<ReadonlySet<string>, 'has'>;
+
+/** More than there are katas. Only an author who edits their texts fills it. */
+const indexesMax = 50;
+const indexes = new Map<string, Grams>();
+
+/** A kata's texts take longer to index than a learner's, so each index is kept. */
+function indexOf(given: readonly string[]): Grams {
+  const key = given.join('\0');
+  if (indexes.size > indexesMax) indexes.clear();
+  const index = indexes.get(key) ?? gramsOf(given.map(bare));
+  indexes.set(key, index);
+  return index;
 }
 
 function latestChanges(texts: readonly ArrivedText[]): { changed: string; unsavedMs: number | null }[] {
@@ -98,7 +113,7 @@ function gramsOf(texts: readonly string[]): Set<string> {
 }
 
 /** The runs of `text` that remain after removing everything in `grams`. */
-function runsWithout(grams: ReadonlySet<string>, text: string): string[] {
+function runsWithout(grams: Grams, text: string): string[] {
   const runs: string[] = [];
   let from = 0;
   for (let at = 0; at + gramLength <= text.length; at += 1) {
