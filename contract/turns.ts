@@ -1,45 +1,61 @@
 /**
- * Decides whose job is judged next. Everyone gets one job running before anyone gets two. Among equals, the account
- * whose last job started longest ago goes first. So nobody waits behind another person's second job, however many that
- * person sent.
+ * Decides whose job is judged next. Everyone gets one job running before anyone gets two. Within a turn, pressing jobs
+ * go first: submissions against the clock, and other jobs that have waited long enough. Among equals, the account whose
+ * last job started longest ago goes first. So nobody waits behind another person's second job, however many that person
+ * sent.
  *
  * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
  * even after one dies.
  */
+import { graceMs } from './attempt.ts';
 import { judgingQueue } from './queue.ts';
 
 /** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
 export const budgetMs = 20_000;
 
-/** One unfinished job, as `lineSql` returns it. */
-export interface InLine {
-  id: string;
-  /** The job's owner. */
-  account: string;
-  inHand: boolean;
-  /** 1 for the first unfinished job of its account, 2 for the second, and so on. */
-  turn: number;
-  overBudget: boolean;
-  /** How many jobs are running or come before it. */
-  ahead: number;
-}
+/**
+ * How long a run, or a submission without a clock, gives way to timed submissions. A run takes a tenth of a
+ * submission's time, so letting it in sooner costs them little.
+ */
+export const givesWayMs = { run: 30_000, submission: 120_000 } as const;
 
-/** A query without parameters for every unfinished job, to be used as `(…) as line`. */
+/** Overtime has no clock. The deadline's own submission is dated at the deadline, so it has. */
+const isPressing = `
+  coalesce(submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms', false)
+    or job.created_on < now() - case when submission."accountId" is null
+      then interval '${givesWayMs.run} ms' else interval '${givesWayMs.submission} ms' end`;
+
+/**
+ * A query without parameters for every unfinished job, to be used as `(…) as line`. Its columns:
+ *
+ * - `id`, and the `account` that owns the job;
+ * - `inHand`: a worker has it;
+ * - `turn`: 1 for the first unfinished job of its account, 2 for the second, and so on;
+ * - `overBudget`;
+ * - `ahead`: how many jobs are running or come before it.
+ *
+ * Each `limit 1` makes PostgreSQL look its row up by id. A plan is kept, and one made while the tables were small would
+ * otherwise go on reading them whole.
+ */
 export const lineSql = `
   select id, account, "inHand", turn, "overBudget",
-    (row_number() over (order by "inHand" desc, "overBudget", turn, "begunAt" nulls first, "createdAt", id) - 1)::int as ahead
+    (row_number() over (
+      order by "inHand" desc, "overBudget", turn, pressing desc, "begunAt" nulls first, "createdAt", id) - 1)::int as ahead
   from (
     select unfinished.*, share."begunAt",
-      (row_number() over (partition by account order by "inHand" desc, "createdAt", id))::int as turn,
+      (row_number() over (partition by account order by "inHand" desc, pressing desc, "createdAt", id))::int as turn,
       coalesce(share."usedMs" > ${budgetMs} and share."minuteFrom" > now() - interval '1 minute', false) as "overBudget"
     from (
-      select job.id, job.state = 'active' as "inHand",
+      select job.id, job.state = 'active' as "inHand", ${isPressing} as pressing,
         coalesce(submission."accountId", run."accountId", job.id) as account,
         coalesce(submission."createdAt", run."createdAt", job.created_on) as "createdAt"
       from pgboss.job
-      left join "Submission" submission on submission.id = job.id
-      left join "Run" run on run.id = job.id
-      where job.name = '${judgingQueue}' and job.state <= 'active'
+      left join lateral (
+        select "accountId", "createdAt", (select "deadlineAt" from "Attempt" where id = "attemptId")
+        from "Submission" where id = job.id limit 1) submission on true
+      left join lateral (select "accountId", "createdAt" from "Run" where id = job.id limit 1) run on true
+      -- Only a list of states matches pg-boss's index of unfinished jobs.
+      where job.name = '${judgingQueue}' and job.state in ('created', 'retry', 'active')
     ) unfinished
     left join "JudgingShare" share on share."accountId" = account
   ) turns`;

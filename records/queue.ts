@@ -5,7 +5,7 @@
 import { fromPrisma, type PgBoss, type PrismaTransactionLike } from 'pg-boss';
 import { deadlineQueue, judgingChannel, judgingQueue } from '../contract/queue.ts';
 import type { DeadlineJob, JudgingJob, PieceOfNews } from '../contract/queue.ts';
-import type { Prisma } from '../prisma/generated/client.ts';
+import { Prisma } from '../prisma/generated/client.ts';
 
 export type Sender = Pick<PgBoss, 'send'>;
 
@@ -14,11 +14,23 @@ export async function tell(transaction: Prisma.TransactionClient, news: PieceOfN
   await transaction.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify(news)})`;
 }
 
+/**
+ * Part of a statement that queues `job` and wakes the workers, if the relation `given` has a row. It writes the same
+ * row as pg-boss's `send`, which cannot be part of another statement. A test compares the two.
+ */
+export const sendingJob = (job: JudgingJob, given: Prisma.Sql): Prisma.Sql => Prisma.sql`
+  insert into pgboss.job (id, name, data, keep_until, expire_seconds, deletion_seconds, retry_limit, retry_delay,
+    retry_backoff, retry_delay_max, policy, dead_letter, heartbeat_seconds)
+  select ${job.id}::uuid, queue.name, ${JSON.stringify(job)}::jsonb, now() + retention_seconds * interval '1s',
+    expire_seconds, deletion_seconds, retry_limit, retry_delay,
+    retry_backoff, retry_delay_max, policy, dead_letter, heartbeat_seconds
+  -- Without the queue this must fail, and not just insert nothing.
+  from ${given} left join pgboss.queue on queue.name = ${judgingQueue}
+  returning pg_notify(${judgingChannel}, ${JSON.stringify(job)})::text`;
+
 /** Queues a submission or a run, and wakes the workers. */
-export async function sendJob(boss: Sender, transaction: Prisma.TransactionClient, job: JudgingJob): Promise<void> {
-  const id = await boss.send(judgingQueue, job, { id: job.id, db: fromPrisma(transaction) });
-  if (id === null) throw new Error(`The queue rejected the job for ${job.kind} ${job.id}.`);
-  await tell(transaction, job);
+export async function sendJob(transaction: Prisma.TransactionClient, job: JudgingJob): Promise<void> {
+  await transaction.$executeRaw(sendingJob(job, Prisma.sql`(select) as always`));
 }
 
 /** Has a worker check an attempt's deadline. `startAfter` is a moment, or seconds from now by the database's clock. */

@@ -1,8 +1,8 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
 import { handInRest } from '../records/attempt/hand-in-rest.ts';
-import type { Prisma, PrismaClient } from '../prisma/generated/client.ts';
+import type { PrismaClient } from '../prisma/generated/client.ts';
 import { closesAt, settleMs } from '../contract/attempt.ts';
-import type { DeadlineJob, JudgingJob } from '../contract/queue.ts';
+import type { DeadlineJob } from '../contract/queue.ts';
 import { sendDeadline, type Sender, sendJob, tell } from '../records/queue.ts';
 
 export type Expiry =
@@ -42,9 +42,8 @@ export async function expire({ attempt: id }: DeadlineJob, { database, boss, now
         await sendDeadline(boss, transaction, { attempt: id }, seconds);
         return { kind: 'not-yet', closesAt: upTo };
       }
-      const enqueue = (within: Prisma.TransactionClient, job: JudgingJob) => sendJob(boss, within, job);
       const { deadlineAt } = attempt;
-      const rest = await handInRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue });
+      const rest = await handInRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: sendJob });
       if (rest.kind === 'incomplete')
         throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
       if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);

@@ -1,5 +1,5 @@
 /**
- * A worker's slots. Each takes the job whose turn it is, finishes it, and takes the next.
+ * A worker's slots. While one is free and a job may be waiting, the worker takes the job whose turn it is.
  *
  * One extra slot serves only newcomers. It opens when all others are busy and either one learner holds two of them or
  * all are slow: an endless loop, for example, runs for five seconds. It judges alongside the others, because a busy
@@ -7,25 +7,25 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
-import { judgingJobSchema, judgingQueue } from '../contract/queue.ts';
-import type { JudgingJob } from '../contract/queue.ts';
+import { judgingQueue } from '../contract/queue.ts';
+import type { JobInput } from './records.ts';
 import { takeTurn, type Taking, type Turn, type Whose } from './take-turn.ts';
 
 export interface SlotContext extends Taking {
-  boss: Pick<PgBoss, 'fetch' | 'complete' | 'fail' | 'touch'>;
-  /** Rejects if the job should be retried. */
-  judge(job: JudgingJob): Promise<void>;
+  boss: Pick<PgBoss, 'complete' | 'fail' | 'touch'>;
+  /** Finishes the job, or rejects if it should be retried. */
+  judge(job: JobInput): Promise<void>;
   log(line: string): void;
 }
 
 export interface JobSlots {
-  /** Makes every free slot look for a job now, instead of in a while. */
+  /** Says that a job may be waiting. */
   lookNow(): void;
   /** Stops taking jobs. Resolves when all current jobs have finished, or have been handed back after `graceMs`. */
   stop(graceMs: number): Promise<void>;
 }
 
-/** How often a free slot polls for jobs that it was not notified of. */
+/** How often a worker with a free slot polls for jobs that it was not notified of. */
 const lookMs = 2000;
 /** How often the newcomers' slot checks whether the others are held up. */
 const glanceMs = 250;
@@ -42,61 +42,80 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   const inHand = new Map<Turn, { whose: Whose; since: number }>();
   let stopping = false;
   let handedBack = false;
-  let bell = Promise.withResolvers<void>();
+  /** False while the queue is known to hold nothing for such a slot, which spares asking it. */
+  const mayWait: Record<Whose, boolean> = { anybody: true, newcomers: true };
+  let wake = (): void => undefined;
 
   const lookNow = (): void => {
-    bell.resolve();
-    bell = Promise.withResolvers();
+    mayWait.anybody = mayWait.newcomers = true;
+    wake();
   };
-  const othersAreHeldUp = (): boolean => {
+  const freeSlot = (): Whose | null => {
     const others = [...inHand].filter(([, { whose }]) => whose === 'anybody');
-    if (others.length < slots) return false;
+    if (others.length < slots) return 'anybody';
+    if (inHand.size > others.length) return null;
     const people = new Set(others.map(([{ account }]) => account));
-    return people.size < slots || others.every(([, { since }]) => performance.now() - since > longMs);
+    const areHeldUp = people.size < slots || others.every(([, { since }]) => performance.now() - since > longMs);
+    return areHeldUp ? 'newcomers' : null;
   };
 
   async function seeThrough(job: Turn): Promise<void> {
     const beating = setInterval(() => void boss.touch(judgingQueue, job).catch(() => undefined), beatMs).unref();
     try {
-      const parsed = judgingJobSchema.safeParse(job.data);
-      if (parsed.success) await context.judge(parsed.data);
-      else log(`worker: dropped a malformed job: ${job.id}`);
-      await boss.complete(judgingQueue, job);
+      await (job.input === null ? boss.complete(judgingQueue, job) : context.judge(job.input));
     } catch (error) {
       // Stopping killed the job's sandbox, and another worker may have the job by now.
       if (handedBack) return;
       log(`worker: job ${job.id} failed and will be retried: ${String(error)}`);
       await pause(pauseAfterFailureMs);
       await boss.fail(judgingQueue, job, { message: String(error) });
+      lookNow();
     } finally {
       clearInterval(beating);
     }
   }
 
-  async function runSlot(whose: Whose): Promise<void> {
-    while (!stopping) {
-      const rung = bell.promise;
-      try {
-        const job = whose === 'anybody' || othersAreHeldUp() ? await takeTurn(whose, context) : null;
-        if (job !== null) {
-          inHand.set(job, { whose, since: performance.now() });
-          await seeThrough(job).finally(() => inHand.delete(job));
-          continue;
-        }
-      } catch (error) {
-        // The database is down, and the queue with it. Once it is back, the queue delivers the unfinished job again.
-        log(`worker: queue: ${error instanceof Error ? error.message : String(error)}`);
-      }
-      await unless(rung, whose === 'anybody' ? lookMs : glanceMs);
-    }
+  /** The database is down, and the queue with it. Once it is back, the queue delivers an unfinished job again. */
+  const note = (error: unknown): void =>
+    log(`worker: queue: ${error instanceof Error ? error.message : String(error)}`);
+  const working = new Set<Promise<void>>();
+
+  async function fill(whose: Whose): Promise<void> {
+    // Before the statement, because news that arrives during it may be of a job that it cannot see.
+    mayWait[whose] = mayWait.newcomers = false;
+    const job = await takeTurn(whose, context);
+    if (job === null) return;
+    if (job.more) lookNow();
+    inHand.set(job, { whose, since: performance.now() });
+    const work = seeThrough(job)
+      .catch(note)
+      .finally(() => {
+        inHand.delete(job);
+        working.delete(work);
+        // Its owner's next job may now count as a newcomer's.
+        mayWait.newcomers ||= mayWait.anybody;
+        wake();
+      });
+    working.add(work);
   }
 
-  const running = Promise.all([...Array.from({ length: slots }, () => runSlot('anybody')), runSlot('newcomers')]);
+  async function run(): Promise<void> {
+    while (!stopping) {
+      const whose = freeSlot();
+      if (whose !== null && mayWait[whose]) await fill(whose).catch(note);
+      else await unless(new Promise<void>((resolve) => (wake = resolve)), mayWait.newcomers ? glanceMs : lookMs);
+    }
+    await Promise.all(working);
+  }
+
+  const polling = setInterval(lookNow, lookMs).unref();
+  const running = run();
   return {
     lookNow,
     async stop(graceMs) {
       stopping = true;
-      lookNow();
+      clearInterval(polling);
+      wake();
       await unless(running, graceMs);
       handedBack = true;
       await Promise.all([...inHand.keys()].map((job) => putBack(job, context)));

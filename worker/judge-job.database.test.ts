@@ -115,7 +115,7 @@ describe('an outcome', () => {
     const { id: workerId, records } = await someWorker();
     const job = await submitted();
     const grade = vi.fn(async () => verdict({ kind: 'crashed', error: 'boom \u0000 \ud800' } as Partial<Verdict>));
-    await judgeJob(job, { judge: judgeThat(grade), records, workerId, log: () => {} });
+    await judgeJob((await records.take(job))!, { judge: judgeThat(grade), records, workerId, log: () => {} });
     expect(grade).toHaveBeenCalledWith(
       { kata: 'logical-clocks', language: 'typescript', source: '\ufeffx\u0000' },
       expect.any(Function),
@@ -130,7 +130,9 @@ describe('an outcome', () => {
   ])('is not written if the judge itself %s: the submission waits again', async (_what, grade) => {
     const { id: workerId, records } = await someWorker();
     const job = await submitted();
-    await expect(judgeJob(job, { judge: judgeThat(grade), records, workerId, log: () => {} })).rejects.toThrow();
+    await expect(
+      judgeJob((await records.take(job))!, { judge: judgeThat(grade), records, workerId, log: () => {} }),
+    ).rejects.toThrow();
     expect(await row(job)).toMatchObject({ state: 'queued', verdict: null, workerId: null });
   });
 

@@ -1,4 +1,4 @@
-/** One job from beginning to end: take, judge, write the outcome. */
+/** Judges a job that this worker has taken, and writes the outcome. */
 import pRetry from 'p-retry';
 import { languageSchema } from '../contract/languages.ts';
 import type { GradeRequest } from '../contract/request.ts';
@@ -10,7 +10,7 @@ import { billed } from '../grader/judge.ts';
 import type { Judge } from '../grader/judge.ts';
 import { backoff } from './backoff.ts';
 import { createProgressNotes } from './progress-notes.ts';
-import type { Finished, Records } from './records.ts';
+import type { Finished, JobInput, Records } from './records.ts';
 
 export interface JobRunner {
   judge: Pick<Judge, 'grade' | 'run'>;
@@ -29,13 +29,11 @@ const databaseAwayMs = 60_000;
  * Judges a job and records the outcome. Throws if the judge itself failed, which is not an outcome: the queue then
  * retries the job, and makes it a dead letter after too many failures.
  */
-export async function judgeJob(job: JudgingJob, runner: JobRunner): Promise<void> {
+export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> {
   const { judge, records, workerId, log, tell = log } = runner;
-  const input = await records.take(job);
-  if (input === null) return;
   const startedAt = performance.now();
   try {
-    const request = { kata: input.kata, language: languageSchema.parse(input.language), source: input.source };
+    const request = { kata: job.kata, language: languageSchema.parse(job.language), source: job.source };
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, records));
     const written = await pRetry(() => records.finish(finished, cpuMs), {
       ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
@@ -44,7 +42,7 @@ export async function judgeJob(job: JudgingJob, runner: JobRunner): Promise<void
     const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
     tell(
       written
-        ? `worker: ${nameOf(job)} ${input.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
+        ? `worker: ${nameOf(job)} ${job.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
         : `worker: ${nameOf(job)} already has a result`,
     );
   } catch (error) {

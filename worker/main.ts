@@ -93,7 +93,7 @@ async function findLost(): Promise<void> {
   if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
 }
 
-/** Whether a notification may mean that there is a job to take. Most are about drafts. */
+/** Whether a notification may mean that there is a job to take. Others are about attempts, writings and cohorts. */
 const isOfJob = (news: string): boolean => judgingKinds.some((kind) => news.includes(`"kind":"${kind}"`));
 
 const timers: NodeJS.Timeout[] = [];
@@ -132,6 +132,7 @@ async function start(): Promise<void> {
   });
   const { lookNow } = (slots = startSlots(children, {
     database,
+    workerId,
     boss,
     judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
     log,

@@ -8,7 +8,7 @@ export interface ProgressNotes {
 /** The judge never waits for a note, and a note that fails is dropped. */
 export function createProgressNotes(
   write: (schedules: number, of: number) => Promise<void>,
-  everyMs = 200,
+  everyMs = 500,
   now = () => performance.now(),
 ): ProgressNotes {
   let writing: Promise<void> | undefined;

@@ -1,14 +1,15 @@
 /**
- * A worker's reads and writes of submissions and runs. Each state change and its notification share one transaction.
+ * A worker's reads and writes of submissions and runs. A job's start, progress and end are one statement each, with
+ * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { decodeText } from '../contract/text/codec.ts';
-import type { Prisma, PrismaClient } from '../prisma/generated/client.ts';
-import type { JudgingJob } from '../contract/queue.ts';
+import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
+import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '../contract/queue.ts';
 import type { RunReport } from '../contract/run-report.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { tell } from '../records/queue.ts';
 
-export interface JobInput {
+export interface JobInput extends JudgingJob {
   kata: string;
   language: string;
   source: string;
@@ -24,7 +25,7 @@ export interface Records {
   progress(job: JudgingJob, schedules: number, of: number): Promise<void>;
   /**
    * Writes the outcome unless there already is one, and returns whether it did. Only then is the CPU time charged to
-   * the job's owner. Our own failures cost them nothing.
+   * the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
    */
   finish(finished: Finished, cpuMs?: number): Promise<boolean>;
   /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
@@ -36,73 +37,68 @@ export interface Records {
 }
 
 const hourMs = 3_600_000;
-const inputFields = { kata: true, language: true, source: true } as const;
-const unfinished = { state: { not: 'done' as const } };
+const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
+
+const telling = (news: PieceOfNews): Prisma.Sql =>
+  Prisma.sql`pg_notify(${pagesChannel}, ${JSON.stringify(news)})::text`;
+
+export type TakenRow = Omit<JobInput, 'id' | 'source'> & { source: Uint8Array };
+
+/** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
+export const takingRow = (kind: JudgingJob['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
+  update ${tables[kind]} set state = 'running', "workerId" = ${workerId}::uuid
+    ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
+  where id = ${id} and state <> 'done'
+  returning ${kind}::text as kind, kata, language, source, pg_notify(${pagesChannel}, json_build_object(
+    'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
+
+export const inputOf = (id: string, { kind, kata, language, source }: TakenRow): JobInput => ({
+  kind,
+  id,
+  kata,
+  language,
+  source: decodeText(source),
+});
+
+const outcomeColumns = (finished: Finished): Prisma.Sql =>
+  finished.kind === 'run'
+    ? Prisma.sql`report = ${JSON.stringify(finished.report)}::jsonb`
+    : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb,
+        "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz`;
+
+/** `charged` adds to the owner's CPU time for the current minute, or starts a new minute. */
+const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
+  with done as (
+    update ${tables[finished.kind]} set state = 'done', "workerId" = null, ${outcomeColumns(finished)}
+    where id = ${finished.id}::uuid and state <> 'done' returning "accountId"
+  ), charged as (
+    insert into "JudgingShare" as share ("accountId", "begunAt", "usedMs", "minuteFrom")
+    select "accountId", now(), ${cpuMs}::int, now() from done where ${cpuMs}::int > 0
+    on conflict ("accountId") do update set
+      "usedMs" = excluded."usedMs" + case when share."minuteFrom" > now() - interval '1 minute' then share."usedMs" else 0 end,
+      "minuteFrom" = case when share."minuteFrom" > now() - interval '1 minute' then share."minuteFrom" else now() end
+  ), completed as (
+    update pgboss.job set state = 'completed', completed_on = now()
+    where name = ${Prisma.raw(`'${judgingQueue}'`)} and id = ${finished.id}::uuid and state = 'active'
+  )
+  select ${telling({ kind: finished.kind, id: finished.id })} from done`;
 
 export function createRecords(database: PrismaClient, ownId: string): Records {
-  /** Runs `change`, and sends a notification if it changed anything. */
-  const changing = (job: JudgingJob, change: (transaction: Prisma.TransactionClient) => Promise<{ count: number }>) =>
-    database.$transaction(async (transaction) => {
-      const { count } = await change(transaction);
-      if (count > 0) await tell(transaction, { kind: job.kind, id: job.id });
-      return count > 0;
-    });
-
   return {
-    async take(job) {
-      const where = { id: job.id, ...unfinished };
-      const data = { state: 'running' as const, workerId: ownId };
-      const rows = await database.$transaction(async (transaction) => {
-        const taken =
-          job.kind === 'submission'
-            ? await transaction.submission.updateManyAndReturn({
-                where,
-                data: { ...data, schedulesExplored: 0, schedulesPlanned: 0 },
-                select: inputFields,
-              })
-            : await transaction.run.updateManyAndReturn({ where, data, select: inputFields });
-        if (taken.length > 0) await tell(transaction, job);
-        return taken;
-      });
-      const row = rows[0];
-      return row === undefined ? null : { ...row, source: decodeText(row.source) };
+    async take({ kind, id }) {
+      const [row] = await database.$queryRaw<TakenRow[]>(takingRow(kind, Prisma.sql`${id}::uuid`, ownId));
+      return row === undefined ? null : inputOf(id, row);
     },
 
-    async progress(job, schedules, of) {
-      if (job.kind === 'run') return;
-      await changing(job, (transaction) =>
-        transaction.submission.updateMany({
-          where: { id: job.id, state: 'running', workerId: ownId },
-          data: { schedulesExplored: schedules, schedulesPlanned: of },
-        }),
-      );
+    async progress({ kind, id }, schedules, of) {
+      if (kind === 'run') return;
+      await database.$executeRaw`
+        update "Submission" set "schedulesExplored" = ${schedules}::int, "schedulesPlanned" = ${of}::int
+        where id = ${id}::uuid and state = 'running' and "workerId" = ${ownId}::uuid
+        returning ${telling({ kind, id, progress: { schedules, of } })}`;
     },
 
-    finish: (finished, cpuMs = 0) =>
-      changing(finished, async (transaction) => {
-        const where = { id: finished.id, ...unfinished };
-        const done = { state: 'done' as const, workerId: null };
-        const select = { accountId: true } as const;
-        const rows =
-          finished.kind === 'submission'
-            ? await transaction.submission.updateManyAndReturn({
-                where,
-                data: {
-                  ...done,
-                  verdict: finished.verdict as Prisma.InputJsonObject,
-                  schedulesExplored: finished.verdict.schedules,
-                  judgedAt: new Date(),
-                },
-                select,
-              })
-            : await transaction.run.updateManyAndReturn({
-                where,
-                data: { ...done, report: finished.report as Prisma.InputJsonObject },
-                select,
-              });
-        for (const { accountId } of rows) if (cpuMs > 0) await charge(transaction, accountId, Math.round(cpuMs));
-        return { count: rows.length };
-      }),
+    finish: async (finished, cpuMs = 0) => (await database.$executeRaw(finishing(finished, Math.round(cpuMs)))) > 0,
 
     handBack: (workerId, job) =>
       database.$transaction(async (transaction) => {
@@ -122,13 +118,10 @@ export function createRecords(database: PrismaClient, ownId: string): Records {
       }),
 
     async othersAtWork() {
-      const where = { state: 'running' as const, workerId: { not: ownId } };
-      const select = { workerId: true } as const;
-      const rows = [
-        ...(await database.submission.findMany({ where, select, distinct: 'workerId' })),
-        ...(await database.run.findMany({ where, select, distinct: 'workerId' })),
-      ];
-      return [...new Set(rows.flatMap(({ workerId }) => workerId ?? []))];
+      const rows = await database.$queryRaw<{ workerId: string }[]>`
+        select "workerId" from "Submission" where state = 'running' and "workerId" <> ${ownId}::uuid
+        union select "workerId" from "Run" where state = 'running' and "workerId" <> ${ownId}::uuid`;
+      return rows.map(({ workerId }) => workerId);
     },
 
     async sweep() {
@@ -138,12 +131,3 @@ export function createRecords(database: PrismaClient, ownId: string): Records {
     },
   };
 }
-
-/** Adds to an account's CPU time for the current minute, or starts a new minute. */
-const charge = (transaction: Prisma.TransactionClient, accountId: string, cpuMs: number): Promise<number> =>
-  transaction.$executeRaw`
-    insert into "JudgingShare" as share ("accountId", "begunAt", "usedMs", "minuteFrom")
-    values (${accountId}::uuid, now(), ${cpuMs}, now())
-    on conflict ("accountId") do update set
-      "usedMs" = excluded."usedMs" + case when share."minuteFrom" > now() - interval '1 minute' then share."usedMs" else 0 end,
-      "minuteFrom" = case when share."minuteFrom" > now() - interval '1 minute' then share."minuteFrom" else now() end`;

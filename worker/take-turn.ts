@@ -1,53 +1,70 @@
-/** Takes the job whose turn it is (contract/turns.ts) from the queue. */
-import { fromPrisma } from 'pg-boss';
-import type { Job, PgBoss } from 'pg-boss';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+/** Takes the job whose turn it is (contract/turns.ts) from the queue, in one statement. */
+import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
 import { judgingQueue } from '../contract/queue.ts';
 import { lineSql } from '../contract/turns.ts';
+import { inputOf, takingRow, type JobInput, type TakenRow } from './records.ts';
 
 export interface Taking {
   database: PrismaClient;
-  boss: Pick<PgBoss, 'fetch'>;
+  workerId: string;
 }
 
 /** `newcomers`: only learners who have no job in progress and are within their budget. */
 export type Whose = 'anybody' | 'newcomers';
 
-/** pg-boss fetches by priority. Every job has priority 0, except the chosen one until it is fetched. */
-const calledUp = 2;
+/** A job in progress. */
+export interface Turn {
+  id: string;
+  /** Tells this try from others, as pg-boss counts them. */
+  retryCount: number;
+  /** The job's owner. */
+  account: string;
+  /** Null if its row is already done or was swept. */
+  input: JobInput | null;
+  /** Whether other jobs were waiting. */
+  more: boolean;
+}
+
+const queue = Prisma.raw(`'${judgingQueue}'`);
+const onlyNewcomers = Prisma.sql`and line.turn = 1 and not line."overBudget"`;
+const fetchedId = Prisma.sql`(select id from fetched)`;
 
 /**
  * Two workers that choose at once see the same order. The second skips the row that the first has locked, and gets the
- * next learner. A process that stalls here holds up only one person.
+ * next learner. `fetched` does what pg-boss's `fetch` does, which cannot be told which job to take.
  */
-const chooseSql = (whose: Whose): string => `
-  with chosen as materialized (
-    select job.id, line.account from (${lineSql}) as line join pgboss.job on job.id = line.id
-    where job.name = '${judgingQueue}' and job.state < 'active' and job.start_after <= now()
-      ${whose === 'newcomers' ? 'and line.turn = 1 and not line."overBudget"' : ''}
+const statement = (whose: Whose, workerId: string): Prisma.Sql => Prisma.sql`
+  with line as materialized (select * from (${Prisma.raw(lineSql)}) as line where not "inHand"),
+  chosen as materialized (
+    select job.id, line.account from (select * from line order by ahead) as line,
+      lateral (
+        select id from pgboss.job
+        where name = ${queue} and id = line.id and state < 'active' and start_after <= now()
+        for update skip locked) as job
+    where true ${whose === 'newcomers' ? onlyNewcomers : Prisma.empty}
     order by line.ahead limit 1
-    for update of job skip locked
+  ), fetched as (
+    update pgboss.job set state = 'active', started_on = now(), heartbeat_on = now(),
+      retry_count = retry_count + (started_on is not null)::int
+    where name = ${queue} and id = (select id from chosen)
+    returning id, retry_count
+  ), submission as (${takingRow('submission', fetchedId, workerId)}
+  ), run as (${takingRow('run', fetchedId, workerId)}
+  ), begun as (
+    insert into "JudgingShare" ("accountId", "begunAt")
+    select id, clock_timestamp() from "Account" where id = (select account from chosen)
+    on conflict ("accountId") do update set "begunAt" = excluded."begunAt"
   )
-  update pgboss.job set priority = ${calledUp} from chosen
-  where job.name = '${judgingQueue}' and job.id = chosen.id
-  returning chosen.id, chosen.account`;
+  select id, retry_count as "retryCount", (select account from chosen), (select count(*) > 1 from line) as more,
+    kind, kata, language, source
+  from fetched left join (select * from submission union all select * from run) as taken on true`;
 
-/** A job in progress, and the account that owns it. */
-export type Turn = Job<unknown> & { account: string };
+type Row = Omit<Turn, 'input'> & (TakenRow | { kind: null });
 
-/** Starts the next job, which this worker must then complete or fail. Returns null if there is none. */
-export const takeTurn = (whose: Whose, { database, boss }: Taking): Promise<Turn | null> =>
-  database.$transaction(
-    async (transaction) => {
-      const [chosen] = await transaction.$queryRawUnsafe<{ id: string; account: string }[]>(chooseSql(whose));
-      if (chosen === undefined) return null;
-      const [job] = await boss.fetch(judgingQueue, { db: fromPrisma(transaction), minPriority: calledUp });
-      await transaction.$executeRaw`
-        with back as (update pgboss.job set priority = 0 where name = ${judgingQueue} and id = ${chosen.id}::uuid)
-        insert into "JudgingShare" ("accountId", "begunAt")
-        select id, clock_timestamp() from "Account" where id = ${chosen.account}::uuid
-        on conflict ("accountId") do update set "begunAt" = excluded."begunAt"`;
-      return job ? { ...job, account: chosen.account } : null;
-    },
-    { maxWait: 10_000, timeout: 10_000 },
-  );
+/** Starts the next job, which this worker must then finish or fail. Returns null if there is none. */
+export async function takeTurn(whose: Whose, { database, workerId }: Taking): Promise<Turn | null> {
+  const [row] = await database.$queryRaw<Row[]>(statement(whose, workerId));
+  if (row === undefined) return null;
+  const { id, retryCount, account, more } = row;
+  return { id, retryCount, account, more, input: row.kind === null ? null : inputOf(id, row) };
+}

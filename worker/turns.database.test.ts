@@ -1,15 +1,18 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createPrisma } from '../prisma/client.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { withTestDatabase } from '../prisma/testing/database.ts';
+import { statementsOf } from '../prisma/testing/count-statements.ts';
 import { eventually } from '../prisma/testing/eventually.ts';
-import { internalErrorReport } from '../contract/internal-error.ts';
+import { internalErrorReport, internalErrorVerdict } from '../contract/internal-error.ts';
+import { graceMs } from '../contract/attempt.ts';
 import { judgingQueue } from '../contract/queue.ts';
 import type { JudgingJob } from '../contract/queue.ts';
-import { budgetMs } from '../contract/turns.ts';
+import { budgetMs, givesWayMs } from '../contract/turns.ts';
+import { sendJob } from '../records/queue.ts';
 import { startSlots, type SlotContext } from './job-slots.ts';
 import { createRecords } from './records.ts';
 import { takeTurn } from './take-turn.ts';
@@ -62,7 +65,8 @@ async function flood(who: Learner, jobs: number): Promise<void> {
   for (let job = 0; job < jobs; job += 1) await send(who, job % 2 === 0 ? 'run' : 'submission');
 }
 
-const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, boss });
+const workerId = randomUUID();
+const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, workerId });
 /** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
 async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
   const names = [];
@@ -132,7 +136,89 @@ it('everybody’s own jobs are judged in the order in which they came', async ()
 it('a job whose submission is gone is taken like any other, and so leaves the queue', async () => {
   const id = randomUUID();
   await boss.send(judgingQueue, { kind: 'run', id }, { id });
-  expect((await take())?.data).toEqual({ kind: 'run', id });
+  expect(await take()).toMatchObject({ id, input: null });
+});
+
+describe('a submission in a timed attempt', () => {
+  /** `leftMs` is the time until the deadline. */
+  async function timed(name: string, mode: 'timed' | 'from_memory' = 'timed', leftMs = 600_000): Promise<Learner> {
+    const one = await learner(name);
+    const data = { mode, limitSeconds: 1200, deadlineAt: new Date(Date.now() + leftMs) };
+    await database.attempt.update({ where: { id: one.attemptId }, data });
+    return one;
+  }
+  const wait = (id: string, ms: number) =>
+    database.$executeRaw`update pgboss.job set created_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
+
+  it('goes before practice, overtime and runs, even from a learner who was just served', async () => {
+    const [exam, memory] = [await timed('exam'), await timed('memory', 'from_memory')];
+    await send(exam);
+    await next(1);
+    await send(await learner('practice'));
+    await send(await timed('run'), 'run');
+    await send(await timed('overtime', 'timed', -graceMs - 1000));
+    await send(exam);
+    await send(memory);
+    expect(await next(5)).toEqual(['memory', 'exam', 'practice', 'run', 'overtime']);
+  });
+
+  it('goes before its owner’s earlier run', async () => {
+    const exam = await timed('exam');
+    const [run, submission] = [await send(exam, 'run'), await send(exam)];
+    expect([(await take())?.id, (await take())?.id]).toEqual([submission, run]);
+  });
+
+  it('gives its owner no second slot before others have one, and nothing beyond the budget', async () => {
+    const [exam, greedy] = [await timed('exam'), await timed('greedy')];
+    await spend(greedy, budgetMs + 1);
+    await send(greedy);
+    await send(exam);
+    await send(exam);
+    await send(await learner('practice'), 'run');
+    expect(await next(4, { kept: true })).toEqual(['exam', 'practice', 'exam', 'greedy']);
+  });
+
+  it.each(['run', 'submission'] as const)(
+    'passes another’s %s only until that has waited long enough',
+    async (kind) => {
+      await wait(await send(await learner('short'), kind), givesWayMs[kind] / 2);
+      await wait(await send(await learner('long'), kind), givesWayMs[kind] + 1);
+      await send(await timed('exam'));
+      expect(await next(3)).toEqual(['long', 'exam', 'short']);
+    },
+  );
+});
+
+it('our statements leave a job just as pg-boss’s own do, whether sent, taken or completed', async () => {
+  const x = await learner('x');
+  const theirs = await send(x, 'run');
+  const data = { accountId: x.accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
+  const { id: ours } = await database.run.create({ data });
+  await sendJob(database, { kind: 'run', id: ours });
+  const rowOf = async (id: string): Promise<string> => {
+    const [row] = await database.$queryRaw<{ text: string }[]>`
+      select (to_jsonb(job) || jsonb_build_object('keep_until', keep_until - start_after))::text as text
+      from pgboss.job where id = ${id}::uuid`;
+    return row!.text.replaceAll(id, 'its id').replaceAll(/"\d{4}-\d\d-\d\dT[^"]+"/g, 'a time');
+  };
+  expect(await rowOf(ours)).toBe(await rowOf(theirs));
+  const [fetched] = await boss.fetch(judgingQueue);
+  await take();
+  expect(await rowOf(ours)).toBe(await rowOf(theirs));
+  await boss.complete(judgingQueue, fetched!);
+  const report = internalErrorReport({ id: ours, kata: data.kata });
+  await createRecords(database, workerId).finish({ kind: 'run', id: ours, report });
+  expect(await rowOf(ours)).toBe(await rowOf(theirs));
+});
+
+it('each try of a job is counted, until it becomes a dead letter', async () => {
+  await send(await learner('x'));
+  const tries: number[] = [];
+  for (let job = await take(); job !== null; job = await take()) {
+    tries.push(job.retryCount);
+    await boss.fail(judgingQueue, job);
+  }
+  expect(tries).toEqual([0, 1, 2, 3]);
 });
 
 describe('a learner who has used up a minute’s budget', () => {
@@ -175,7 +261,7 @@ describe('the slots of a worker', () => {
     return { begun, judge, endFirst: () => ends.shift()!() };
   }
   const slotsOf = (count: number, judge: SlotContext['judge']) =>
-    startSlots(count, { database, boss, judge, log: () => undefined });
+    startSlots(count, { database, workerId, boss, judge, log: () => undefined });
 
   it('let newcomers in beside one learner’s endless loops, after at most one loop per slot', async () => {
     const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
@@ -200,6 +286,26 @@ describe('the slots of a worker', () => {
     await send(y);
     await eventually(() => expect(begun).toEqual(['x', 'y']));
     await slots.stop(0);
+  });
+
+  it('spend one statement each on a job’s start, its progress and its end, however many are free', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const id = await send(await learner('x'));
+    const records = createRecords(database, workerId);
+    const finished = Promise.withResolvers<void>();
+    const statements = await statementsOf(async () => {
+      const slots = slotsOf(4, async (job) => {
+        await records.progress(job, 1, 2);
+        await records.finish({ kind: 'submission', id, verdict: internalErrorVerdict(job) }, 5);
+        finished.resolve();
+      });
+      await finished.promise;
+      await new Promise(setImmediate);
+      await slots.stop(60_000);
+    });
+    expect(statements).toHaveLength(3);
+    expect(await boss.getJobById(judgingQueue, id)).toMatchObject({ state: 'completed' });
   });
 
   it('hand back unfinished jobs when the worker stops', async () => {
@@ -234,7 +340,7 @@ it('a job loses no retry, however often a worker stops while judging it', async 
   for (let stops = 0; stops < 5; stops += 1) {
     const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const judge = () => (begun.resolve(), cut.promise);
-    const slots = startSlots(1, { database, boss, judge, log: (line) => lines.push(line) });
+    const slots = startSlots(1, { database, workerId, boss, judge, log: (line) => lines.push(line) });
     await begun.promise;
     await slots.stop(0);
     cut.reject(new Error('The judge is closed.'));

@@ -29,7 +29,8 @@ export const limits = {
   /** Downloads of a user's own data, each of which reads every draft and verdict. */
   ownData: createLimiter('own-data', 10, hour),
   submissions: createLimiter('submission', 30, minute),
-  runs: createLimiter('run', 60, minute),
+  /** Counting a run in the database would cost as much as queueing it, and the queue is fair however many come. */
+  runs: createLocalLimiter('run', 60, minute),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
   /** Lists read for a preview, each in a process of its own. */

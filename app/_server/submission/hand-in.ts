@@ -1,7 +1,4 @@
-/**
- * Creates a job for a submission or a run. One transaction writes both the row and the queue entry, so neither exists
- * without the other.
- */
+/** Decides whether a submission or a run is accepted, and into which attempt. */
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
@@ -11,18 +8,20 @@ import type { JudgingJob } from '../../../contract/queue.ts';
 import { unsavedMsSchema } from '../../../contract/draft.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
 import { encodeText } from '../../../contract/text/codec.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma, type Attempt } from '../../../prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
-import type { Actor } from '../account/actor.ts';
+import { actorOf, sessionHolds, type Actor } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
 import { measureArrival } from '../../../records/attempt/measure-arrival.ts';
 import { attemptForWork } from '../attempt/open.ts';
 import { handInRefusal } from '../attempt/quota.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
+import { limits } from '../limit/limits.ts';
 import { refused, missing } from '../refusal.ts';
 import { mayHandIn } from './policy.ts';
-import { enqueue } from './queue.ts';
+import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
 
 export const handInSchema = z.object({
   kata: z.string().max(100),
@@ -38,10 +37,16 @@ export const handInSchema = z.object({
 export type HandIn = z.input<typeof handInSchema>;
 type Solution = z.output<typeof handInSchema>;
 
-/** Queues `given`, which may be anything, as the actor's submission or run. */
-export function handIn(kind: JudgingJob['kind'], actor: Actor | null, given: unknown): Promise<HandedIn> {
-  // Read before the first await: the deadline applies to the moment the request arrived.
-  const createdAt = now();
+/**
+ * Queues `given`, which may be anything, as the actor's submission or run. The deadline applies to `createdAt`, the
+ * moment the request arrived.
+ */
+export function handIn(
+  kind: JudgingJob['kind'],
+  actor: Actor | null,
+  given: unknown,
+  createdAt: Date = now(),
+): Promise<HandedIn> {
   return answerJson(
     {
       schema: handInSchema,
@@ -54,6 +59,34 @@ export function handIn(kind: JudgingJob['kind'], actor: Actor | null, given: unk
     actor,
     given,
   );
+}
+
+/** `handIn` for the owner of a session, which may have ended. */
+export async function handInFrom(
+  session: Session,
+  kind: JudgingJob['kind'],
+  given: unknown,
+  createdAt: Date,
+): Promise<HandedIn> {
+  const accepted = kind === 'run' ? await quickRun(session, given, createdAt) : null;
+  return accepted ?? handIn(kind, await actorOf(session), given, createdAt);
+}
+
+/** The usual run, in one statement that also checks the session. It refuses nothing: after null, `handIn` decides. */
+async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<HandedIn | null> {
+  const { accountId } = session;
+  const input = handInSchema.safeParse(given).data;
+  const kata = input && findKata(input.kata);
+  if (input === undefined || kata === undefined || mayHandInSource(kata, input).kind === 'denied') return null;
+  const { language, source } = input;
+  const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
+  const accepted =
+    (await limits.runs.take(accountId)).kind === 'taken'
+      ? await writeJob(database(), run, openAttemptFor(run, input.attempt, sessionHolds(session)))
+      : null;
+  // `handIn` counts it again, and a cookie whose session has ended must not use up its owner's runs.
+  if (accepted === null) await limits.runs.giveBack(accountId);
+  return accepted;
 }
 
 function mayHandInSource(kata: Kata, { language, source }: Solution): Decision {
@@ -71,10 +104,21 @@ async function createJob(
   { language, source, attempt: believed, unsavedMs }: Solution,
   { kind, kata, createdAt }: { kind: JudgingJob['kind']; kata: Kata; createdAt: Date },
 ): Promise<HandedIn> {
+  const work: Work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
+  const jobIn = async (client: Prisma.TransactionClient, attempt: Attempt): Promise<NewJob> =>
+    kind === 'run'
+      ? { ...work, kind }
+      : { ...work, kind, pastedPercent: await measureArrival(client, attempt, { text: source, unsavedMs }) };
+
+  // Nearly all work goes into the open attempt that its page knows, which needs no transaction.
+  const open = await database().attempt.findFirst({
+    where: { accountId: actor.id, kata: kata.slug, endedAt: null, ...(believed !== undefined && { id: believed }) },
+  });
+  const accepted = open && (await writeJob(database(), await jobIn(database(), open), openAttemptFor(work, open.id)));
+  if (accepted !== null) return accepted;
+
   const refusal = await handInRefusal(database(), actor.id, createdAt);
   if (refusal !== null) return refused(refusal);
-
-  const data = { accountId: actor.id, kata: kata.slug, language, source: encodeText(source), createdAt };
   const write = async (transaction: Prisma.TransactionClient): Promise<HandedIn> => {
     const attempt = await attemptForWork(transaction, actor.id, kata, createdAt);
     // Work from a page that does not know about the timed attempt must not count for it, least of all from memory.
@@ -82,15 +126,11 @@ async function createJob(
       return refused(
         'A new timed attempt was started elsewhere, so nothing was submitted. Your code is still in the editor.',
       );
-    const handedIn = { text: source, unsavedMs };
-    const { id } = await (kind === 'submission'
-      ? transaction.submission.create({
-          data: { ...data, attemptId: attempt.id, pastedPercent: await measureArrival(transaction, attempt, handedIn) },
-          select: { id: true },
-        })
-      : transaction.run.create({ data, select: { id: true } }));
-    await enqueue(transaction, { kind, id });
-    return { kind: 'accepted', id, attempt: attempt.id };
+    return (await writeJob(
+      transaction,
+      await jobIn(transaction, attempt),
+      Prisma.sql`select ${attempt.id}::uuid as id`,
+    ))!;
   };
   return database().$transaction(write, { timeout: 10_000 });
 }

@@ -1,10 +1,9 @@
-/** The site's end of the queue: it only ever sends. */
+/** The site's own pg-boss, which only ever sends deadlines. */
 import { PgBoss } from 'pg-boss';
 import type { PrismaTransactionLike } from 'pg-boss';
-import type { DeadlineJob, JudgingJob } from '../../../contract/queue.ts';
+import type { DeadlineJob } from '../../../contract/queue.ts';
 import { poolOptions } from '../../../prisma/connection.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { sendDeadline, sendJob } from '../../../records/queue.ts';
+import { sendDeadline } from '../../../records/queue.ts';
 import { databaseUrl } from '../database.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoQueue?: Promise<PgBoss> };
@@ -34,9 +33,7 @@ async function open(): Promise<PgBoss> {
   return boss.start();
 }
 
-/** Queues a submission or a run as part of `transaction`. */
-export const enqueue = async (transaction: Prisma.TransactionClient, job: JudgingJob): Promise<void> =>
-  sendJob(await queue(), transaction, job);
+export { sendJob as enqueue } from '../../../records/queue.ts';
 
 /** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
 export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: DeadlineJob, at: Date): Promise<void> =>

@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { handedInSchema, submissionListSchema } from '../../../contract/hand-in.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
+import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import { eventually } from '../../../prisma/testing/eventually.ts';
 import { withClock } from '../../../records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
@@ -88,6 +90,49 @@ describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
     }
     expect(await jobCount(actor)).toBe(0);
   });
+});
+
+it.each([
+  ['run', 1],
+  // The session, the limit, the attempt and its texts, and then the one that writes.
+  ['submission', 5],
+] as const)('accepts a %s in an open attempt with %i statement(s)', async (kind, count) => {
+  const actor = await someActor();
+  const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
+  expect(await statementsOf(() => post(session, kind, { ...solution, attempt }))).toHaveLength(count);
+  expect(await jobCount(actor)).toBe(1);
+});
+
+it('accepts sixty runs a minute, even all at once, and an ended session uses up none of them', async () => {
+  const actor = await someActor();
+  await started(actor, 'practice');
+  const session = await sessionOf(actor);
+  await post({ ...session, version: session.version - 1 }, 'run');
+  const answers = await Promise.all(Array.from({ length: 62 }, () => post(session, 'run')));
+  expect(answers.filter(({ kind }) => kind === 'refused')).toMatchObject(
+    Array.from({ length: 2 }, () => ({ message: expect.stringContaining('Too many runs.') })),
+  );
+  expect(await jobCount(actor)).toBe(60);
+});
+
+it('work that waits while its attempt is handed in goes into practice', async () => {
+  const actor = await someActor();
+  const [{ id }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
+  const { posted } = await database().$transaction(
+    async (transaction) => {
+      await transaction.attempt.update({ where: { id }, data: { endedAt: startedAt, end: 'handed_in' } });
+      const posted = post(session, 'submission', { ...solution, attempt: id });
+      await eventually(async () =>
+        expect(
+          await database().$queryRaw`
+        select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`,
+        ).toHaveLength(1),
+      );
+      return { posted };
+    },
+    { timeout: 60_000 },
+  );
+  expect(await posted).toMatchObject({ kind: 'accepted', attempt: expect.not.stringMatching(id) });
 });
 
 it('dates a submission from the arrival of its request', async () => {

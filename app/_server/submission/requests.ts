@@ -2,13 +2,13 @@
 import { findKata } from '../../../content/catalogue.ts';
 import { listedMax, type HandedIn } from '../../../contract/hand-in.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
-import { now, withClock } from '../../../records/clock.ts';
+import { now } from '../../../records/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';
 import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
 import { isSameOrigin } from '../same-origin.ts';
-import { handIn } from './hand-in.ts';
+import { handInFrom } from './hand-in.ts';
 import { listSubmissions } from './queries.ts';
 
 function json(status: number, body: object): Response {
@@ -38,11 +38,10 @@ export async function answerHandIn(
   if (!isSameOrigin(request)) return json(403, refused('Code can only be sent from this site.'));
   if (!request.headers.get('content-type')?.startsWith('application/json'))
     return json(415, refused('Code must be sent as JSON.'));
+  if (session === null) return json(401, signedOut);
   try {
-    const actor = await actorOf(session);
-    if (actor === null) return json(401, signedOut);
     const given: unknown = await request.json().catch(() => undefined);
-    const answer = await withClock(arrivedAt, () => handIn(kind, actor, given));
+    const answer = await handInFrom(session, kind, given, arrivedAt);
     return json(statusOf(answer), answer);
   } catch (error) {
     console.error(`judging: a ${kind} was not accepted: ${error instanceof Error ? error.message : String(error)}`);

@@ -7,14 +7,20 @@ import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../c
 import type { Submission } from '../../../prisma/generated/client.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';
-import { submissionState } from './state.ts';
+import { submissionState, type StateRow } from './state.ts';
+
+export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'createdAt'>;
 
 /** A learner remembers no further back, and each verdict has to be unpacked. */
 const earlierMax = 50;
 
 /** The state without the rules that this reader may not see. `hidings` are their open from-memory attempts. */
-export async function shownState(row: Submission, hidings: readonly Hiding[]): Promise<SubmissionState> {
-  const state = await submissionState(database(), row);
+export async function shownState(
+  row: ShownRow,
+  hidings: readonly Hiding[],
+  placeSince?: number,
+): Promise<SubmissionState> {
+  const state = await submissionState(row, placeSince);
   if (state.kind !== 'done') return state;
   const { verdict } = state;
   const rules = rulesOf(verdict);
@@ -40,18 +46,17 @@ function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionSta
 }
 
 /** Older verdicts have no list of rules, so their violations count too. */
-async function selectBrokenSinceLastPass({ id, accountId, kata, createdAt }: Submission): Promise<Set<string>> {
-  const earlier = await database().$queryRaw<{ passed: boolean; broken: string[] }[]>`
-    select verdict->>'kind' = 'passed' as passed,
-      jsonb_path_query_array(verdict, '$.violations[*].invariant')
+async function selectBrokenSinceLastPass({ id, accountId, kata, createdAt }: ShownRow): Promise<Set<string>> {
+  const earlier = await database().$queryRaw<{ broken: string[] }[]>`
+    select jsonb_path_query_array(verdict, '$.violations[*].invariant')
         || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id') as broken
     from (
-      select id, "createdAt", verdict from "Submission"
+      select verdict, bool_or(outcome = 'passed') over (order by "createdAt" desc, id desc) as "passedSince"
+      from "Submission"
       where "accountId" = ${accountId}::uuid and kata = ${kata} and verdict is not null
         and ("createdAt", id) < (${createdAt}, ${id}::uuid)
       order by "createdAt" desc, id desc
       limit ${earlierMax}) as recent
-    order by "createdAt" desc, id desc`;
-  const lastPass = earlier.findIndex(({ passed }) => passed);
-  return new Set((lastPass < 0 ? earlier : earlier.slice(0, lastPass)).flatMap(({ broken }) => broken));
+    where "passedSince" is not true`;
+  return new Set(earlier.flatMap(({ broken }) => broken));
 }

@@ -1,36 +1,22 @@
-/**
- * The state of a submission or run, as its page receives it. Always read from the database, never from a notification.
- */
+/** The state of a submission or run, as its page receives it. */
 import type { z } from 'zod';
 import { runStateSchema, submissionStateSchema } from '../../../contract/progress.ts';
 import type { RunState, SubmissionState } from '../../../contract/progress.ts';
 import { internalErrorReport, internalErrorVerdict } from '../../../contract/internal-error.ts';
-import { lineSql } from '../../../contract/turns.ts';
-import type { InLine } from '../../../contract/turns.ts';
-import type { PrismaClient } from '../../../prisma/generated/client.ts';
 import type { Run, Submission } from '../../../prisma/generated/client.ts';
+import { placeOf } from './line.ts';
 
-type Queued = Extract<SubmissionState & RunState, { kind: 'queued' }>;
+export type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;
+export type RunRow = Pick<Run, 'id' | 'kata' | 'state' | 'report'>;
 
 /**
- * Its place in the order in which workers take jobs. If its job is lost, it waits behind all others until a worker
- * notices.
+ * Hides nothing: pages use `shownState`. An unreadable verdict is logged and reported as an internal error.
+ * `placeSince` is for `placeOf`.
  */
-async function placeOf(database: PrismaClient, { id }: { id: string }): Promise<Queued> {
-  const [place] = await database.$queryRawUnsafe<Pick<InLine, 'ahead' | 'overBudget'>[]>(
-    `select coalesce(max(ahead) filter (where id = $1::uuid), count(*)::int) as ahead,
-       coalesce(bool_or("overBudget") filter (where id = $1::uuid), false) as "overBudget"
-     from (${lineSql}) as line`,
-    id,
-  );
-  return { kind: 'queued', ahead: place!.ahead, ...(place!.overBudget ? { overBudget: true } : {}) };
-}
-
-/** Hides nothing: pages use `shownState`. An unreadable verdict is logged and reported as an internal error. */
-export async function submissionState(database: PrismaClient, row: Submission): Promise<SubmissionState> {
+export async function submissionState(row: StateRow, placeSince?: number): Promise<SubmissionState> {
   switch (row.state) {
     case 'queued':
-      return placeOf(database, row);
+      return placeOf(row.id, placeSince);
     case 'running':
       return { kind: 'running', schedules: row.schedulesExplored, of: row.schedulesPlanned };
     case 'done': {
@@ -43,10 +29,10 @@ export async function submissionState(database: PrismaClient, row: Submission): 
 }
 
 /** A run reports no progress. An unreadable report is logged and reported as an internal error. */
-export async function runState(database: PrismaClient, row: Run): Promise<RunState> {
+export async function runState(row: RunRow, placeSince?: number): Promise<RunState> {
   switch (row.state) {
     case 'queued':
-      return placeOf(database, row);
+      return placeOf(row.id, placeSince);
     case 'running':
       return { kind: 'running', schedules: 0, of: 0 };
     case 'done': {

@@ -4,11 +4,11 @@ import type { Verdict } from '../../../contract/verdict.ts';
 import { internalErrorVerdict } from '../../../contract/internal-error.ts';
 import { budgetMs } from '../../../contract/turns.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { sendJob } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { handIn } from './hand-in.ts';
-import { enqueue } from './queue.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
 
@@ -56,7 +56,7 @@ describe('handing in', () => {
       await transaction.submission.create({
         data: { ...solution, id, accountId, attemptId, source: new Uint8Array() },
       });
-      await enqueue(transaction, { kind: 'submission', id });
+      await sendJob(transaction, { kind: 'submission', id });
       throw new Error('the machine went down');
     });
     await expect(failing).rejects.toThrow('the machine went down');
@@ -143,7 +143,7 @@ describe('a submission', () => {
     for (let run = 0; run < 3; run += 1) await handIn('run', flooding, solution);
     ids.push(await submit(flooding), await submit(actor));
     const stateOf = async (id: string): Promise<unknown> =>
-      submissionState(database(), await database().submission.findUniqueOrThrow({ where: { id } }));
+      submissionState(await database().submission.findUniqueOrThrow({ where: { id } }));
     expect(await Promise.all(ids.map(stateOf))).toEqual([0, 5, 1].map((ahead) => ({ kind: 'queued', ahead })));
     await database().$executeRaw`update pgboss.job set state = 'completed' where id = ${ids[0]}::uuid`;
     expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 4 });

@@ -1,0 +1,54 @@
+/** A job as its event stream reads it. For its owner, one statement checks the session and what is hidden. */
+import type { RunState, SubmissionState } from '../../../contract/progress.ts';
+import type { JudgingJob } from '../../../contract/queue.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
+import { actorOf, sessionHolds } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
+import { maySeeOldWork, type Hiding } from '../attempt/policy.ts';
+import { seesWorkOf } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import { shownState, type ShownRow } from './shown-state.ts';
+import { runState, type RunRow } from './state.ts';
+
+export type JobState = SubmissionState | RunState;
+
+type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; hiddenSince: Date | null } & (
+  ({ kind: 'submission'; attemptId: string } & ShownRow) | ({ kind: 'run' } & RunRow)
+);
+
+const tables = {
+  submission: Prisma.sql`
+    select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
+      "attemptId", "schedulesExplored", "schedulesPlanned", verdict
+    from "Submission"`,
+  run: Prisma.sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
+};
+
+/**
+ * Null if there is no such job, the session has ended, or its owner may not see the job now. A place in the queue is
+ * no older than `placeSince` (line.ts).
+ */
+export async function selectJobState(
+  session: Session,
+  { kind, id }: JudgingJob,
+  placeSince: number,
+): Promise<JobState | null> {
+  const [row] = await database().$queryRaw<Row[]>`
+    select job.*, hiding.id as "hidingAttempt", hiding."startedAt" as "hiddenSince"
+    from (${tables[kind]}) as job
+      left join "Attempt" as hiding on hiding."accountId" = ${session.accountId}::uuid and hiding.kata = job.kata
+        and hiding.mode = 'from-memory' and hiding."endedAt" is null
+    where job.id = ${id}::uuid and ${sessionHolds(session)}`;
+  if (row === undefined || !(row.accountId === session.accountId || (await isShared(session, row)))) return null;
+  const { kata, createdAt, hidingAttempt, hiddenSince } = row;
+  const hidings: Hiding[] = hidingAttempt && hiddenSince ? [{ kata, attempt: hidingAttempt, since: hiddenSince }] : [];
+  const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
+  if (maySeeOldWork(hidings, work).kind === 'denied') return null;
+  return row.kind === 'run' ? runState(row, placeSince) : shownState(row, hidings, placeSince);
+}
+
+async function isShared(session: Session, { kind, accountId }: Row): Promise<boolean> {
+  // A run is not a record, so it is never shared.
+  const actor = kind === 'submission' ? await actorOf(session) : null;
+  return actor !== null && seesWorkOf(actor, accountId);
+}

@@ -1,0 +1,60 @@
+/** Writes a submission or a run together with its job, in one statement, so that neither exists without the other. */
+import { randomUUID } from 'node:crypto';
+import type { HandedIn } from '../../../contract/hand-in.ts';
+import type { Language } from '../../../contract/languages.ts';
+import { encodeText } from '../../../contract/text/codec.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
+import { sendingJob } from '../../../records/queue.ts';
+import { hasQuotaLeft } from '../attempt/quota.ts';
+
+export interface Work {
+  accountId: string;
+  kata: string;
+  language: Language;
+  source: string;
+  /** The time of the request's arrival. */
+  createdAt: Date;
+}
+
+export type NewJob = Work & ({ kind: 'run' } | { kind: 'submission'; pastedPercent: number });
+
+/**
+ * A query for the learner's open attempt, which finds nothing if it is not the `believed` one or the quota is used up.
+ * The lock waits for a transaction that is ending the attempt, and PostgreSQL then checks the row again.
+ */
+export const openAttemptFor = (work: Work, believed: string | undefined, also = Prisma.sql`true`): Prisma.Sql =>
+  Prisma.sql`
+    select id from "Attempt" as own
+    where "accountId" = ${work.accountId}::uuid and kata = ${work.kata} and "endedAt" is null
+      and id = coalesce(${believed ?? null}::uuid, id) and ${hasQuotaLeft(work.accountId, work.createdAt)} and ${also}
+    for update of own`;
+
+/** `attempt` is a query for the id of the attempt that receives the work. If it finds none, nothing is written. */
+export async function writeJob(
+  database: Prisma.TransactionClient,
+  job: NewJob,
+  attempt: Prisma.Sql,
+): Promise<HandedIn | null> {
+  const id = timeOrderedId();
+  const [row] = await database.$queryRaw<{ id: string }[]>`
+    with attempt as (${attempt}), made as (${inserting(id, job)} from attempt returning id),
+      sent as (${sendingJob({ kind: job.kind, id }, Prisma.sql`made`)})
+    select attempt.id from attempt, sent`;
+  return row === undefined ? null : { kind: 'accepted', id, attempt: row.id };
+}
+
+function inserting(id: string, job: NewJob): Prisma.Sql {
+  const columns = Prisma.sql`id, "accountId", kata, language, source, "createdAt"`;
+  const values = Prisma.sql`${id}::uuid, ${job.accountId}::uuid, ${job.kata}::text, ${job.language}::text,
+    ${encodeText(job.source)}::bytea, ${job.createdAt}::timestamptz`;
+  return job.kind === 'run'
+    ? Prisma.sql`insert into "Run" (${columns}) select ${values}`
+    : Prisma.sql`insert into "Submission" (${columns}, "attemptId", "pastedPercent")
+        select ${values}, attempt.id, ${job.pastedPercent}::int`;
+}
+
+/** A version 7 UUID (RFC 9562), as Prisma gives other rows. Node.js 24 has its own only in later releases. */
+function timeOrderedId(): string {
+  const time = Date.now().toString(16).padStart(12, '0');
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
+}
