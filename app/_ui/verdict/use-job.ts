@@ -1,27 +1,14 @@
 'use client';
-/** Connects a job to the network: a server action accepts it, and an event stream reports its progress. */
+/** Connects a job to the network: a route accepts it, and an event stream reports its progress. */
 import { useCallback, useEffect, useReducer, useRef } from 'react';
 import type { ZodType } from 'zod';
-import { bodyTooLarge, isTooLarge } from '../../../contract/access/body-limits.ts';
-import type { Language } from '../../../contract/languages.ts';
 import { followStream } from '../event-stream.ts';
 import { follow, type Followed, isUnderWay, type Job, type JobEvent, type JobState } from './job.ts';
-
-export interface JobRequest {
-  kata: string;
-  language: Language;
-  source: string;
-  /** The attempt that the page believes is open. */
-  attempt?: string;
-  /** How long the editor has had unsaved changes. */
-  unsavedMs?: number;
-}
-export type Answer = { kind: 'accepted'; id: string } | { kind: 'refused'; message: string };
+import { sendJob, type JobRequest } from './send-job.ts';
 
 export interface JobWiring<State extends JobState> {
-  send(request: JobRequest): Promise<Answer>;
-  /** The path of a job's event stream. */
-  eventsPath(id: string): string;
+  /** One of `jobAddresses`. */
+  address: string;
   schema: ZodType<State>;
   queued: State;
   initial: Followed<State> | null;
@@ -29,7 +16,7 @@ export interface JobWiring<State extends JobState> {
 
 export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   const [job, dispatch] = useReducer(follow<State>, { followed: wiring.initial, sending: { kind: 'idle' } });
-  const busy = useRef(false);
+  const sending = useRef<Promise<unknown> | null>(null);
   const wires = useRef(wiring);
   const state = useRef(job);
   useEffect(() => {
@@ -40,7 +27,7 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   const id = job.followed && job.followed.state.kind !== 'done' ? job.followed.subject.id : null;
   useEffect(() => {
     if (id === null) return;
-    return listen(wires.current.eventsPath(id), wires.current.schema, id, dispatch);
+    return listen(`${wires.current.address}/${id}/events`, wires.current.schema, id, dispatch);
   }, [id]);
 
   useEffect(() => {
@@ -50,26 +37,23 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   }, []);
 
   const send = useCallback(async (request: JobRequest): Promise<void> => {
-    if (busy.current || isUnderWay(state.current)) return;
-    busy.current = true;
+    if (sending.current !== null || isUnderWay(state.current)) return;
     dispatch({ kind: 'sent' });
-    try {
-      const answer = await wires.current.send(request);
-      if (answer.kind === 'refused') return dispatch({ kind: 'unsent', message: answer.message });
-      const subject = { id: answer.id, language: request.language, source: request.source, createdAt: Date.now() };
-      dispatch({ kind: 'accepted', subject, state: wires.current.queued });
-    } catch (error) {
-      dispatch(isTooLarge(error) ? { kind: 'unsent', message: bodyTooLarge } : { kind: 'unreachable' });
-    } finally {
-      busy.current = false;
-    }
+    const answer = await (sending.current = sendJob(wires.current.address, request));
+    sending.current = null;
+    if (answer.kind === 'unreachable') return dispatch(answer);
+    if (answer.kind === 'refused') return dispatch({ kind: 'unsent', message: answer.message });
+    const subject = { id: answer.id, language: request.language, source: request.source, createdAt: Date.now() };
+    dispatch({ kind: 'accepted', subject, state: wires.current.queued });
   }, []);
 
   const show = useCallback(
     (followed: Followed<State>, named: boolean) => dispatch({ kind: 'shown', followed, named }),
     [],
   );
-  return { job: job as Job<State>, send, show };
+  /** Resolves once no request is on its way. */
+  const settled = async (): Promise<void> => void (await sending.current);
+  return { job: job as Job<State>, send, show, settled };
 }
 
 /** Follows the event stream at `path` until the job is done. Returns a function that stops earlier. */

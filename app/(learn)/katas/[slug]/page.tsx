@@ -29,6 +29,7 @@ const actions = {
   end: endAttempt,
   openHint,
   compareCopy,
+  // The editor posts its jobs to routes. Next builds these two for other programs only if a page names them.
   submit: submitSolution,
   run: requestRun,
 };

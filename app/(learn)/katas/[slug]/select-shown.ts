@@ -1,6 +1,7 @@
 /** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
 import type { Actor } from '../../../_server/account/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '../../../_server/submission/queries.ts';
+import { listedMax } from '../../../../contract/hand-in.ts';
 import type { SubmissionState } from '../../../../contract/progress.ts';
 import type { Followed } from '../../../_ui/verdict/job.ts';
 
@@ -12,9 +13,6 @@ export type Shown =
    * The named submission is someone else's, belongs to another kata or doesn't exist. The page treats all three alike.
    */
   | { kind: 'unknown' };
-
-/** How many submissions the list shows per learner and kata. */
-const listedMax = 100;
 
 export async function selectShown(actor: Actor, kata: string, named: string | string[] | undefined): Promise<Shown> {
   if (Array.isArray(named)) return { kind: 'unknown' };

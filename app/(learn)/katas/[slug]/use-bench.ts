@@ -41,7 +41,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     onNews: (news) => void draft.follow(news.draft),
   });
   const { attempt, phase, clock } = controls;
-  const jobs = useJobs({ shown: props.shown, named: props.named, actions });
+  const jobs = useJobs(props);
   useRemarks(solution, jobs.submission.followed);
   useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
 

@@ -11,7 +11,7 @@ import type { BenchState } from './use-bench.ts';
 /** The open dialog. `finish` opens only if something stands in the way of finishing. */
 type Asking = 'end' | 'give-up' | 'finish' | 'start' | null;
 
-export function useEnding(kata: Kata, { controls, solution: { draft }, passed, finished }: BenchState) {
+export function useEnding(kata: Kata, { controls, jobs, solution: { draft }, passed, finished }: BenchState) {
   const router = useRouter();
   const [asking, ask] = useState<Asking>(null);
   /** The step that is waiting for the last save. The page shows it at once, because saving can be slow. */
@@ -21,7 +21,8 @@ export function useEnding(kata: Kata, { controls, solution: { draft }, passed, f
   const saveFor = async (step: EndAs | Mode): Promise<string | null> => {
     controls.clearRefusal();
     setSavingFor(step);
-    const sync = await draft.keeper?.flush();
+    // A submission that the end overtook would land in practice, and the end would submit its code a second time.
+    const [sync] = await Promise.all([draft.keeper?.flush(), jobs.settled()]);
     setSavingFor(null);
     return sync ? unsavedWords(sync) : null;
   };

@@ -1,6 +1,6 @@
 'use client';
-/** Connects the shown submission to the URL, the list of submissions and the editor's markers. */
-import { useEffect, useRef } from 'react';
+/** Connects the shown submission to the URL and the editor's markers. */
+import { useEffect } from 'react';
 import type { SubmissionState } from '../../../../contract/progress.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
 import type { Followed } from '../../../_ui/verdict/job.ts';
@@ -16,17 +16,6 @@ export function useShownSubmission(
   useEffect(() => {
     if (shown) show(shown, named);
   }, [shown, named, show]);
-}
-
-/** Refreshes the list of submissions whenever another one has been judged. */
-export function useListRefresh(followed: Followed<SubmissionState> | null, refresh: () => void): void {
-  const judged = followed?.state.kind === 'done' ? followed.subject.id : null;
-  const before = useRef(judged);
-  useEffect(() => {
-    if (judged === null || before.current === judged) return;
-    before.current = judged;
-    refresh();
-  }, [judged, refresh]);
 }
 
 /** Marks the line that a verdict points to, if that line still exists. Monaco then moves the marker with the text. */

@@ -1,43 +1,33 @@
 'use client';
 /** Sends the workbench's jobs to the judge and follows them: the shown submission and the last run. */
+import { jobAddresses } from '../../../../contract/hand-in.ts';
 import { runStateSchema, submissionStateSchema } from '../../../../contract/progress.ts';
 import { isUnderWay } from '../../../_ui/verdict/job.ts';
-import { useRefresh } from '../../../_ui/use-refresh.ts';
-import { useJob, type Answer, type JobRequest } from '../../../_ui/verdict/use-job.ts';
-import type { ShownSubmission } from './select-shown.ts';
-import { useListRefresh, useShownSubmission } from './use-followed-submission.ts';
+import type { JobRequest } from '../../../_ui/verdict/send-job.ts';
+import { useJob } from '../../../_ui/verdict/use-job.ts';
+import { useShownSubmission } from './use-followed-submission.ts';
+import { useSubmissionList } from './use-submission-list.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
 
-export interface JobActions {
-  submit(work: JobRequest): Promise<Answer>;
-  run(work: JobRequest): Promise<Answer>;
-}
-
-interface JobSettings {
-  shown: ShownSubmission | null;
-  /** Whether the URL names the shown submission. */
-  named: boolean;
-  actions: JobActions;
-}
-
-export function useJobs({ shown, named, actions }: JobSettings) {
-  const { refresh } = useRefresh();
+export function useJobs(page: WorkbenchProps) {
   const submission = useJob({
-    send: actions.submit,
-    eventsPath: (id) => `/api/submissions/${id}/events`,
+    address: jobAddresses.submission,
     schema: submissionStateSchema,
     queued: { kind: 'queued', ahead: 0 },
-    initial: shown,
+    initial: page.shown,
   });
   const run = useJob({
-    send: actions.run,
-    eventsPath: (id) => `/api/runs/${id}/events`,
+    address: jobAddresses.run,
     schema: runStateSchema,
     queued: { kind: 'queued', ahead: 0 },
     initial: null,
   });
-  useShownSubmission({ shown, named }, submission.show);
-  useListRefresh(submission.job.followed, refresh);
+  useShownSubmission(page, submission.show);
+  const submissions = useSubmissionList(page, submission.job.followed);
   return {
+    submissions,
+    /** Resolves once the server has answered for every job sent. */
+    settled: () => Promise.all([submission.settled(), run.settled()]),
     submission: submission.job,
     isSubmitting: isUnderWay(submission.job),
     submit: (work: JobRequest) => {

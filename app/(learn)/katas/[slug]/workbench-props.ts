@@ -13,7 +13,6 @@ import type { Asked } from './asked.ts';
 import type { PaneLayout } from './pane-layout.ts';
 import type { Onward } from './select-onward.ts';
 import type { ShownSubmission } from './select-shown.ts';
-import type { JobActions } from './use-jobs.ts';
 
 export interface WorkbenchProps {
   account: string;
@@ -39,5 +38,5 @@ export interface WorkbenchProps {
   /** Whether the URL names the shown submission. */
   named: boolean;
   submissions: readonly SubmissionRow[];
-  actions: AttemptActions & JobActions & StartActions & { openHint: NoteHint };
+  actions: AttemptActions & StartActions & { openHint: NoteHint };
 }

@@ -111,7 +111,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       result={
         <ResultLine {...{ row, kata, attempts, onward }} prose={solution.prose} below={jobs.submission.followed} />
       }
-      submissions={page.submissions}
+      submissions={jobs.submissions}
       schedules={kata.schedules}
       linksOf={commands.linksOf}
       onSubmitAgain={commands.submit}

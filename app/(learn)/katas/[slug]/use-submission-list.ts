@@ -1,0 +1,51 @@
+'use client';
+/** Keeps the list of submissions up to date. A verdict seldom changes anything else, so the page is seldom refreshed. */
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { submissionListSchema, submissionsAddress, type SubmissionRow } from '../../../../contract/hand-in.ts';
+import type { SubmissionState } from '../../../../contract/progress.ts';
+import { useRefresh } from '../../../_ui/use-refresh.ts';
+import type { Followed } from '../../../_ui/verdict/job.ts';
+import { outdatesPage } from './after-verdict.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
+
+type Rows = readonly SubmissionRow[];
+
+const patienceMs = 10_000;
+
+/** Null if the server gave no list. */
+const fetchList = (kata: string): Promise<Rows | null> =>
+  fetch(submissionsAddress(kata), { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) })
+    .then(async (response) => submissionListSchema.parse(await response.json()).submissions)
+    .catch(() => null);
+
+export function useSubmissionList(page: WorkbenchProps, followed: Followed<SubmissionState> | null): Rows {
+  const { refresh, refreshNow } = useRefresh();
+  const given = page.submissions;
+  const kata = page.kata.slug;
+  /** It stands until the server renders the page again. */
+  const [fetched, setFetched] = useState<{ replaces: Rows; rows: Rows } | null>(null);
+  const judged = followed?.state.kind === 'done' ? followed.subject.id : null;
+  /** A render that began before the verdict may arrive after it, and then the list is fetched again. */
+  const isRendered =
+    given.some(({ id, state }) => id === judged && state === 'done') ||
+    (page.shown?.subject.id === judged && page.shown.state.kind === 'done');
+  const missing = isRendered ? null : judged;
+  const refreshedFor = useRef<string | null>(null);
+
+  const onList = useEffectEvent((rows: Rows | null) => {
+    if (rows !== null) setFetched({ replaces: given, rows });
+    if (rows !== null && !outdatesPage(page, rows)) return;
+    // Once per verdict, because a page that may no longer show it would be refreshed for ever.
+    if (refreshedFor.current === missing) return;
+    refreshedFor.current = missing;
+    if (rows === null) refresh();
+    else refreshNow();
+  });
+  useEffect(() => {
+    if (missing === null) return;
+    let wanted = true;
+    void fetchList(kata).then((rows) => wanted && onList(rows));
+    return () => void (wanted = false);
+  }, [kata, missing, given]);
+  return fetched?.replaces === given ? fetched.rows : given;
+}

@@ -1,0 +1,29 @@
+/** Sends one submission or run to the server, and interprets the answer. */
+import { bodyTooLarge } from '../../../contract/access/body-limits.ts';
+import { handedInSchema, type HandedIn } from '../../../contract/hand-in.ts';
+import type { Language } from '../../../contract/languages.ts';
+
+export interface JobRequest {
+  kata: string;
+  language: Language;
+  source: string;
+  /** The attempt that the page believes is open. */
+  attempt?: string;
+  /** How long the editor has had unsaved changes. */
+  unsavedMs?: number;
+}
+
+export type Answer = HandedIn | { kind: 'unreachable' };
+
+/** Never rejects, and never sends twice: a job whose answer was lost may have been accepted. */
+export async function sendJob(address: string, request: JobRequest): Promise<Answer> {
+  try {
+    const headers = { 'Content-Type': 'application/json' };
+    const response = await fetch(address, { method: 'POST', headers, body: JSON.stringify(request) });
+    // The server or a proxy may have refused it, each in its own words.
+    if (response.status === 413) return { kind: 'refused', message: bodyTooLarge };
+    return handedInSchema.parse(await response.json());
+  } catch {
+    return { kind: 'unreachable' };
+  }
+}
