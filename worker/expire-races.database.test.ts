@@ -79,8 +79,12 @@ describe('even if workers fail', () => {
   it('a failure half-way leaves it open with nothing handed in, for the next try', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
-    const boss = { send: () => Promise.reject(new Error('the machine went down')) };
-    await expect(expire({ attempt: id }, await expiring(closed, { boss }))).rejects.toThrow('went down');
+    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
+    try {
+      await expect(expireAt(closed, id)).rejects.toThrow('refuse_all');
+    } finally {
+      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
+    }
     expect(await submissionsOf(id)).toEqual([]);
     expect((await database().attempt.findUniqueOrThrow({ where: { id } })).endedAt).toBeNull();
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });

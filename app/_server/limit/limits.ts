@@ -1,10 +1,14 @@
 /** All of the site's rate limits. A class of two hundred behind one address must never hit the per-address limits. */
 import { createHash } from 'node:crypto';
+import type { Limit } from './counting.ts';
 import { createLimiter, createLocalLimiter } from './limiter.ts';
 import { countedTries } from './slow-down.ts';
 
 const minute = 60;
 const hour = 60 * minute;
+
+/** Named, because the statement that queues a run also counts it (counting.ts). */
+export const runsLimit: Limit = ['run', 60, minute];
 
 export const limits = {
   /** Failed tries for an email from one address. The right password resets the count. */
@@ -29,8 +33,7 @@ export const limits = {
   /** Downloads of a user's own data, each of which reads every draft and verdict. */
   ownData: createLimiter('own-data', 10, hour),
   submissions: createLimiter('submission', 30, minute),
-  /** Counting a run in the database would cost as much as queueing it, and the queue is fair however many come. */
-  runs: createLocalLimiter('run', 60, minute),
+  runs: createLimiter(...runsLimit),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
   /** Lists read for a preview, each in a process of its own. */
@@ -42,7 +45,7 @@ export const limits = {
   /** Prose submitted outside an attempt. */
   writings: createLimiter('writing', 20, minute),
   /** Quotations compared with a publisher's text, after each pause in typing. */
-  quotations: createLocalLimiter('quotation', 60, minute),
+  quotations: createLimiter('quotation', 60, minute),
   /** Answers in the spotting drill. */
   spottings: createLimiter('spotting', 30, minute),
   /** Requests to create a completion record. */

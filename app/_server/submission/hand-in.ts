@@ -18,7 +18,8 @@ import { handInRefusal } from '../attempt/quota.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
-import { limits } from '../limit/limits.ts';
+import { countingTry } from '../limit/counting.ts';
+import { runsLimit } from '../limit/limits.ts';
 import { refused, missing } from '../refusal.ts';
 import { mayHandIn } from './policy.ts';
 import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
@@ -72,7 +73,10 @@ export async function handInFrom(
   return accepted ?? handIn(kind, await actorOf(session), given, createdAt);
 }
 
-/** The usual run, in one statement that also checks the session. It refuses nothing: after null, `handIn` decides. */
+/**
+ * The usual run, in one statement that also checks the session and the limit. It refuses nothing: after null,
+ * `handIn` decides.
+ */
 async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<HandedIn | null> {
   const { accountId } = session;
   const input = handInSchema.safeParse(given).data;
@@ -80,13 +84,8 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   if (input === undefined || kata === undefined || mayHandInSource(kata, input).kind === 'denied') return null;
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
-  const accepted =
-    (await limits.runs.take(accountId)).kind === 'taken'
-      ? await writeJob(database(), run, openAttemptFor(run, input.attempt, sessionHolds(session)))
-      : null;
-  // `handIn` counts it again, and a cookie whose session has ended must not use up its owner's runs.
-  if (accepted === null) await limits.runs.giveBack(accountId);
-  return accepted;
+  const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
+  return writeJob(database(), run, openAttemptFor(run, input.attempt, sessionHolds(session)), counting);
 }
 
 function mayHandInSource(kata: Kata, { language, source }: Solution): Decision {

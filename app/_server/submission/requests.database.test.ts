@@ -8,6 +8,7 @@ import { withClock } from '../../../records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';
+import { limits } from '../limit/limits.ts';
 import { after, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listSubmissions } from './queries.ts';
@@ -113,6 +114,9 @@ it('accepts sixty runs a minute, even all at once, and an ended session uses up 
     Array.from({ length: 2 }, () => ({ message: expect.stringContaining('Too many runs.') })),
   );
   expect(await jobCount(actor)).toBe(60);
+  await database().rateLimit.update({ where: { key: `run:${actor.id}` }, data: { expire: 0 } });
+  expect(await statementsOf(() => post(session, 'run'))).toHaveLength(1);
+  expect(await limits.runs.take(actor.id)).toMatchObject({ left: 58 });
 });
 
 it('work that waits while its attempt is handed in goes into practice', async () => {

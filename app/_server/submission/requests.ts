@@ -11,13 +11,8 @@ import { isSameOrigin } from '../same-origin.ts';
 import { handInFrom } from './hand-in.ts';
 import { listSubmissions } from './queries.ts';
 
-function json(status: number, body: object): Response {
-  const text = JSON.stringify(body);
-  // Without a length, Next compresses even an answer of a hundred bytes.
-  const length = String(Buffer.byteLength(text));
-  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store', 'Content-Length': length };
-  return new Response(text, { status, headers });
-}
+const json = (status: number, body: object): Response =>
+  Response.json(body, { status, headers: { 'Cache-Control': 'no-store' } });
 
 function statusOf(answer: HandedIn): number {
   if (answer.kind === 'accepted') return 202;

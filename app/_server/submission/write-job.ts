@@ -29,15 +29,20 @@ export const openAttemptFor = (work: Work, believed: string | undefined, also = 
       and id = coalesce(${believed ?? null}::uuid, id) and ${hasQuotaLeft(work.accountId, work.createdAt)} and ${also}
     for update of own`;
 
-/** `attempt` is a query for the id of the attempt that receives the work. If it finds none, nothing is written. */
+/**
+ * `attempt` is a query for the id of the attempt that receives the work, and `counting` a statement that may read it. If
+ * either returns no row, the job is not written.
+ */
 export async function writeJob(
   database: Prisma.TransactionClient,
   job: NewJob,
   attempt: Prisma.Sql,
+  counting: Prisma.Sql = Prisma.sql`select`,
 ): Promise<HandedIn | null> {
   const id = timeOrderedId();
   const [row] = await database.$queryRaw<{ id: string }[]>`
-    with attempt as (${attempt}), made as (${inserting(id, job)} from attempt returning id),
+    with attempt as (${attempt}), counted as (${counting}),
+      made as (${inserting(id, job)} from attempt, counted returning id),
       sent as (${sendingJob({ kind: job.kind, id }, Prisma.sql`made`)})
     select attempt.id from attempt, sent`;
   return row === undefined ? null : { kind: 'accepted', id, attempt: row.id };
