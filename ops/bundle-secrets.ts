@@ -35,7 +35,9 @@ export function canaries(root: string): string[] {
     .map((file) => readFileSync(join(root, file), 'utf8'))
     .join('\n');
   const secrets = files.filter((file) => secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8'));
-  const found = [...new Set(secrets.flatMap(longStrings))].filter((canary) => !told.includes(canary));
+  const candidates = [...new Set(secrets.flatMap(longStrings))];
+  const known = new Set(searchFor(candidates)(told));
+  const found = candidates.filter((canary) => !known.has(canary));
   if (found.length < 20)
     throw new Error(`Only ${found.length} canaries in suites, solutions, mutants and keys: too few to detect a leak.`);
   return found;
@@ -45,10 +47,24 @@ export function canaries(root: string): string[] {
 export function findLeaks(folder: string, secrets: readonly string[]): Leak[] {
   const files = filesBelow(folder, '.').filter((file) => /\.(js|mjs|css|json|map|html|txt)$/.test(file));
   if (files.length === 0) throw new Error(`No build output in ${folder}.`);
-  return files.flatMap((file) => {
-    const text = readFileSync(join(folder, file), 'utf8');
-    return secrets.filter((canary) => text.includes(canary)).map((canary) => ({ file, canary }));
-  });
+  const foundIn = searchFor(secrets);
+  return files.flatMap((file) => foundIn(readFileSync(join(folder, file), 'utf8')).map((canary) => ({ file, canary })));
+}
+
+/**
+ * Returns a function that lists the `wanted` strings in a text. It reads the text once, and looks each place up by how
+ * it begins: searching megabytes once per string would take half a minute.
+ */
+function searchFor(wanted: readonly string[]): (text: string) => string[] {
+  const length = Math.min(leastLength, ...wanted.map((one) => one.length));
+  const byBeginning = Map.groupBy(wanted, (one) => one.slice(0, length));
+  return (text) => {
+    const found = new Set<string>();
+    for (let at = 0; at + length <= text.length; at += 1)
+      for (const one of byBeginning.get(text.slice(at, at + length)) ?? [])
+        if (text.startsWith(one, at)) found.add(one);
+    return [...found];
+  };
 }
 
 function filesBelow(root: string, folder: string): string[] {
