@@ -53,7 +53,8 @@ const serverSettings = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '',
   shared_buffers: '64MB',
-  max_connections: '100',
+  // The largest site opens 56, and a worker 14 and one for each of its at most 64 slots.
+  max_connections: '150',
   fsync: 'on',
   log_min_messages: 'warning',
   log_checkpoints: 'off',
