@@ -4,8 +4,7 @@
  */
 import type { z } from 'zod';
 import type { Decision } from '../../records/decision.ts';
-import type { Actor } from './account/actor.ts';
-import type { Visitor } from './account/visitor.ts';
+import type { Actor, Visitor } from './account/actor.ts';
 import { overLimit } from './limit/over-limit.ts';
 import type { LimitName } from './limit/over-limit.ts';
 import { refused, signedOut } from './refusal.ts';

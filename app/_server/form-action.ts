@@ -1,7 +1,6 @@
 /** Answers a server action that an HTML form posts to, with or without JavaScript. */
 import { fieldLengthMax, type FormField, type FormState } from '../../contract/form-state.ts';
-import type { Actor } from './account/actor.ts';
-import type { Visitor } from './account/visitor.ts';
+import type { Actor, Visitor } from './account/actor.ts';
 import { runSteps } from './action-steps.ts';
 import type { Steps } from './action-steps.ts';
 import { refused } from './refusal.ts';

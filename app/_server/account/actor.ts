@@ -5,6 +5,9 @@ import type { Session } from './session-token.ts';
 
 export type Actor = { id: string; name: string; email: string; operator: boolean };
 
+/** The sender of a form that needs no account (visitor.ts). */
+export type Visitor = { address: string };
+
 /**
  * Looks up a session's owner. Returns null if the session was signed out, its version is outdated, or the account was
  * removed.
