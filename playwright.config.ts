@@ -1,5 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { byDepth } from './contract/testing/depth.ts';
+import { shareCompiledCode } from './ops/compile-cache.ts';
+
+shareCompiledCode();
 
 /**
  * Keeps Chromium off the network, where its background services would only fail. As root, it cannot use its own
@@ -13,6 +17,16 @@ const chromiumFlags = [
   '--disable-component-update',
   '--disable-sync',
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+];
+
+/** A test's page lives for seconds, so work that pays off over minutes is wasted on it. */
+const thriftyFlags = [
+  // All of a context's pages share one renderer, which e2e/harness/context-pool.ts keeps alive.
+  '--process-per-site',
+  '--renderer-process-limit=1',
+  '--disable-site-isolation-trials',
+  // No optimising compiler, and fewer garbage collections.
+  '--js-flags=--max-opt=1 --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256',
 ];
 
 export default defineConfig({
@@ -30,13 +44,13 @@ export default defineConfig({
   expect: { timeout: 45_000 },
   use: {
     viewport: { width: 1440, height: 900 },
-    // Each test gets an emptied context, but the browser keeps the site's compiled code.
-    reuseContext: true,
+    // Without a GPU, every frame of a transition is painted in software.
+    contextOptions: { reducedMotion: byDepth('reduce', 'no-preference') },
     // Once in a long while Chromium never answers a click. Without a limit that would take the test's whole time.
     actionTimeout: 90_000,
     // Recording every test would cost a seventh of the processor time.
     trace: { mode: 'on-first-retry', screenshots: false },
     screenshot: 'only-on-failure',
-    launchOptions: { executablePath: process.env.CHROMIUM_PATH, args: chromiumFlags },
+    launchOptions: { executablePath: process.env.CHROMIUM_PATH, args: [...chromiumFlags, ...thriftyFlags] },
   },
 });

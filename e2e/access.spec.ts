@@ -67,9 +67,18 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
 /** The body for routes that take a draft. */
 const save = JSON.stringify({ tab: randomUUID(), base: 1, language: 'typescript', source: '', prose: {} });
 
+/** The body for routes that take a run or a submission. */
+const job = JSON.stringify({ kata: 'raft-election', language: 'typescript', source: '' });
+
+function bodyFor(method: string, path: string): string | undefined {
+  if (method === 'PUT') return save;
+  return method === 'POST' && /^\/api\/(runs|submissions)$/.test(path) ? job : undefined;
+}
+
 /** Requests a page with this cookie and reads it all. For a stream, it stops once the response begins. */
 async function ask(site: string, method: string, path: string, cookie: string): Promise<[Answer | number, string]> {
-  const sent = method === 'PUT' ? { body: save, headers: { 'content-type': 'application/json' } } : {};
+  const body = bodyFor(method, path);
+  const sent = body ? { body, headers: { 'content-type': 'application/json' } } : {};
   const headers = { ...sent.headers, cookie, origin: site };
   const response = await fetch(site + path, { method, redirect: 'manual', ...sent, headers });
   if (response.headers.get('content-type')?.startsWith('text/html')) return [answerOf(response), await response.text()];

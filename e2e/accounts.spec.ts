@@ -114,18 +114,18 @@ test('signing out is not undone by an answer that was on its way and brings the 
 
 test('signing out everywhere ends the session of another browser at once', async ({
   signedIn,
-  browser,
+  anotherBrowser,
   installation,
   account,
 }) => {
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = await elsewhere.newPage();
   await other.goto('/settings');
   await expect(other.getByRole('heading', { name: 'Settings' })).toBeVisible();
 
   await signedIn.goto('/settings');
-  await takeScreenshots(signedIn, 'settings', expectAccessible);
+  await takeScreenshots(signedIn, 'settings', expectAccessible, { thorough: true });
   await signedIn.getByRole('button', { name: 'Sign out everywhere' }).click();
   await expect(signedIn).toHaveURL('/sign-in');
 
@@ -136,11 +136,11 @@ test('signing out everywhere ends the session of another browser at once', async
 
 test('a new password ends every session but the one in which it was chosen', async ({
   signedIn,
-  browser,
+  anotherBrowser,
   installation,
   account,
 }) => {
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   await signedIn.goto('/settings');
   await signedIn.getByLabel('Current password').fill(account.password);
@@ -188,18 +188,18 @@ test.describe('an operator', () => {
   test('removes somebody, who is out at once and cannot come back until the account is restored', async ({
     signedIn,
     other,
-    browser,
+    anotherBrowser,
     installation,
     database,
   }) => {
     await database.account.update({ where: { id: other.id }, data: { name: 'Mallory Learner' } });
-    const elsewhere = await browser.newContext({ baseURL: installation.url });
+    const elsewhere = await anotherBrowser();
     await signIn(elsewhere, installation, other);
     const page = await elsewhere.newPage();
     await new Workbench(page).open();
 
     await signedIn.goto('/people');
-    await takeScreenshots(signedIn, 'people', expectAccessible);
+    await takeScreenshots(signedIn, 'people', expectAccessible, { thorough: true });
     const line = signedIn.getByRole('row', { name: other.email });
     await line.getByRole('button', { name: 'Manage Mallory Learner' }).click();
     const dialog = signedIn.getByRole('dialog', { name: 'Mallory Learner' });

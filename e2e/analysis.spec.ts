@@ -1,4 +1,3 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import {
@@ -10,6 +9,7 @@ import {
   startAnalysis,
   writeAnalysis,
 } from './harness/analysis-desk.ts';
+import { findViolations } from './harness/axe.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { passMinutes } from './harness/time.ts';
@@ -72,7 +72,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await page.reload();
     await expect(quotationOf(page)).toHaveValue(goodGithubAnalysis.quotation);
     await expect(answersOf(page).first()).toBeEditable();
-    await takeScreenshots(page, 'analysis', expectAccessible);
+    await takeScreenshots(page, 'analysis', expectAccessible, { thorough: true });
     await handInAnalysis(page);
   });
 
@@ -80,7 +80,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     const key = page.getByRole('region', { name: 'Key and marks', exact: true });
     await expect(key).toContainText('Awaiting self-assessment');
     await expect(page.locator('[data-concept=failure-models]')).toHaveText(/2$/);
-    await takeScreenshots(page, 'writing-assess', expectAccessible);
+    await takeScreenshots(page, 'writing-assess', expectAccessible, { thorough: true });
     await expectMarkable(page);
     for (const mark of ['1', '1', '2', '1', '1']) await page.keyboard.press(mark);
     await expect(key.getByText('5 of 6 marked')).toBeVisible();
@@ -90,7 +90,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await key.getByRole('button', { name: 'Submit marks' }).click();
     await expect(key).toContainText('Accepted, self-assessed');
     await takeScreenshots(page, 'writing-accepted', expectAccessible);
-    expect((await new AxeBuilder({ page }).withRules('heading-order').analyze()).violations).toEqual([]);
+    expect(await findViolations(page, ['heading-order'])).toEqual([]);
     await page.goto('/katas/outage-postmortem');
     await expect(page.getByRole('row', { name: /October 21/ })).toContainText('Accepted');
     await page.goto(desk);

@@ -14,7 +14,7 @@ test('a timed attempt is passed in time, says how long it took, and is finished'
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
   await expect(workbench.start).toContainText('20 min');
-  await takeScreenshots(signedIn, 'attempt-start', expectAccessible);
+  await takeScreenshots(signedIn, 'attempt-start', expectAccessible, { thorough: true });
   await workbench.begin('timed');
   const bar = signedIn.getByRole('banner');
   await expect(bar).toContainText('Timed, first attempt');

@@ -105,7 +105,7 @@ test('an attempt that ran out meanwhile is not gone on with by going back to it'
 
 test('while the server is silent this browser’s own copy opens, and what was saved elsewhere follows', async ({
   workbench,
-  browser,
+  anotherBrowser,
   installation,
   account,
 }) => {
@@ -114,7 +114,7 @@ test('while the server is silent this browser’s own copy opens, and what was s
   await workbench.typeLine('// from here');
   await workbench.expectSaved('saved');
   await leave(page);
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = new Workbench(await elsewhere.newPage());
   await other.open();

@@ -11,14 +11,14 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 test('an instructor sees who is at work and gives them minutes, which they see at once', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   other,
   database,
 }) => {
   const cohort = await makeCohort(database, account, other);
-  const context = await browser.newContext({ baseURL: installation.url });
+  const context = await anotherBrowser();
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');
@@ -48,7 +48,7 @@ test('an instructor sees who is at work and gives them minutes, which they see a
 
 test('a learner who joins and breaks the same rule again and again turns up as stuck while the instructor watches', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   other,
@@ -57,7 +57,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   const cohort = await makeCohort(database, account);
   await page.goto(`/cohorts/${cohort}`);
   const joinLink = await page.getByRole('link', { name: /^\/join\// }).getAttribute('href');
-  const context = await browser.newContext({ baseURL: installation.url });
+  const context = await anotherBrowser();
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto(joinLink!);
@@ -80,7 +80,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   await expect(reason).toBeVisible();
   await reason.focus();
   await expect(page.getByRole('tooltip', { name: invariant })).toBeVisible();
-  await takeScreenshots(page, 'cohort', expectAccessible);
+  await takeScreenshots(page, 'cohort', expectAccessible, { thorough: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();
   await row.getByRole('link').press('Enter');

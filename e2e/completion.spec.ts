@@ -35,16 +35,13 @@ async function accept(instructor: Page, waiting: number): Promise<void> {
 
 test('a learner’s standing goes from empty to complete by what they hand in and what their instructor says of it', async ({
   signedIn: instructor,
-  browser,
+  anotherBrowser,
   installation,
   other,
   database,
 }) => {
   test.slow();
-  const context = await browser.newContext({
-    baseURL: installation.url,
-    viewport: { width: 1440, height: 900 },
-  });
+  const context = await anotherBrowser();
   await signIn(context, installation, other);
   const page = await context.newPage();
   const expectMet = async (met: number) => {
@@ -127,7 +124,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
   await test.step('its record is read by somebody signed out, and names no self-assessment', async () => {
     await page.getByRole('button', { name: 'Create record' }).click();
     const path = (await page.getByRole('link', { name: 'Your record' }).getAttribute('href'))!;
-    const reader = await browser.newPage({ baseURL: installation.url });
+    const reader = await (await anotherBrowser()).newPage();
     await reader.goto(path);
     await expect(reader.getByRole('heading', { level: 1 })).toHaveText(other.name);
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);

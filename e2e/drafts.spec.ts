@@ -8,6 +8,7 @@ import { Workbench } from './harness/workbench.ts';
 test('a draft is there again after a crash: from the server in another browser, and from this one where the server never got it', async ({
   signedIn,
   context,
+  anotherBrowser,
   browser,
   installation,
   account,
@@ -16,7 +17,7 @@ test('a draft is there again after a crash: from the server in another browser, 
   await workbench.open();
   await workbench.typeLine('// reached the server');
   await workbench.expectSaved('saved');
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = new Workbench(await elsewhere.newPage());
   await other.open();

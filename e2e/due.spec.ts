@@ -32,7 +32,7 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
   await page.getByLabel('Outage postmortem: Opens', { exact: true }).fill('2098-11-02');
   await page.getByRole('button', { name: 'Save dates' }).click();
   await expect(page.getByText('Saved. All dates keep the same day and time, now in New York.')).toBeVisible();
-  await takeScreenshots(page, 'dates', expectAccessible);
+  await takeScreenshots(page, 'dates', expectAccessible, { thorough: true });
 
   const context = await browser.newContext({ baseURL: installation.url, timezoneId: 'Asia/Taipei' });
   await signIn(context, installation, other);
@@ -82,7 +82,7 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
 
 test('extra time that an instructor gives in advance is told before the start, and is in the clock from then on', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   other,
@@ -100,7 +100,7 @@ test('extra time that an instructor gives in advance is told before the start, a
   await page.keyboard.press('Enter');
   await expect(page.getByText('Timed attempts are extended by 25% and 5 minutes.')).toBeVisible();
 
-  const context = await browser.newContext({ baseURL: installation.url });
+  const context = await anotherBrowser();
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');

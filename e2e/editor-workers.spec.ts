@@ -10,14 +10,15 @@ test('where TypeScript’s worker could not be loaded, it starts once there is a
   const workbench = new Workbench(page);
   let refused = 0;
   // Intercepts every worker's first script. page.route alone does not see workers' requests.
-  await context.route('**/turbopack-worker-*', (route) => {
-    refused += 1;
+  await context.route('**/_next/static/editor/*.worker-*', (route) => {
+    // The page also fetches these files ahead.
+    if (route.request().resourceType() !== 'fetch') refused += 1;
     return route.abort('internetdisconnected');
   });
   await workbench.open();
   await expect(workbench.editor).toContainText('TypeScript starting');
   await expect.poll(() => refused).toBeGreaterThan(0);
-  await context.unroute('**/turbopack-worker-*');
+  await context.unroute('**/_next/static/editor/*.worker-*');
   await page.evaluate(() => window.dispatchEvent(new Event('online')));
   await workbench.untilTyped(/TypeScript ready/);
 });

@@ -34,7 +34,7 @@ execution(
     await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
     await expect(current(page)).toContainText('Receives a message');
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
-    await takeScreenshots(page, 'execution', expectAccessible);
+    await takeScreenshots(page, 'execution', expectAccessible, { thorough: true });
     await page.emulateMedia({ forcedColors: 'active' });
     await expectAccessible(page);
     await page.emulateMedia({ forcedColors: null });

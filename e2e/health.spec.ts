@@ -14,6 +14,19 @@ test('every page forbids scripts, frames and connections from elsewhere', async 
   expect(headers['content-security-policy']).toContain(`frame-ancestors 'none'`);
   expect(headers).toMatchObject({ 'x-content-type-options': 'nosniff', 'referrer-policy': 'same-origin' });
   expect(headers['x-powered-by']).toBeUndefined();
+  for (const path of ['/api/health', '/icon.svg', '/api/ready'])
+    expect((await request.get(path)).headers(), path).toMatchObject({
+      'x-content-type-options': 'nosniff',
+      'cross-origin-opener-policy': 'same-origin',
+      'content-security-policy': expect.stringContaining(`default-src 'self'`),
+    });
+});
+
+test('a browser gets scripts compressed with Brotli', async ({ request }) => {
+  const script = /\/_next\/static\/[^"]+\.js/.exec(await (await request.get('/sign-in')).text())![0];
+  expect((await request.get(script, { headers: { 'accept-encoding': 'br' } })).headers()['content-encoding']).toBe(
+    'br',
+  );
 });
 
 test('signing in works with what this site serves alone, and nothing that a page does is refused by its policy', async ({
@@ -29,7 +42,7 @@ test('signing in works with what this site serves alone, and nothing that a page
   });
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   await page.goto('/sign-in');
-  await takeScreenshots(page, 'sign-in', expectAccessible);
+  await takeScreenshots(page, 'sign-in', expectAccessible, { thorough: true });
   await page.getByLabel('Email').fill(account.email);
   await page.getByLabel('Password', { exact: true }).fill(account.password);
   await page.getByRole('button', { name: 'Sign in' }).click();

@@ -39,7 +39,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(page.getByRole('heading', { name: 'Today' })).toBeVisible();
     await expect(page.getByRole('row', { name: /attempt 1/ })).toContainText('Practice, TypeScript');
     await expect(page.getByRole('row', { name: /attempt 1/ })).toContainText('passed, pasted');
-    await takeScreenshots(page, 'history', expectAccessible);
+    await takeScreenshots(page, 'history', expectAccessible, { thorough: true });
   });
 
   await test.step('its timeline has every draft and both submissions', async () => {
@@ -65,7 +65,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await page.locator('[data-diff=ready]').waitFor();
     await expect(page.getByRole('status').filter({ hasText: 'differences' })).toContainText('removed');
     await expect(page.locator('.original')).toContainText(`@invariant ${invariant}`);
-    await takeScreenshots(page, 'compare', expectAccessible);
+    await takeScreenshots(page, 'compare', expectAccessible, { thorough: true });
     await page.keyboard.press('F7');
     await expect(page.locator('.modified .cursor, .modified .focused').first()).toBeAttached();
   });
@@ -131,7 +131,7 @@ test('what is hostile is shown as text, cut, and handed out as a file; what is s
   other,
   database,
   installation,
-  browser,
+  anotherBrowser,
 }) => {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -168,7 +168,7 @@ test('what is hostile is shown as text, cut, and handed out as a file; what is s
   expect(file.headers()['content-disposition']).toMatch(/^attachment; /);
   expect(complaints).toEqual([]);
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, other);
   for (const path of [
     `/submissions/${id}`,

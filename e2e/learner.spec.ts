@@ -8,7 +8,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 test('an instructor goes from a learner to the submission that they are stuck on, and on to the next learner', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   other,
@@ -24,7 +24,7 @@ test('an instructor goes from a learner to the submission that they are stuck on
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Ada Learner');
   await expect(page.getByText('5 tries, same rule')).toBeVisible();
   await expect(page.getByRole('region', { name: 'Working now' }).getByRole('timer')).toContainText('left of 60:00');
-  await takeScreenshots(page, 'learner', expectAccessible);
+  await takeScreenshots(page, 'learner', expectAccessible, { thorough: true });
 
   const marks = page.getByRole('link', { name: /^Submission \d, after/ });
   await marks.first().focus();
@@ -41,7 +41,7 @@ test('an instructor goes from a learner to the submission that they are stuck on
   await expect(page.getByText('Not shared.')).toBeVisible();
   await takeScreenshots(page, 'learner-not-shared', expectAccessible);
 
-  const context = await browser.newContext({ baseURL: installation.url });
+  const context = await anotherBrowser();
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto(`/shared/${cohort}`);

@@ -72,7 +72,7 @@ test('what fell short is handed in again, and what is refused stays in the field
 
 test('a returned analysis is revised in one browser, gone on with in another, and handed in', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   database,
@@ -86,7 +86,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
   await expect(savedOf(page)).toContainText('revision 1');
   await takeScreenshots(page, 'writing-again-saved', expectAccessible);
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = await elsewhere.newPage();
   await test.step('another browser has it, and goes on', async () => {
@@ -149,7 +149,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
 test('an explanation begun offline is kept, saved once online, and followed by the next tab', async ({
   signedIn: page,
   context,
-  browser,
+  anotherBrowser,
   installation,
   account,
 }) => {
@@ -167,7 +167,7 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   await context.setOffline(false);
   await expect(savedOf(page)).toContainText('revision 1');
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = await elsewhere.newPage();
   await other.goto(path);

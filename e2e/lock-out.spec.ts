@@ -11,13 +11,9 @@ async function signIn(page: Page, email: string, password: string): Promise<void
 test('while a stranger guesses, the owner signs in, and then ends the session of another browser', async ({
   page,
   account,
-  browser,
-  installation,
+  anotherBrowser,
 }) => {
-  const [laptop, stranger] = [
-    await browser.newContext({ baseURL: installation.url }),
-    await browser.newContext({ baseURL: installation.url }),
-  ];
+  const [laptop, stranger] = [await anotherBrowser(), await anotherBrowser()];
   const [atLaptop, guessing] = [await laptop.newPage(), await stranger.newPage()];
   for (const own of [atLaptop, page]) {
     await signIn(own, account.email, account.password);

@@ -1,6 +1,7 @@
 /** Runs the manual's commands and queries as they are written. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isFull } from '../contract/testing/depth.ts';
 import { commandsToRun } from '../ops/manual/testing/commands.ts';
 import { blocksOf, pages } from '../ops/manual/testing/pages.ts';
 import { withDatabase } from '../ops/reach-database.ts';
@@ -12,9 +13,12 @@ import { breakVotes } from './harness/broken-vote.ts';
 import { openTerminal, type Terminal } from './harness/terminal.ts';
 import { expect, test } from './harness/test.ts';
 
+/** Several pages give the same command, such as `npm start`. Only the full tests repeat it. */
 async function follow(terminal: Terminal, ...followed: string[]): Promise<string> {
   let output = '';
-  for (const command of followed.flatMap(commandsToRun)) output += await terminal.run(command);
+  const commands = followed.flatMap(commandsToRun);
+  for (const command of commands)
+    if (isFull || command === commands.find(({ line }) => line === command.line)) output += await terminal.run(command);
   return output;
 }
 

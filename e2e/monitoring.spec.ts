@@ -45,7 +45,7 @@ test('an operator, a monitor and Prometheus all learn that the queue is stuck', 
     await page.keyboard.press('Enter');
     await expect(needs.getByText('npm run backup -- FILE')).toBeVisible();
     await expect(page.getByRole('region', { name: 'Sandbox walls' })).toContainText('holds');
-    await takeScreenshots(page, 'installation', expectAccessible);
+    await takeScreenshots(page, 'installation', expectAccessible, { thorough: true });
 
     await expect
       .poll(async () => (await request.get('/api/ready')).json())

@@ -7,6 +7,7 @@ import { expect, test } from './harness/test.ts';
 
 test('marks of one’s own text are found again in another browser, and what two browsers mark is chosen mark by mark', async ({
   signedIn: page,
+  anotherBrowser,
   browser,
   installation,
   account,
@@ -37,7 +38,7 @@ test('marks of one’s own text are found again in another browser, and what two
   await expect(page.getByText('2 of 3 marked')).toBeVisible();
   await expect(savedOf(page)).toBeVisible();
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = await elsewhere.newPage();
   await other.goto(path);

@@ -1,12 +1,13 @@
 /**
- * The package, from an empty folder to its second release. The judge’s libraries come from the registry, as they do for
- * an operator.
+ * The package, from an empty folder to a verdict, with the checkout’s libraries. At full depth, the judge’s libraries
+ * come from the registry, as they do for an operator, and a second release follows.
  */
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { catalogue } from '../content/catalogue.ts';
+import { byDepth, isFull } from '../contract/testing/depth.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { openOperatorFolder } from './harness/operator-folder.ts';
 import { correct } from './harness/sources.ts';
@@ -16,7 +17,9 @@ import { Workbench } from './harness/workbench.ts';
 const root = join(import.meta.dirname, '..');
 const started = 'Ctrl-C stops everything.';
 
-test('an operator installs the package, grades, starts, upgrades and finds the data again', async ({ browser }) => {
+test(`an operator installs the package, ${byDepth('starts and grades', 'grades, starts, upgrades and finds the data again')}`, async ({
+  browser,
+}) => {
   using operator = openOperatorFolder();
   const { folder, home } = operator;
   const succeed = async (line: string): Promise<string> => {
@@ -29,18 +32,23 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
   await succeed('npm install ./quorum-dojo-*.tgz');
   expect(await succeed('npx quorum-dojo')).toMatch(/start .*\n +grade KATA FILE/);
 
-  await test.step('grade judges every kata without the site', async () => {
+  const gradeEveryStarter = async () => {
     for (const { slug } of catalogue.filter(({ languages }) => languages.length > 0)) {
       copyFileSync(join(root, 'content/katas', slug, 'starter.ts'), join(folder, 'starter.ts'));
       const { code, stdout } = await operator.run(`npx quorum-dojo grade ${slug} starter.ts --json --schedules 20`);
       expect([code, JSON.parse(stdout).kata]).toEqual([1, slug]);
     }
-    copyFileSync(join(root, 'content/katas/raft-election/solutions/roles.ts'), join(folder, 'my-node.ts'));
-    expect(await succeed('npx quorum-dojo grade raft-election my-node.ts')).toContain('Passed');
-    const copies = readdirSync(join(home, 'programs'));
-    expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
-    expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
-  });
+  };
+
+  if (isFull)
+    await test.step('grade judges every kata without the site', async () => {
+      await gradeEveryStarter();
+      copyFileSync(join(root, 'content/katas/raft-election/solutions/roles.ts'), join(folder, 'my-node.ts'));
+      expect(await succeed('npx quorum-dojo grade raft-election my-node.ts')).toContain('Passed');
+      const copies = readdirSync(join(home, 'programs'));
+      expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
+      expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
+    });
 
   const page = await browser.newPage({ baseURL: `http://localhost:${port}` });
   const workbench = new Workbench(page);
@@ -57,11 +65,17 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     await page.getByRole('link', { name: 'Lamport and vector clocks', exact: true }).click();
     await workbench.begin('practice');
     await workbench.judge(correct, 'passed');
-    await succeed('npx quorum-dojo backup class.dojo.gz');
+    if (isFull) await succeed('npx quorum-dojo backup class.dojo.gz');
     await page.goto('about:blank');
     site.signal('SIGTERM');
     await expect.poll(() => site.processes(), { timeout: 60_000 }).toEqual([]);
   });
+
+  if (!isFull) {
+    await page.close();
+    await test.step('grade judges every kata with the site’s copy', gradeEveryStarter);
+    return;
+  }
 
   await test.step('a new release opens the same data', async () => {
     await succeed('tar -xzf quorum-dojo-*.tgz && cd package && npm pkg set version=9.9.9');

@@ -9,10 +9,9 @@ test.use({ operator: true });
 test('a password is reset by a link that works once', async ({
   signedIn: operator,
   other: learner,
-  browser,
-  installation,
+  anotherBrowser,
 }) => {
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   const page = await elsewhere.newPage();
   await page.goto('/standing');
   await page.getByRole('link', { name: 'Forgot your password?' }).click();

@@ -67,7 +67,7 @@ test.describe('an operator', () => {
     signedIn: page,
     account,
     other,
-    browser,
+    anotherBrowser,
     installation,
     database,
   }) => {
@@ -77,7 +77,7 @@ test.describe('an operator', () => {
       await database.publisherText.upsert({ where: { incident }, create: { incident, ...stored }, update: stored });
     };
     await store('Accept all cookies to go on reading.');
-    const context = await browser.newContext({ baseURL: installation.url, viewport: { width: 1440, height: 900 } });
+    const context = await anotherBrowser();
     await signIn(context, installation, other);
     const learner = await context.newPage();
     let id = '';

@@ -14,7 +14,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
   account,
   other,
   database,
-  browser,
+  anotherBrowser,
   installation,
 }) => {
   test.slow();
@@ -42,7 +42,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
   await takeScreenshots(page, 'standing-complete', expectAccessible);
   const path = (await link.getAttribute('href'))!;
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url, viewport: { width: 1440, height: 900 } });
+  const elsewhere = await anotherBrowser();
   const reader = await elsewhere.newPage();
   await test.step('signed out, it is compared with the records and shows no address', async () => {
     await reader.goto(`${path}.`);
@@ -51,7 +51,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
     expect(await reader.content()).not.toContain(account.email);
     await expect(reader.locator('meta[name=robots]')).toHaveAttribute('content', /noindex/);
-    await takeScreenshots(reader, 'record', expectAccessible);
+    await takeScreenshots(reader, 'record', expectAccessible, { thorough: true });
     mkdirSync('test-results/screenshots', { recursive: true });
     await reader.emulateMedia({ colorScheme: 'dark', media: 'print' });
     const pdf = await reader.pdf({ path: 'test-results/screenshots/record.pdf', preferCSSPageSize: true });
@@ -77,7 +77,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await page.goto('/');
     await expect(standing).toContainText(new RegExp(`5 of 5.*3 of 5 in .${cohortName}.*6 texts are awaiting review`));
 
-    const teaching = await browser.newContext({ baseURL: installation.url, viewport: { width: 1440, height: 900 } });
+    const teaching = await anotherBrowser();
     await signIn(teaching, installation, other);
     const instructor = await teaching.newPage();
     await instructor.goto(`/cohorts/${cohort}`);

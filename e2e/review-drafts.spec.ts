@@ -10,7 +10,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 test('a review is begun in one browser, gone on with in another, and sent; what is not sent is nobody else’s', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   other,
@@ -30,7 +30,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
   await expect(page.locator('.decide [data-saved=saved]')).toContainText('revision');
   await takeScreenshots(page, 'review-saved', expectAccessible);
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const second = await elsewhere.newPage();
   await test.step('another browser has it, and goes on', async () => {
@@ -42,7 +42,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
   });
 
   await test.step('the writer sees nothing of it', async () => {
-    const context = await browser.newContext({ baseURL: installation.url });
+    const context = await anotherBrowser();
     await signIn(context, installation, other);
     const learner = await context.newPage();
     await learner.goto(`/writings/${id}`);

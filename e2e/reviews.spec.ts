@@ -26,12 +26,11 @@ const lines = (page: Page) => page.locator('.rubric > li');
 
 test('a learner joins, hands in, is told why it comes back, hands in again, and sees the key once it is accepted', async ({
   signedIn: page,
-  browser,
-  baseURL,
+  anotherBrowser,
   other,
 }) => {
   test.slow();
-  const context = await browser.newContext({ baseURL, viewport: { width: 1440, height: 900 } });
+  const context = await anotherBrowser();
   const learner = await context.newPage();
   let id = '';
 
@@ -126,7 +125,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await expect(page.getByText('Returned (previous version)')).toBeVisible();
     await page.getByRole('button', { name: 'What changed' }).click();
     await expect(page.locator('ins').first()).toContainText('any two');
-    await takeScreenshots(page, 'review-changes', expectAccessible);
+    await takeScreenshots(page, 'review-changes', expectAccessible, { thorough: true });
     await expect(page.getByRole('radio').first()).toBeEnabled();
     for (const key of ['1', '1', '2']) await page.keyboard.press(key);
     await expect(page.getByText('3 of 3 marked')).toBeVisible();

@@ -38,8 +38,7 @@ async function removeNewcomer(database: PrismaClient, email: string): Promise<vo
 test('a roster with two bad rows is imported after correction, and a learner joins by their own link and sees what is due', async ({
   signedIn: page,
   context,
-  browser,
-  installation,
+  anotherBrowser,
   account,
   database,
 }) => {
@@ -54,7 +53,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await expect(mistyped).toHaveAccessibleDescription('The email is missing an @.');
   await expect(mistyped).toBeFocused();
   await expect(page.getByLabel('Email in row 5')).toHaveAccessibleDescription('Same email as row 2.');
-  await takeScreenshots(page, 'roster', expectAccessible);
+  await takeScreenshots(page, 'roster', expectAccessible, { thorough: true });
   const importing = page.getByRole('button', { name: 'Import 2 people' });
   await expect(importing).toHaveAttribute('aria-disabled', 'true');
 
@@ -69,7 +68,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await takeScreenshots(page, 'roster-links', expectAccessible);
   const link = await copyLink(page, context, 'Inês Carvalho');
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   const learner = await elsewhere.newPage();
   await learner.goto(link);
   await expect(learner.getByLabel('Name')).toHaveValue('Inês Carvalho');
@@ -95,8 +94,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
 test('somebody who has an account joins with it, after reading whose link it is', async ({
   signedIn: page,
   context,
-  browser,
-  installation,
+  anotherBrowser,
   account,
   other,
   database,
@@ -107,7 +105,7 @@ test('somebody who has an account joins with it, after reading whose link it is'
   await page.keyboard.press('Control+Enter');
   const link = await copyLink(page, context, 'Grace Hopper');
 
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   const learner = await elsewhere.newPage();
   await learner.goto(link);
   await learner.getByRole('link', { name: 'I have an account' }).click();
@@ -132,8 +130,7 @@ test('somebody who has an account joins with it, after reading whose link it is'
 test('a list that comes again corrects an address and marks who has left it, and a link that was replaced says so', async ({
   signedIn: page,
   context,
-  browser,
-  installation,
+  anotherBrowser,
   account,
   database,
 }) => {
@@ -159,7 +156,7 @@ test('a list that comes again corrects an address and marks who has left it, and
   await page.getByRole('button', { name: 'Replace link' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Replace' }).click();
   await expect(page.getByText('Ada Lovelace has a new link.')).toBeVisible();
-  const elsewhere = await browser.newContext({ baseURL: installation.url });
+  const elsewhere = await anotherBrowser();
   const learner = await elsewhere.newPage();
   await learner.goto(link);
   await expect(learner.getByRole('main').getByRole('alert')).toContainText('This link was replaced');

@@ -48,7 +48,7 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
     'href',
     `/cohorts/${cohort}/learners/${other.id}`,
   );
-  await takeScreenshots(page, 'rule', expectAccessible);
+  await takeScreenshots(page, 'rule', expectAccessible, { thorough: true });
 
   await page.keyboard.press('f');
   const stage = page.getByRole('main');

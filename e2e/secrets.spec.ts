@@ -1,13 +1,15 @@
 import { randomUUID } from 'node:crypto';
-import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { catalogue } from '../content/catalogue.ts';
-import { canaries } from '../ops/bundle-secrets.ts';
+import { canaries, findLeaks } from '../ops/bundle-secrets.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { signIn, type TestAccount } from './harness/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
 
 // The language service gets the contract, too.
 test.use({ languageService: true });
@@ -77,10 +79,10 @@ test('a session that somebody made up or tampered with opens nothing', async ({ 
 });
 
 test(`no script, style, page or answer that a learner gets before submitting holds anything of the judge's`, async ({
-  workbench,
-}) => {
+  signedIn: page,
+}, testInfo) => {
   const secrets = canaries(join(import.meta.dirname, '..'));
-  const { page } = workbench;
+  const workbench = new Workbench(page);
   const answers: Promise<{ url: string; text: string }>[] = [];
   page.on('response', (response) => {
     const url = response.url();
@@ -104,8 +106,7 @@ test(`no script, style, page or answer that a learner gets before submitting hol
   const texts = await Promise.all(answers);
   const scripts = texts.filter(({ url, text }) => url.includes('/_next/') && text.length > 0);
   expect(scripts.length).toBeGreaterThan(10);
-  const leaks = texts.flatMap(({ url, text }) =>
-    secrets.filter((canary) => text.includes(canary)).map((canary) => ({ url, canary })),
-  );
-  expect(leaks).toEqual([]);
+  for (const [index, { url, text }] of texts.entries())
+    writeFileSync(testInfo.outputPath(`${index}-${basename(new URL(url).pathname)}.txt`), text);
+  expect(findLeaks(testInfo.outputDir, secrets)).toEqual([]);
 });

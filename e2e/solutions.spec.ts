@@ -56,7 +56,7 @@ test('the kata’s solutions are refused before a pass and during timed and from
     await page.keyboard.press(']');
     await expect(main).toContainText(sentence);
     await expect(main.locator('mark').filter({ hasText: code })).toBeVisible();
-    await takeScreenshots(page, 'solutions', expectAccessible);
+    await takeScreenshots(page, 'solutions', expectAccessible, { thorough: true });
     await main.getByRole('link', { name: 'Compare the whole files' }).click();
     await expect(main.getByRole('figure', { name: /^Yours/ })).toContainText('// </code><img src=x onerror=alert(1)>');
     await takeScreenshots(page, 'solutions-whole', expectAccessible);

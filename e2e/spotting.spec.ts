@@ -48,7 +48,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
     await page.keyboard.press('Enter');
     await expect(page.getByRole('region', { name: 'Answer', exact: true })).toHaveAttribute('data-right', 'false');
     await expect(page.getByText(why)).toBeVisible();
-    await takeScreenshots(page, 'spotting-answer', expectAccessible);
+    await takeScreenshots(page, 'spotting-answer', expectAccessible, { thorough: true });
   });
 
   await test.step('another story comes next, and after ten minutes the one that was missed', async () => {
@@ -163,5 +163,5 @@ test('the glossary is opened by the keyboard, and each concept has its page', as
   await page.getByRole('link', { name: 'Quorums and membership' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorums and membership');
   await expect(page.getByText('You haven’t been asked about this concept yet.')).toBeVisible();
-  await takeScreenshots(page, 'concept', expectAccessible);
+  await takeScreenshots(page, 'concept', expectAccessible, { thorough: true });
 });

@@ -98,13 +98,18 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await expect(row).toContainText(/from memory.*12:30.*suite 41bd07e/);
     await expect(row.getByRole('link', { name: 'Attempt 5' })).toHaveAttribute('href', `/attempts/${attempt}`);
     await expect(first.getByRole('row').nth(1)).toContainText('Attempt 5');
-    await takeScreenshots(page, 'standing', async () => {
-      await expectAccessible(page);
-      if (page.viewportSize()!.width > 390) return;
-      // A smaller link passes only while no other link wraps next to it, which depends on the date.
-      for (const link of await row.getByRole('link').all())
-        expect((await link.boundingBox())!.height).toBeGreaterThanOrEqual(24);
-    });
+    await takeScreenshots(
+      page,
+      'standing',
+      async () => {
+        await expectAccessible(page);
+        if (page.viewportSize()!.width > 390) return;
+        // A smaller link passes only while no other link wraps next to it, which depends on the date.
+        for (const link of await row.getByRole('link').all())
+          expect((await link.boundingBox())!.height).toBeGreaterThanOrEqual(24);
+      },
+      { thorough: true },
+    );
   });
 
   await test.step('home shows the best time, the attempts as a chart and the same standing, by the keyboard', async () => {

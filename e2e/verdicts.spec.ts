@@ -94,7 +94,7 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
   await expectNextPasses(workbench);
   await expect(workbench.verdict.getByRole('list', { name: 'Broken before, held now' })).toContainText(title);
   expect(await seedOfVerdict()).toBe(seed);
-  await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible);
+  await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible, { thorough: true });
 
   await test.step('its page has a title of its own, and prints all rules and the whole source without the site around them', async () => {
     const { page } = workbench;

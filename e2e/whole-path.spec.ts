@@ -101,7 +101,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,
     );
-    await takeScreenshots(page, 'home', expectAccessible);
+    await takeScreenshots(page, 'home', expectAccessible, { thorough: true });
   });
 
   expect(elsewhere).toEqual([]);

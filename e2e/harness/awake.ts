@@ -3,16 +3,12 @@
  * On a busy machine that is before React has hydrated, or before the editor has fetched the newest draft, so navigation
  * waits for both.
  */
-import { type Browser, type BrowserContext, expect, type Page, type Request } from '@playwright/test';
+import { type BrowserContext, expect, type Page, type Request } from '@playwright/test';
 
 const isDraftAskedFor = (request: Request): boolean =>
   request.method() === 'GET' && request.url().includes('/api/drafts/');
 
-const known = new WeakSet<Page>();
-
 function waitUntilAwake(page: Page): void {
-  if (known.has(page)) return;
-  known.add(page);
   const asked = new Set<Request>();
   page.on('request', (request) => isDraftAskedFor(request) && asked.add(request));
   page.on('requestfinished', (request) => asked.delete(request));
@@ -43,16 +39,5 @@ function waitUntilAwake(page: Page): void {
 }
 
 export function keepPagesAwake(context: BrowserContext): void {
-  context.pages().forEach(waitUntilAwake);
   context.on('page', waitUntilAwake);
-}
-
-/** Applies this to every page of every context that a test creates. */
-export function keepAllPagesAwake(browser: Browser): void {
-  const newContext = browser.newContext.bind(browser);
-  browser.newContext = async (options) => {
-    const context = await newContext(options);
-    if (options?.javaScriptEnabled !== false) keepPagesAwake(context);
-    return context;
-  };
 }

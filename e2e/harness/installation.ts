@@ -32,6 +32,7 @@ const installation = await startInstallation({
   settings,
   mode: 'production',
   parts: ['web', 'worker'],
+  pageProcesses: 1,
   log: (line) => console.log(line),
   onProcess: (part, pid) => part === 'worker' && writeFileSync(workerPidFile, String(pid)),
 });

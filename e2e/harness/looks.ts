@@ -1,7 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { isFull } from '../../contract/testing/depth.ts';
+import { findViolations } from './axe.ts';
 
 const sizes = [
   { width: 1440, height: 900 },
@@ -15,23 +16,30 @@ const wanted = process.env.SCREENSHOTS === '1';
 
 /**
  * Saves the page in both sizes and both colour schemes as test-results/screenshots/NAME-WIDTH-SCHEME.png, to be laid
- * beside the mock-ups. `check`, which is slow, runs on two of the four, so that it sees each size and each scheme once.
- * Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours. The page is left as
- * it was.
+ * beside the mock-ups. Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours.
+ * The page is left as it was.
+ *
+ * `check` is slow. A thorough check reads the whole page, wide and light, and then narrow and dark. `npm test` asks
+ * for that once for each layout. For the layout's other states it checks only the first look.
  */
-export async function takeScreenshots(page: Page, name: string, check?: (page: Page) => Promise<void>): Promise<void> {
+export async function takeScreenshots(
+  page: Page,
+  name: string,
+  check?: (page: Page, thorough: boolean) => Promise<void>,
+  { thorough = wanted || isFull } = {},
+): Promise<void> {
   if (wanted) mkdirSync(folder, { recursive: true });
   const before = page.viewportSize()!;
   for (const size of sizes) {
     for (const colorScheme of schemes) {
-      const checked = check && (size === sizes[0]) === (colorScheme === schemes[0]);
+      const checked = check && (size === sizes[0] ? colorScheme === 'light' : colorScheme === 'dark' && thorough);
       if (!wanted && !checked) continue;
       await page.setViewportSize(size);
       await page.emulateMedia({ colorScheme });
       await page.evaluate(() => document.fonts.ready);
       const path = join(folder, `${name}-${size.width}-${colorScheme}.png`);
       if (wanted) await page.screenshot({ path, animations: 'disabled' });
-      if (checked) await check(page);
+      if (checked) await check(page, thorough);
     }
   }
   if (wanted) await takeForcedColours(page, name);
@@ -54,8 +62,11 @@ async function takeForcedColours(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ forcedColors: null });
 }
 
+/** The code and the prompt look alike in every state of a page, and their contrast is most of the work. */
+const unchanging = ['.view-lines', '.margin-view-overlays', '[aria-label=Prompt] .prose'];
+
 /** Checks WCAG 2.2 A and AA as far as a program can, and names the offending elements. */
-export async function expectAccessible(page: Page): Promise<void> {
+export async function expectAccessible(page: Page, thorough = true): Promise<void> {
   // A pane that is hidden for lack of room needs a switch that brings it back.
   if ((await page.locator('.pane-behind').filter({ visible: false }).count()) > 0)
     await expect(page.locator('.pane-switch:visible')).toHaveCount(1);
@@ -63,12 +74,6 @@ export async function expectAccessible(page: Page): Promise<void> {
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
   });
-  const { violations } = await new AxeBuilder({ page })
-    .options({
-      runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'],
-      // Skips selectors for passing elements, which are most of the work.
-      resultTypes: ['violations'],
-    })
-    .analyze();
-  expect(violations.map(({ id, nodes }) => ({ id, elements: nodes.map((node) => node.html) }))).toEqual([]);
+  const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+  expect(await findViolations(page, rules, thorough ? [] : unchanging)).toEqual([]);
 }

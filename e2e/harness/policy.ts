@@ -2,7 +2,7 @@
  * Watches for violations of the site's content security policy, which a user never sees and which would otherwise pass
  * unnoticed.
  */
-import type { Browser, BrowserContext, ConsoleMessage } from '@playwright/test';
+import type { BrowserContext, ConsoleMessage } from '@playwright/test';
 
 const prefix = 'Policy violation: ';
 const violations: string[] = [];
@@ -15,22 +15,11 @@ function note(message: ConsoleMessage): void {
 export const takeViolations = (): string[] => violations.splice(0);
 
 export async function watchPolicy(context: BrowserContext): Promise<void> {
-  // A context that is reused between tests loses its scripts, but may keep its listeners.
-  context.off('console', note).on('console', note);
+  context.on('console', note);
   // Chromium logs nothing for a refused `eval` that the script catches.
   await context.addInitScript((prefix) => {
     window.addEventListener('securitypolicyviolation', ({ effectiveDirective, blockedURI, documentURI, sourceFile }) =>
       console.debug(`${prefix}${effectiveDirective} refused ${blockedURI} from ${sourceFile} on ${documentURI}`),
     );
   }, prefix);
-}
-
-/** Applies this to every context that a test creates. */
-export function watchPolicyEverywhere(browser: Browser): void {
-  const newContext = browser.newContext.bind(browser);
-  browser.newContext = async (options) => {
-    const context = await newContext(options);
-    await watchPolicy(context);
-    return context;
-  };
 }

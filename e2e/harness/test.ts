@@ -1,14 +1,15 @@
 /** The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test as base } from '@playwright/test';
+import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
 import { createPrisma } from '../../prisma/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { makeAccount, removeAccount, signIn, type TestAccount } from './account.ts';
-import { keepAllPagesAwake, keepPagesAwake } from './awake.ts';
+import { keepPagesAwake } from './awake.ts';
 import { bringUp } from './bring-up.ts';
+import { type ContextPool, createContextPool } from './context-pool.ts';
 import type { InstallationUnderTest } from './installation.ts';
-import { holdLanguageService, holdLanguageServiceEverywhere } from './language-service.ts';
-import { takeViolations, watchPolicy, watchPolicyEverywhere } from './policy.ts';
+import { holdLanguageService } from './language-service.ts';
+import { takeViolations, watchPolicy } from './policy.ts';
 import { Workbench } from './workbench.ts';
 
 interface Fixtures {
@@ -19,6 +20,11 @@ interface Fixtures {
    * languageService: true })`. Loading it is half the CPU time of opening an editor.
    */
   languageService: boolean;
+  /**
+   * Opens a context of its own on the installation, as a second person or computer would, and closes it afterwards.
+   * `browser.newContext` costs more, so keep it for other options or another site.
+   */
+  anotherBrowser(): Promise<BrowserContext>;
   /** An account, removed afterwards with all its work. */
   account: TestAccount;
   /** A page in which `account` is signed in. */
@@ -33,20 +39,27 @@ interface Fixtures {
   killWorker(): void;
   /** Fails any test in which a page violates the content security policy. */
   keepsPolicy: void;
-  /** Applies `languageService` to the contexts that a test creates. */
+  /** Applies `languageService` to the contexts that a test creates with `browser`. */
   ownContexts: void;
 }
 
 interface SharedFixtures {
   installation: InstallationUnderTest;
   database: PrismaClient;
+  contexts: ContextPool;
+}
+
+async function watched(context: BrowserContext, runsScripts = true): Promise<BrowserContext> {
+  if (runsScripts) keepPagesAwake(context);
+  await watchPolicy(context);
+  return context;
 }
 
 export const test = base.extend<Fixtures, SharedFixtures>({
   browser: [
     async ({ browser }, provide) => {
-      keepAllPagesAwake(browser);
-      watchPolicyEverywhere(browser);
+      const newContext = browser.newContext.bind(browser);
+      browser.newContext = async (options) => watched(await newContext(options), options?.javaScriptEnabled);
       await provide(browser);
     },
     { scope: 'worker' },
@@ -68,18 +81,38 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     },
     { scope: 'worker' },
   ],
+  contexts: [
+    async ({ playwright, installation }, provide) => {
+      // An empty path gives a temporary profile.
+      const launch = async () => watched(await playwright.chromium.launchPersistentContext(''));
+      const pool = createContextPool(launch, installation.url);
+      await provide(pool);
+      await pool.close();
+    },
+    { scope: 'worker' },
+  ],
   languageService: [false, { option: true }],
-  context: async ({ context, languageService }, provide) => {
-    keepPagesAwake(context);
-    if (!languageService) await holdLanguageService(context);
-    await watchPolicy(context);
-    await provide(context);
+  anotherBrowser: async ({ browser, contexts, languageService, timezoneId }, provide) => {
+    const closers: (() => Promise<void>)[] = [];
+    await provide(async () => {
+      // A context keeps its time zone for life.
+      const context = await (timezoneId ? browser.newContext() : contexts.lend({ languageService }));
+      closers.push(context.close.bind(context));
+      return context;
+    });
+    for (const close of closers) await close();
   },
+  context: async ({ anotherBrowser }, provide) => provide(await anotherBrowser()),
   ownContexts: [
     async ({ browser, languageService }, provide) => {
-      const release = languageService ? undefined : holdLanguageServiceEverywhere(browser);
+      const newContext = browser.newContext.bind(browser);
+      browser.newContext = async (options) => {
+        const context = await newContext(options);
+        if (!languageService) await holdLanguageService(context);
+        return context;
+      };
       await provide();
-      release?.();
+      browser.newContext = newContext;
     },
     { auto: true },
   ],

@@ -1,9 +1,9 @@
 /** Drives a kata's workbench as a learner would: by keyboard and visible text. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { transform } from 'esbuild';
 import type { Mode } from '../../contract/attempt.ts';
 import type { Language } from '../../contract/languages.ts';
 import type { RunReport } from '../../contract/run-report.ts';
+import { isFull } from '../../contract/testing/depth.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
 /** How long to wait for a result. Five seconds of CPU time may take a minute on a busy machine. */
@@ -55,11 +55,13 @@ export class Workbench {
     await expect(this.page.locator(`[data-saved=${state}]`)).toBeVisible();
   }
 
-  /** Types a line above all others. */
+  /** Types a line above all others. Only the full tests press each key, because the editor redraws for each. */
   async typeLine(text: string): Promise<void> {
     await this.page.keyboard.press('Control+2');
     await this.page.keyboard.press('Control+Home');
-    await this.page.keyboard.type(text);
+    const keys = isFull ? text.length : 1;
+    await this.page.keyboard.type(text.slice(0, keys));
+    if (keys < text.length) await this.page.keyboard.insertText(text.slice(keys));
     await this.page.keyboard.press('Escape');
     await this.page.keyboard.press('Enter');
   }
@@ -80,29 +82,20 @@ export class Workbench {
     await this.page.keyboard.press('Control+2');
     await this.page.keyboard.press('Control+A');
     await this.page.keyboard.press('Control+V');
-    const lines = source.split(/\r\n|\r|\n/);
-    await this.expectCaret(lines.length, lines.at(-1)!.length + 1);
+    await this.expectCaretAfter(source);
   }
 
-  /**
-   * Replaces the editor's text by typing, for attempts in which paste is off. It strips the types and enters a line at
-   * a time, as a predictive keyboard does. Key by key would take a minute and a half.
-   */
+  /** Replaces the editor's text as a phone's keyboard enters it, for attempts in which paste is off. */
   async type(source: string): Promise<void> {
-    const { keyboard } = this.page;
-    const lines = (await transform(source, { loader: 'ts' })).code.trim().split('\n');
-    await keyboard.press('Control+2');
-    await keyboard.press('Control+A');
-    for (const [index, line] of lines.entries()) {
-      if (index > 0) await keyboard.press('Enter');
-      await keyboard.insertText(line.trim());
-      // The editor has closed the bracket, but a later line of the source will close it too.
-      if (/[{([]$/.test(line)) await keyboard.press('Delete');
-      // Otherwise Enter would accept a suggestion.
-      await keyboard.press('Escape');
-    }
-    // The column depends on how far the editor has indented.
-    await expect(this.editor).toContainText(`Ln ${lines.length}, `);
+    await this.page.keyboard.press('Control+2');
+    await this.page.keyboard.press('Control+A');
+    await this.page.keyboard.insertText(source);
+    await this.expectCaretAfter(source);
+  }
+
+  private async expectCaretAfter(source: string): Promise<void> {
+    const lines = source.split(/\r\n|\r|\n/);
+    await this.expectCaret(lines.length, lines.at(-1)!.length + 1);
   }
 
   /** Ends an attempt that has no pass. */

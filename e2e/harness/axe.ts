@@ -1,0 +1,37 @@
+/**
+ * Runs axe in a page. Its Playwright wrapper would compile axe twice for every check, and open a second page to total
+ * the results.
+ */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import type * as Axe from 'axe-core';
+
+export interface Violation {
+  id: string;
+  /** The offending elements, as HTML. */
+  elements: string[];
+}
+
+const source = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
+
+/** Unlike `page.evaluate`, this runs the source as a script, which the browser compiles once for all its pages. */
+async function loadAxe(page: Page): Promise<void> {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Runtime.evaluate', { expression: source });
+  await devTools.detach();
+}
+
+/** `runOnly` lists rules or their tags, and `exclude` the selectors of parts to leave out. */
+export async function findViolations(page: Page, runOnly: string[], exclude: string[] = []): Promise<Violation[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) await loadAxe(page);
+  return page.evaluate(
+    async ({ runOnly, exclude }) => {
+      const { axe } = window as unknown as { axe: typeof Axe };
+      // Describing the elements that pass would be most of the work.
+      const { violations } = await axe.run({ exclude }, { runOnly, resultTypes: ['violations'], selectors: false });
+      return violations.map(({ id, nodes }) => ({ id, elements: nodes.map(({ html }) => html) }));
+    },
+    { runOnly, exclude },
+  );
+}
