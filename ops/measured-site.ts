@@ -4,9 +4,8 @@ import { createPrisma } from '../prisma/client.ts';
 import { withScratchPostgres } from '../prisma/embedded/server.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
-import { type InstallationOptions, startInstallation } from './installation.ts';
+import { startInstallation } from './installation.ts';
 import { readSettings } from './settings.ts';
-import { siteFirst } from './site-first.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
 /**
@@ -24,10 +23,14 @@ export interface MeasuredSite {
 
 export const sessionCookie = 'quorum-dojo';
 
+export const sessionsWith =
+  (secret: string): MeasuredSite['sessionOf'] =>
+  (sub) =>
+    encode({ token: { sub, version: 1 }, secret, maxAge });
+
 export async function withMeasuredSite<T>(
   log: (line: string) => void,
   action: (site: MeasuredSite) => Promise<T>,
-  parts: InstallationOptions['parts'] = ['web'],
 ): Promise<T> {
   return withScratchPostgres(async (databaseUrl) => {
     const port = await choosePort();
@@ -37,14 +40,12 @@ export async function withMeasuredSite<T>(
       // The site logs to standard output, where the figures go.
       settings: readSettings({ ...own, DAILY_BACKUPS: '0', LOG_LEVEL: 'error' }),
       mode: 'production',
-      parts,
+      parts: ['web'],
       log,
-      onProcess: siteFirst(parts),
     });
     const database = createPrisma(databaseUrl);
-    const sessionOf = (sub: string) => encode({ token: { sub, version: 1 }, secret: authSecret, maxAge });
     try {
-      return await action({ url, database, sessionOf });
+      return await action({ url, database, sessionOf: sessionsWith(authSecret) });
     } finally {
       await database.$disconnect();
       await installation.stop();

@@ -2,11 +2,13 @@
 import { hash } from 'node:crypto';
 import type { Acknowledged } from './tally.ts';
 
-export const waitKinds = ['page', 'save', 'hand-in', 'run', 'verdict'] as const;
+export const waitKinds = ['page', 'save', 'hand-in', 'run', 'verdict', 'first-visit', 'editor', 'cohort'] as const;
 export type WaitKind = (typeof waitKinds)[number];
 
 export interface Ledger extends Acknowledged {
   waits: Record<WaitKind, number[]>;
+  /** For each saved draft, the milliseconds that the site asked the editor to leave before the next. */
+  paces: number[];
   /** How often each thing went wrong. */
   errors: Record<string, number>;
 }
@@ -14,7 +16,8 @@ export interface Ledger extends Acknowledged {
 export const createLedger = (): Ledger => ({
   drafts: [],
   jobs: [],
-  waits: { page: [], save: [], 'hand-in': [], run: [], verdict: [] },
+  waits: { page: [], save: [], 'hand-in': [], run: [], verdict: [], 'first-visit': [], editor: [], cohort: [] },
+  paces: [],
   errors: {},
 });
 

@@ -1,77 +1,86 @@
-/** Holds one lesson in an installation of its own. */
-import { setMaxListeners } from 'node:events';
+/** Takes the measurements that the options ask for, each version in an installation of its own. */
 import { availableParallelism, cpus, loadavg, totalmem, type } from 'node:os';
-import { randomOf } from '../../grader/sim/random.ts';
-import { approaches } from '../demo/approaches.ts';
-import { sourcesOf } from '../demo/programs.ts';
-import { type MeasuredSite, sessionCookie, withMeasuredSite } from '../measured-site.ts';
-import { readActionIds } from './actions.ts';
-import { openBrowser } from './browser.ts';
-import { type Learner, otherPages, work } from './learner.ts';
-import { createLedger, type Ledger, type WaitKind, waitKinds } from './ledger.ts';
+import { OperatorError } from '../../contract/command/failure.ts';
+import { findChromium } from '../chromium.ts';
+import { type Costs, measureCosts, warmUp } from './costs.ts';
+import { type TouredSite, tourSite } from './gather.ts';
+import { holdLesson, type LessonFigures } from './lesson.ts';
+import { canMeter } from './meter.ts';
 import type { Options } from './options.ts';
-import { countJudgings, enrol, readStored } from './records.ts';
-import { type Faults, findFaults, type Spread, spreadOf } from './tally.ts';
+import { requireDurable } from './records.ts';
+import { type RunningSite, startSite } from './running-site.ts';
+import { compareCosts, type Compared, compared, sizeClasses, type Sizing } from './sizing.ts';
+import { buildVersions, type Version } from './versions.ts';
 
-export interface LoadFigures extends Omit<Options, 'json'> {
+/** What was not measured is missing. */
+export interface LoadFigures extends Pick<Options, 'learners' | 'seconds' | 'seed' | 'habits'>, Partial<LessonFigures> {
   machine: string;
-  waits: Record<WaitKind, Spread | null>;
-  acknowledged: { drafts: number; jobs: number };
-  faults: Faults;
-  errors: Record<string, number>;
-}
-
-/** How long learners wait for their last results once the lesson is over. */
-const patienceSeconds = 300;
-
-export async function measureLoad(options: Options, log: (line: string) => void): Promise<LoadFigures> {
-  const { learners, seconds, seed } = options;
-  const machine = describeMachine();
-  const measure = async (site: MeasuredSite): Promise<LoadFigures> => {
-    await countJudgings(site.database);
-    const everybody = await gather(site, options);
-    // A site that has run for a while has loaded its pages' code.
-    const { browser, solution } = everybody[0]!;
-    for (const path of [`/katas/${solution.kata}`, ...otherPages]) await browser.load(path);
-    log(`Working for ${seconds} s, then waiting up to ${patienceSeconds} s for the last results …`);
-    const ledger = await holdLesson(everybody, seconds);
-    return {
-      ...{ learners, seconds, seed, machine },
-      waits: Object.fromEntries(waitKinds.map((kind) => [kind, spreadOf(ledger.waits[kind])])) as LoadFigures['waits'],
-      acknowledged: { drafts: ledger.drafts.length, jobs: ledger.jobs.length },
-      faults: findFaults(ledger, await readStored(site.database)),
-      errors: ledger.errors,
-    };
+  /** False on a machine without Chromium, where learners fetch no files and no prefetches. */
+  fetchesFiles: boolean;
+  buildMs?: number;
+  costs?: Costs;
+  sizing?: Sizing[];
+  against?: {
+    commit: string;
+    costs?: Costs;
+    ratios: Partial<ReturnType<typeof compareCosts> & { build: Compared }>;
   };
-  return withMeasuredSite(log, measure, ['web', 'worker']);
 }
 
-/** Signs learners in, and gives each a solution and its mutants. The katas alternate. */
-async function gather({ url, database, sessionOf }: MeasuredSite, { learners, seed }: Options): Promise<Learner[]> {
-  const actionIds = readActionIds();
-  const katas = [...Map.groupBy(await Promise.all(approaches.map(sourcesOf)), ([first]) => first!.kata).values()];
-  const ids = await enrol(database, learners);
-  return Promise.all(
-    ids.map(async (id, index) => {
-      const random = randomOf(seed).split(index);
-      const [solution, , ...mistakes] = random.pick(katas[index % katas.length]!);
-      const browser = openBrowser(url, `${sessionCookie}=${await sessionOf(id)}`, actionIds);
-      return { name: `Learner ${index}`, browser, random, solution: solution!, mistakes };
-    }),
-  );
+type Log = (line: string) => void;
+
+export async function measureLoad(options: Options, log: Log): Promise<LoadFigures> {
+  const { learners, seconds, seed, habits, phases } = options;
+  if (!canMeter && (options.kill || options.against !== undefined || !phases.includes('lesson')))
+    throw new OperatorError('only the lesson runs on this system, without --kill or --against; the rest needs Linux.');
+  const [machine, chromium] = [describeMachine(), findChromium()];
+  const [own, other] = (await buildVersions(options, log)) as [Version, Version?];
+  const { costs: [costs, otherCosts] = [], lesson } = await measureSites(own, other, chromium, options, log);
+  const ratios = {
+    ...(costs && otherCosts && compareCosts(costs, otherCosts)),
+    ...(own.buildMs && other?.buildMs ? { build: compared(own.buildMs, other.buildMs) } : {}),
+  };
+  return {
+    ...{ learners, seconds, seed, habits, machine, fetchesFiles: chromium !== undefined },
+    ...lesson,
+    ...{ buildMs: own.buildMs ?? undefined, costs, sizing: costs && sizeClasses(costs) },
+    against: other && { commit: other.name, costs: otherCosts, ratios },
+  };
 }
 
-async function holdLesson(everybody: readonly Learner[], seconds: number): Promise<Ledger> {
-  const ledger = createLedger();
-  const lesson = { ledger, arrivalMs: Math.min(30_000, seconds * 500), over: AbortSignal.timeout(seconds * 1000) };
-  setMaxListeners(0, lesson.over);
-  const leave = (): void => everybody.forEach(({ browser }) => browser.close());
-  const giveUp = setTimeout(leave, (seconds + patienceSeconds) * 1000);
-  await Promise.all(everybody.map((learner) => work(learner, lesson)));
-  clearTimeout(giveUp);
-  leave();
-  return ledger;
+async function measureSites(
+  own: Version,
+  other: Version | undefined,
+  chromium: string | undefined,
+  options: Options,
+  log: Log,
+): Promise<{ costs?: Costs[]; lesson?: LessonFigures }> {
+  const [wantsCosts, wantsLesson] = [options.phases.includes('costs') && canMeter, options.phases.includes('lesson')];
+  if (!wantsCosts && !wantsLesson) return {};
+  const running: RunningSite[] = [];
+  const start = async (version: Version): Promise<TouredSite> => {
+    log(`Starting ${version.name}${chromium ? ', and recording what Chromium fetches from it' : ''} …`);
+    const site = await startSite(version, version === own ? 'built-in' : 'lent');
+    running.push(site);
+    await requireDurable(site.database);
+    return tourSite(site, chromium);
+  };
+  try {
+    const site = await start(own);
+    const sites = other && wantsCosts ? [site, await start(other)] : [site];
+    log(wantsCosts ? 'Warming up, and measuring what each kind of request costs …' : 'Warming up …');
+    const costs = wantsCosts ? await measureCosts(sites, options) : void (await warmUp(site, options));
+    for (const finished of running.splice(1)) await finished.stop();
+    return { costs, lesson: wantsLesson ? await holdLesson(site, options, log) : undefined };
+  } finally {
+    await Promise.all(running.map((site) => site.stop()));
+  }
 }
+
+/** Whether the records are wrong, or a killed part stayed dead. */
+export const hasFailed = ({ faults, kills = [] }: LoadFigures): boolean =>
+  Object.values(faults ?? {}).some((count) => count !== 0) ||
+  kills.some(({ backAfterSeconds }) => backAfterSeconds === null);
 
 function describeMachine(): string {
   const processors = `${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown processor'}`;

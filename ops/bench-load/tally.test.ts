@@ -17,8 +17,9 @@ const acknowledged: Acknowledged = {
 };
 
 /** The non-zero counts. */
-function faultsWith(changed: Partial<Stored>): Record<string, number> {
-  const faults = findFaults(acknowledged, { drafts: acknowledged.drafts, jobs: [job('x')], ...changed });
+function faultsWith(changed: Partial<Stored>, crashes = 0): Record<string, number> {
+  const { drafts } = acknowledged;
+  const faults = findFaults(acknowledged, { drafts, draftWrites: drafts, jobs: [job('x')], ...changed }, crashes);
   return Object.fromEntries(Object.entries(faults).filter(([, count]) => count > 0));
 }
 
@@ -33,6 +34,17 @@ describe('the records after a lesson', () => {
     ['the newest draft is gone', { drafts: [draft(2)] }, { draftsLost: 1 }],
     ['only somebody else’s drafts are there', { drafts: [draft(3, 'b')] }, { draftsLost: 3 }],
     ['a draft holds another text', { drafts: [draft(1, 'a', 'other'), draft(3)] }, { draftsLost: 1 }],
+    [
+      'a crash undid a draft, and a later one hides that',
+      { drafts: [draft(4)], draftWrites: [draft(1), draft(2), draft(4)] },
+      { draftsLost: 1 },
+    ],
+    [
+      'a crash undid a draft, and another text took its revision',
+      { drafts: [draft(3)], draftWrites: [draft(1), draft(2, 'a', 'other'), draft(3)] },
+      { draftsLost: 1 },
+    ],
+    ['one revision was written twice', { draftWrites: [draft(1), draft(2), draft(2), draft(3)] }, { storedTwice: 1 }],
     ['a submission is gone', { jobs: [] }, { jobsLost: 1 }],
     ['a submission holds another text', { jobs: [job('x', { digest: 'other' })] }, { jobsLost: 1 }],
     ['one click made two submissions', { jobs: [job('x'), job('y', { digest: 'source x' })] }, { storedTwice: 1 }],
@@ -42,6 +54,12 @@ describe('the records after a lesson', () => {
     ['the judge failed', { jobs: [job('x'), job('y', { outcome: 'internal-error' })] }, { internalErrors: 1 }],
     ['a correct solution ran out of time', { jobs: [job('x', { outcome: 'exhausted' })] }, { solutionsFailed: 1 }],
   ])('are not where %s', (_where, stored, faults) => expect(faultsWith(stored)).toEqual(faults));
+
+  it('may show a job begun again once per crash, but never a second result', () => {
+    expect(faultsWith({ jobs: [job('x', { taken: 3 })] }, 2)).toEqual({});
+    expect(faultsWith({ jobs: [job('x', { taken: 4 })] }, 2)).toEqual({ judgedTwice: 1 });
+    expect(faultsWith({ jobs: [job('x', { taken: 2, finished: 2 })] }, 2)).toEqual({ judgedTwice: 1 });
+  });
 });
 
 describe('percentiles', () => {

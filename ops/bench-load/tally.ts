@@ -21,6 +21,8 @@ export interface Acknowledged {
 
 export interface Stored {
   drafts: DraftEntry[];
+  /** Every draft that was ever committed, including those that a later one has replaced. */
+  draftWrites: DraftEntry[];
   /**
    * `outcome` is null until it is judged. `taken` and `finished` count how often a worker began it and wrote a result.
    */
@@ -38,24 +40,34 @@ export interface Faults {
   solutionsFailed: number;
 }
 
-export function findFaults(acknowledged: Acknowledged, stored: Stored): Faults {
+/** `crashes`: how often the worker or its database was killed. Each may make a worker begin a job again. */
+export function findFaults(acknowledged: Acknowledged, stored: Stored, crashes = 0): Faults {
   const jobs = new Map(stored.jobs.map((job) => [job.id, job]));
   const drafts = Map.groupBy(stored.drafts, ({ attempt }) => attempt);
+  const writes = Map.groupBy(stored.draftWrites, revisionOf);
+  const wasWritten = (draft: DraftEntry): boolean =>
+    writes.get(revisionOf(draft))?.some(({ digest }) => digest === draft.digest) ?? false;
   const isFailed = (id: string): boolean => (jobs.get(id)?.outcome ?? 'passed') !== 'passed';
+  const jobsTwice = stored.jobs.length - new Set(stored.jobs.map(({ digest }) => digest)).size;
   return {
-    draftsLost: count(acknowledged.drafts, (draft) => !isKept(draft, drafts.get(draft.attempt) ?? [])),
+    draftsLost: count(
+      acknowledged.drafts,
+      (draft) => !wasWritten(draft) || !isKept(draft, drafts.get(draft.attempt) ?? []),
+    ),
     jobsLost: count(acknowledged.jobs, ({ id, digest }) => jobs.get(id)?.digest !== digest),
-    storedTwice: stored.jobs.length - new Set(stored.jobs.map(({ digest }) => digest)).size,
-    judgedTwice: count(stored.jobs, ({ taken, finished }) => taken > 1 || finished > 1),
+    storedTwice: jobsTwice + stored.draftWrites.length - writes.size,
+    judgedTwice: count(stored.jobs, ({ taken, finished }) => taken > 1 + crashes || finished > 1),
     neverJudged: count(stored.jobs, ({ outcome }) => outcome === null),
     internalErrors: count(stored.jobs, ({ outcome }) => outcome === 'internal-error'),
     solutionsFailed: count(acknowledged.jobs, ({ id, mustPass }) => mustPass && isFailed(id)),
   };
 }
 
+const revisionOf = ({ attempt, revision }: DraftEntry): string => `${attempt} ${revision}`;
+
 /**
  * The site merges a revision into the next during typing, so a later one may replace it. The newest must be there
- * itself.
+ * itself. This alone would miss a draft that a crash undid, because its learner soon saves a later one.
  */
 function isKept({ revision, digest }: DraftEntry, stored: readonly DraftEntry[]): boolean {
   const same = stored.find((draft) => draft.revision === revision);

@@ -1,68 +1,92 @@
-/** One learner's workbench: sends, times and records the requests behind each action. */
-import { randomUUID } from 'node:crypto';
+/**
+ * One learner's workbench: sends, times and records the requests behind each action. e2e/bench-load.spec.ts compares
+ * them with the real editor's.
+ */
 import { z } from 'zod';
-import { draftAnswerSchema } from '../../contract/draft.ts';
 import type { Source } from '../demo/programs.ts';
-import type { Browser } from './browser.ts';
-import { digestOf, type Ledger, timed } from './ledger.ts';
+import type { Dialect } from './dialect.ts';
+import { digestOf, timed } from './ledger.ts';
+import { createSaver, type Saver } from './saver.ts';
+import type { Tour } from './tour.ts';
+import { listen, refresh, visit, type Visitor } from './visit.ts';
 
-export interface Workbench {
-  path: string;
-  /** Listens to the attempt's news until the browser closes. */
-  listen(): Promise<void>;
-  save(work: Source, unsavedMs: number): Promise<void>;
+export interface Seat extends Visitor {
+  dialect: Dialect;
+  kata: string;
+  tour: Tour;
+}
+
+export interface Workbench extends Pick<Saver, 'change' | 'flush'> {
+  reload(): Promise<void>;
   /** These two resolve once the result has arrived. */
   run(work: Source): Promise<void>;
   submit(work: Source, mustPass: boolean): Promise<void>;
 }
 
-const startedSchema = z.object({ kind: z.literal('started'), attempt: z.object({ id: z.uuid() }) });
+const startedSchema = z.object({ attempt: z.object({ id: z.uuid() }) });
 const handedInSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('accepted'), id: z.uuid() }),
   z.object({ kind: z.literal('refused'), message: z.string() }),
 ]);
-const stateSchema = z.object({ kind: z.string() });
+const stateSchema = z.object({ kind: z.string(), verdict: z.object({ kind: z.string() }).optional() });
 
-/** Opens the kata's page and starts a timed attempt. */
-export async function openWorkbench(browser: Browser, kata: string, ledger: Ledger): Promise<Workbench> {
-  const path = `/katas/${kata}`;
-  const refresh = (): Promise<void> => timed(ledger, 'page', () => browser.refresh(path));
-  await timed(ledger, 'page', () => browser.load(path));
-  const attempt = startedSchema.parse(await browser.act(path, 'startAttempt', { kata, mode: 'timed' })).attempt.id;
-  await refresh();
-  const tab = randomUUID();
-  let base = 0;
+const actionNames = { runs: 'requestRun', submissions: 'submitSolution' };
 
-  async function judge(action: string, streams: string, work: Source, mustPass: boolean): Promise<void> {
-    const answer = await timed(ledger, 'hand-in', () => browser.act(path, action, { ...work, attempt }));
+/** Goes from the home page to the kata, starts a timed attempt, and waits for the editor. */
+export async function openWorkbench(seat: Seat): Promise<Workbench> {
+  const { browser, ledger, dialect, kata, tour } = seat;
+  const act = (name: string, input: unknown) => browser.act(`/katas/${kata}`, dialect.actionIds.get(name)!, input);
+  const began = performance.now();
+  await timed(ledger, 'first-visit', () => visit(seat, tour.arrive));
+  await visit(seat, tour.enter);
+  const attempt = startedSchema.parse(await act('startAttempt', { kata, mode: 'timed' })).attempt.id;
+  await visit(seat, tour.begin);
+  let page = new AbortController();
+  await openEditor();
+  ledger.waits.editor.push(performance.now() - began);
+  const saver = createSaver(seat, attempt);
+  let hasPassed = false;
+
+  async function openEditor(): Promise<void> {
+    page.abort();
+    page = new AbortController();
+    void Array.fromAsync(listen(seat, `/api/attempts/${attempt}/events`, page.signal), () => null);
+    const paths = [`/api/attempts/${attempt}`, ...(dialect.readsDraft ? [`/api/drafts/${attempt}`] : [])];
+    await Promise.all(paths.map((path) => browser.load({ path })));
+  }
+
+  /** Resolves to the verdict's kind; undefined for a run. */
+  async function judge(jobs: keyof typeof actionNames, work: Source, mustPass: boolean): Promise<string | undefined> {
+    const body = { ...work, attempt, unsavedMs: saver.unsavedMs() };
+    const answer = await timed(ledger, 'hand-in', () =>
+      dialect.jobs === 'routes'
+        ? browser.json({ method: 'POST', path: `/api/${jobs}`, body })
+        : act(actionNames[jobs], body),
+    );
     const handedIn = handedInSchema.parse(answer);
     if (handedIn.kind === 'refused') throw new Error(handedIn.message);
     ledger.jobs.push({ id: handedIn.id, digest: digestOf(work.source), mustPass });
-    for await (const state of browser.follow(`/api/${streams}/${handedIn.id}/events`))
-      if (stateSchema.parse(state).kind === 'done') return;
-    throw new Error('the event stream ended without a result');
+    for await (const text of listen(seat, `/api/${jobs}/${handedIn.id}/events`)) {
+      const { kind, verdict } = stateSchema.parse(JSON.parse(text));
+      if (kind === 'done') return verdict?.kind;
+    }
+    throw new Error('no result in time');
   }
 
   return {
-    path,
-    async listen() {
-      for await (const news of browser.follow(`/api/attempts/${attempt}/events`)) void news;
-    },
-    async save({ language, source }, unsavedMs) {
-      const draft = { tab, base, language, source, unsavedMs };
-      const answer = draftAnswerSchema.parse(
-        await timed(ledger, 'save', () => browser.put(`/api/drafts/${attempt}`, draft)),
-      );
-      if (answer.kind !== 'saved') throw new Error(answer.kind);
-      base = answer.revision;
-      ledger.drafts.push({ attempt, revision: base, digest: digestOf(source) });
-    },
-    run: (work) => timed(ledger, 'run', () => judge('requestRun', 'runs', work, false)),
+    change: saver.change,
+    flush: saver.flush,
+    reload: () => visit(seat, tour.reload).then(openEditor),
+    run: async (work) => void (await timed(ledger, 'run', () => judge('runs', work, false))),
     async submit(work, mustPass) {
-      await timed(ledger, 'verdict', () => judge('submitSolution', 'submissions', work, mustPass));
-      // After a verdict the page checks that the site is there, and refreshes itself.
-      await browser.load('/api/health');
-      await refresh();
+      void saver.flush();
+      const verdict = await timed(ledger, 'verdict', () => judge('submissions', work, mustPass));
+      if (dialect.jobs === 'actions') return refresh(seat, tour.refresh);
+      await browser.load({ path: `/api/katas/${kata}/submissions` });
+      if (verdict !== 'passed' || hasPassed) return;
+      // The first pass changes more of the page than its list.
+      hasPassed = true;
+      await visit(seat, tour.refresh);
     },
   };
 }

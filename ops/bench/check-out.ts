@@ -1,4 +1,4 @@
-/** Loads the judge of another commit, to measure against. */
+/** Unpacks another commit, and loads its judge, to measure against. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,13 +19,9 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
   const commit = resolve(`${name}^{commit}`);
   if (!commit || !resolve(`${commit}:grader/judge.ts`)) return undefined;
   // Inside the project, so that both judges use the same installed packages.
-  const folder = mkdtempSync(join(root, '.bench-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
-  const archive = join(folder, 'judge.tar');
+  const folder = folderUntilExit(join(root, '.bench-'));
   const paths = ['contract', 'grader', 'content', 'package.json'].filter((path) => resolve(`${commit}:${path}`));
-  execFileSync('git', ['archive', '--output', archive, commit, ...paths], { cwd: root });
-  execFileSync('tar', ['-xf', archive], { cwd: folder });
+  unpack(commit, folder, paths);
   const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
   const katas = await katasIn(folder);
   return { commit, createJudge: (options) => createJudge({ ...options, katas }) };
@@ -37,7 +33,24 @@ async function katasIn(folder: string): Promise<JudgedKata[] | undefined> {
   return existsSync(file) ? ((await import(file)) as { suiteFiles(): JudgedKata[] }).suiteFiles() : undefined;
 }
 
-function resolve(name: string): string | undefined {
+/** A new folder that is removed when this process exits, even by Ctrl-C. */
+export function folderUntilExit(prefix: string): string {
+  const folder = mkdtempSync(prefix);
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
+  return folder;
+}
+
+/** Writes these paths of a commit into a folder, or all of it if there are none. */
+export function unpack(commit: string, folder: string, paths: readonly string[] = []): void {
+  const archive = join(folder, 'commit.tar');
+  execFileSync('git', ['archive', '--output', archive, commit, ...paths], { cwd: root });
+  execFileSync('tar', ['-xf', archive], { cwd: folder });
+  rmSync(archive);
+}
+
+/** The abbreviated hash of a git object. Undefined if there is none of that name. */
+export function resolve(name: string): string | undefined {
   const found = spawnSync('git', ['rev-parse', '--verify', '--short', '--end-of-options', name], {
     cwd: root,
     encoding: 'utf8',

@@ -1,0 +1,66 @@
+/** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. */
+import { join } from 'node:path';
+import { openBrowser, type Sent } from '../ops/bench-load/browser.ts';
+import { readDialect } from '../ops/bench-load/dialect.ts';
+import { createLedger } from '../ops/bench-load/ledger.ts';
+import { recordTour } from '../ops/bench-load/tour.ts';
+import { openWorkbench } from '../ops/bench-load/workbench.ts';
+import { sessionCookie } from './harness/account.ts';
+import { correct, mutant } from './harness/sources.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+test.use({ languageService: true });
+
+const kata = 'logical-clocks';
+const wrong = mutant('receive-does-not-tick').source;
+
+/** A request without its ids and values. Nothing for a file, which each browser's cache decides about. */
+function shapeOf({ method, path, headers = {}, body }: Sent): string[] {
+  const address = path.replace(/[?&]_rsc.*/, '').replace(/[0-9a-f-]{36}/, 'ID');
+  const fields = Object.keys((Array.isArray(body) ? body[0] : body) ?? {}).sort();
+  const how = headers['next-action'] ?? ('rsc' in headers ? 'data' : '');
+  return /\.\w+($|\?)/.test(address) ? [] : [[method, address, how, ...fields].join(' ')];
+}
+
+test('the load benchmark’s learners send what the editor sends', async ({ signedIn: page, installation, other }) => {
+  const [real, imitated] = [[] as string[], [] as string[]];
+  page.on('request', (request) => {
+    if (!request.url().startsWith(installation.url)) return;
+    const path = request.url().slice(installation.url.length);
+    real.push(...shapeOf({ method: request.method(), path, headers: request.headers(), body: request.postDataJSON() }));
+  });
+  const expectTheSame = async (): Promise<void> => {
+    await expect.poll(() => real.toSorted()).toEqual(imitated.toSorted());
+  };
+
+  const tour = await recordTour(page, kata);
+  const files = [tour.arrive, tour.enter, tour.begin].flatMap(({ then }) => then.map(({ path }) => path)).join(' ');
+  for (const file of [/\.css/, /\.woff2/, /typescript\.worker/]) expect(files).toMatch(file);
+  const { name, value } = await sessionCookie(installation, other);
+  const browser = openBrowser(installation.url, `${name}=${value}`, (sent) => imitated.push(...shapeOf(sent)));
+  const seat = { browser, ledger: createLedger(), dialect: readDialect(join(import.meta.dirname, '..')), kata, tour };
+  try {
+    const [bench, editor] = [await openWorkbench(seat), new Workbench(page)];
+    for (const visit of [...tour.others, tour.refresh]) await browser.load(visit.page);
+    await bench.reload();
+    await expectTheSame();
+
+    const work = (source: string) => ({ kata, language: 'typescript', source }) as const;
+    bench.change(work(wrong));
+    await Promise.all([bench.run(work(wrong)), bench.flush(), editor.paste(wrong)]);
+    await editor.expectSaved('saved');
+    await page.keyboard.press(`Control+'`);
+    await expectTheSame();
+
+    // A failure, the first pass, and another pass.
+    for (const source of [`${wrong}// again\n`, correct, `${correct}// again\n`]) {
+      bench.change(work(source));
+      await Promise.all([bench.submit(work(source), false), editor.paste(source).then(() => editor.submit())]);
+      await expectTheSame();
+    }
+    expect(seat.ledger.errors).toEqual({});
+  } finally {
+    browser.close();
+  }
+});

@@ -1,0 +1,33 @@
+/** What a version's editor says to its site, and server actions as they travel over HTTP. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+
+export interface Dialect {
+  /** The built site's ids of its actions, by their functions' names. */
+  actionIds: ReadonlyMap<string, string>;
+  /** With actions, the editor also refreshes its page after every verdict. */
+  jobs: 'routes' | 'actions';
+  /** Whether the editor asks for the newest draft as it opens. */
+  readsDraft: boolean;
+}
+
+const manifestSchema = z.object({ node: z.record(z.string(), z.object({ exportedName: z.string() })) });
+
+export function readDialect(root: string): Dialect {
+  const read = (path: string): string => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
+  const manifest = read(join(process.env.NEXT_DIST_DIR ?? '.next', 'server/server-reference-manifest.json'));
+  const { node } = manifestSchema.parse(JSON.parse(manifest));
+  return {
+    actionIds: new Map(Object.entries(node).map(([id, { exportedName }]) => [exportedName, id])),
+    jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
+    readsDraft: read('contract/newest-draft.ts') !== '',
+  };
+}
+
+/** React sends numbered rows. The action's result is the row that holds one of our tagged unions. */
+export function returnedBy(answer: string): unknown {
+  const row = /[0-9a-f]:(\{"kind":.*)$/m.exec(answer)?.[1];
+  if (row === undefined) throw new Error('the action returned nothing');
+  return JSON.parse(row);
+}

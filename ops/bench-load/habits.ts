@@ -1,0 +1,42 @@
+/** How often learners do each thing. */
+import type { Random } from '../../grader/sim/random.ts';
+
+export const steps = ['save', 'page', 'run', 'submission'] as const;
+export type Step = (typeof steps)[number];
+
+export interface Habits {
+  /** The shortest and longest intervals, in seconds. */
+  every: Record<Step, readonly [number, number]>;
+  /** When learners arrive for a lesson of this length, in seconds from its start. They begin work at once. */
+  arrival(seconds: number): readonly [number, number];
+}
+
+export const habitsNames = ['busy', 'calm'] as const;
+export type HabitsName = (typeof habitsNames)[number];
+
+export const habitsByName: Record<HabitsName, Habits> = {
+  busy: {
+    every: { save: [2, 5], page: [20, 40], run: [30, 60], submission: [60, 90] },
+    arrival: (seconds) => [0, Math.min(30, seconds / 2)],
+  },
+  calm: {
+    every: { save: [8, 12], page: [20, 40], run: [90, 150], submission: [240, 360] },
+    // Before the start, or most of the lesson would have only part of the class.
+    arrival: (seconds) => [-Math.min(120, seconds), 0],
+  },
+};
+
+export const shareOfSolutions = 1 / 3;
+
+/** For one learner. */
+export const perSecond = ({ every }: Habits, step: Step): number => 2 / (every[step][0] + every[step][1]);
+
+/**
+ * The milliseconds before each step of one kind. Learners are already at work, so the first step comes after a fraction
+ * of an interval, and a lesson shorter than the interval still shows the steady rate.
+ */
+export function* intervals({ every }: Habits, step: Step, random: Random): Generator<number, never> {
+  const next = (): number => random.between(every[step][0] * 1000, every[step][1] * 1000);
+  yield next() * random.fraction();
+  for (;;) yield next();
+}

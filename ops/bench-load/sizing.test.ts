@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { type Costs, type RequestKind, requestKinds } from './costs.ts';
+import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
+import { compareCosts, sizeFor } from './sizing.ts';
+
+function costs(given: Partial<Record<RequestKind, Partial<CpuTime>>>): Costs {
+  const costOf = (kind: RequestKind) => ({
+    count: 1,
+    receivedBytes: 0,
+    cpuMs: cpuTimeOf((part) => given[kind]?.[part] ?? 0),
+  });
+  return Object.fromEntries(requestKinds.map((kind) => [kind, costOf(kind)])) as Costs;
+}
+
+it('a class needs cores for its work and the headroom, and memory for each page process and slot', () => {
+  // 600 calm learners load 20 pages and make 2 submissions a second: 1 core of pages, and 1.5 of sandbox.
+  const measured = costs({ page: { pages: 50, generator: 900 }, submission: { sandbox: 750 } });
+  expect(sizeFor(measured, 600, 'calm')).toEqual({
+    ...{ learners: 600, habits: 'calm', busyCores: 2.5, cores: 4, machines: 1 },
+    ...{ pageProcesses: 2, slots: 3, memoryGb: 4 },
+  });
+});
+
+it('a class needs another machine if it fills one’s cores, its front, its worker or its page processes', () => {
+  expect(sizeFor(costs({ submission: { sandbox: 900 } }), 4000, 'calm')).toMatchObject({ cores: 18, machines: 2 });
+  expect(sizeFor(costs({ save: { front: 4 } }), 4000, 'calm')).toMatchObject({ cores: 6, machines: 3, slots: 3 });
+  expect(sizeFor(costs({ run: { worker: 30 } }), 4000, 'calm')).toMatchObject({ cores: 4, machines: 2 });
+  expect(sizeFor(costs({ page: { pages: 25 } }), 4000, 'calm')).toMatchObject({ pageProcesses: 5, machines: 2 });
+});
+
+it('a comparison counts the site for a save, and everything but the sandbox for a job, five runs to three submissions', () => {
+  const own = costs({
+    save: { front: 2, pages: 1, postgres: 9 },
+    run: { worker: 40, sandbox: 99 },
+    submission: { postgres: 120 },
+  });
+  const other = costs({ save: { front: 20 }, run: { front: 100 }, submission: { front: 100, generator: 99 } });
+  const { save, run, submission, job } = compareCosts(own, other);
+  expect([save.ratio, run.ratio, submission.ratio]).toEqual([0.15, 0.4, 1.2]);
+  expect(job.ratio).toBeCloseTo(0.7);
+});
