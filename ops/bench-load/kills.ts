@@ -62,7 +62,7 @@ function killOne(pid: number): void {
 async function isBack({ url, meter }: RunningSite, victim: Victim, killed: readonly number[]): Promise<boolean> {
   if (meter.pidsOf(rolesOf[victim][0]).every((pid) => killed.includes(pid))) return false;
   if (victim === 'worker') return true;
-  const answer = await fetch(`${url}/api/ready`, { signal: AbortSignal.timeout(5000) }).catch(() => null);
+  const answer = await fetch(`${url}/api/health`, { signal: AbortSignal.timeout(5000) }).catch(() => null);
   await answer?.body?.cancel();
   return answer?.ok ?? false;
 }

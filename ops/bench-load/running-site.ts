@@ -26,6 +26,9 @@ export interface RunningSite extends MeasuredSite {
   stop(): Promise<void>;
 }
 
+/** After a kill, every learner's request logs the same error. */
+const mostLogLines = 30;
+
 /**
  * `postgres`: who runs the database. The site supervises its built-in one. Another commit borrows one from us, because
  * its own might be a different build, which would spoil the comparison.
@@ -47,11 +50,13 @@ export async function startSite({ name, root }: Version, postgres: 'built-in' | 
   const start = spawn(process.execPath, ['ops/start.ts'], { cwd: root, env, stdio: ['ignore', 'pipe', 2, 'ipc'] });
   const exited = once(start, 'exit');
   await new Promise<void>((resolve, reject) => {
-    let ready = false;
+    let logged = 0;
     createInterface(start.stdout!).on('line', (line) => {
       // Only the log's errors are of interest, and they must stay out of the figures on standard output.
-      if (line.startsWith('{')) console.error(line);
-      if (!ready && (ready = line.startsWith('Ctrl-C stops'))) resolve();
+      if (line.startsWith('{') && (logged += 1) <= mostLogLines) console.error(line);
+      else if (line.startsWith('{') && logged === mostLogLines + 1)
+        console.error(`Further errors of ${name} are left out.`);
+      else if (line.startsWith('Ctrl-C stops')) resolve();
     });
     void exited.then(() => reject(new OperatorError(`${name} did not start; see the lines above.`)));
   });
