@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sample } from '../contract/testing/depth.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { type NpmCommand, runNpm } from './harness/npm-command.ts';
 import { expect, test } from './harness/test.ts';
@@ -16,10 +17,13 @@ const expectNothingLeft = (command: NpmCommand) =>
 /** Reads the `state` field of PostgreSQL's control file. 1 means "shut down", after a final checkpoint. */
 const endOfPostgres = (dataDir: string) => readFileSync(join(dataDir, 'postgres/global/pg_control')).readUInt32LE(16);
 
-for (const [signal, how] of [
+const endings = [
   ['SIGTERM', 'told to stop'],
   ['SIGKILL', 'killed'],
-] as const)
+] as const;
+
+// The last test of this file also ends with SIGTERM.
+for (const [signal, how] of sample(endings, ['SIGKILL'], ([signal]) => signal))
   test(`npm start, ${how}, leaves no process behind and the database shut down`, async () => {
     const dataDir = mkdtempSync(join(tmpdir(), 'quorum-dojo-stopping-'));
     const command = runNpm('start', {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sample } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
@@ -52,7 +53,12 @@ test('whatever a solution uses up, it is told of what and how much it may use, a
 test('whatever cannot be judged is not accepted, with the reason, and the next one is judged as ever', async ({
   workbench,
 }) => {
-  for (const [title, { source, says }] of Object.entries(rejected))
+  const cases = sample(
+    Object.entries(rejected),
+    ['an import is not accepted', 'a picture is no source'],
+    ([title]) => title,
+  );
+  for (const [title, { source, says }] of cases)
     await test.step(title, async () => {
       const verdict = await workbench.judge(source, 'rejected');
       await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Not accepted');

@@ -3,10 +3,11 @@
  * code. Playwright's `reuseContext` saves little of that, because it clears the cache and loses the renderer.
  */
 import type { BrowserContext, Page } from '@playwright/test';
+import { keepPage, type KeptPage } from './kept-page.ts';
 import { holdLanguageService } from './language-service.ts';
 
 export interface ContextPool {
-  /** A context without cookies, storage or permissions. Closing it closes its pages and returns it to the pool. */
+  /** A context without cookies, storage or permissions. Closing it returns it to the pool. */
   lend(wanted: { languageService: boolean }): Promise<BrowserContext>;
   close(): Promise<void>;
 }
@@ -15,19 +16,24 @@ interface Pooled {
   context: BrowserContext;
   /** An idle page of the site. It keeps alive the renderer that all the context's pages share (playwright.config.ts). */
   resident: Page;
+  /** The first page of each loan. */
+  kept?: KeptPage;
   /** Set by anything that we cannot undo. */
   spoilt: boolean;
-  destroy(): Promise<void>;
+  /** The context's own methods, which a loan replaces. */
+  own: Pick<BrowserContext, 'newPage' | 'close'>;
 }
 
 /** `launch` must give a context with a profile on disk, because only there does Chromium keep the compiled editor. */
 export function createContextPool(launch: () => Promise<BrowserContext>, origin: string): ContextPool {
+  const idleAddress = `${origin}/robots.txt`;
   const idle: Pooled[] = [];
 
   async function create(): Promise<Pooled> {
     const context = await launch();
-    const pooled = { context, resident: context.pages()[0]!, spoilt: false, destroy: context.close.bind(context) };
-    await pooled.resident.goto(`${origin}/robots.txt`);
+    const own = { newPage: context.newPage.bind(context), close: context.close.bind(context) };
+    const pooled = { context, resident: context.pages()[0]!, spoilt: false, own };
+    await pooled.resident.goto(idleAddress);
     pooled.resident.on('crash', () => (pooled.spoilt = true));
     const install = context.clock.install.bind(context.clock);
     context.clock.install = (options) => {
@@ -38,10 +44,14 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
   }
 
   async function takeBack(pooled: Pooled, script?: { dispose(): Promise<void> }): Promise<void> {
-    const { context, resident, spoilt, destroy } = pooled;
-    if (spoilt) return destroy();
-    for (const page of context.pages()) if (page !== resident) await page.close();
+    const { context, resident, spoilt, own } = pooled;
+    if (spoilt) return own.close();
+    const closePagesExcept = (kept?: KeptPage) =>
+      Promise.all(context.pages().map((page) => page === resident || page === kept?.page || page.close()));
+    await closePagesExcept(pooled.kept);
     await Promise.all([context.unrouteAll({ behavior: 'ignoreErrors' }), context.setOffline(false), script?.dispose()]);
+    if (!(await pooled.kept?.reset())) pooled.kept = undefined;
+    await closePagesExcept(pooled.kept);
     idle.push(pooled);
   }
 
@@ -52,17 +62,19 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
     await Promise.all([devTools.detach(), context.clearCookies(), context.clearPermissions()]);
   }
 
-  return {
-    async lend({ languageService }) {
-      const pooled = idle.pop() ?? (await create());
-      await empty(pooled);
-      const held = languageService ? undefined : await holdLanguageService(pooled.context);
-      let returned: Promise<void> | undefined;
-      pooled.context.close = () => (returned ??= takeBack(pooled, held));
-      return pooled.context;
-    },
-    async close() {
-      await Promise.all(idle.map(({ destroy }) => destroy()));
-    },
-  };
+  async function lend({ languageService }: { languageService: boolean }): Promise<BrowserContext> {
+    const pooled = idle.pop() ?? (await create());
+    const { context, own } = pooled;
+    await empty(pooled);
+    const held = languageService ? undefined : await holdLanguageService(context);
+    context.newPage = async () => {
+      context.newPage = own.newPage;
+      return (pooled.kept ??= keepPage(await own.newPage(), idleAddress)).page;
+    };
+    let returned: Promise<void> | undefined;
+    context.close = () => (returned ??= takeBack(pooled, held));
+    return context;
+  }
+
+  return { lend, close: async () => void (await Promise.all(idle.map(({ own }) => own.close()))) };
 }

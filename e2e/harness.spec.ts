@@ -1,0 +1,31 @@
+import { expect, test } from './harness/test.ts';
+
+test('a browser that the tests use again keeps nothing of its last use', async ({ anotherBrowser }) => {
+  const first = await anotherBrowser();
+  const used = await first.newPage();
+  await used.goto('/sign-in');
+  await used.evaluate(async () => {
+    document.cookie = 'left=over';
+    for (const storage of [localStorage, sessionStorage]) storage.setItem('left', 'over');
+    await new Promise((resolve) => (indexedDB.open('left-over').onsuccess = resolve));
+  });
+  let loads = 0;
+  used.on('load', () => (loads += 1));
+  await used.route('/sign-in', (route) => route.abort());
+  await used.setViewportSize({ width: 390, height: 844 });
+  await used.emulateMedia({ colorScheme: 'dark' });
+  await first.setOffline(true);
+  await first.close();
+
+  const page = await (await anotherBrowser()).newPage();
+  expect(page).toBe(used);
+  await page.goto('/sign-in');
+  const found = await page.evaluate(async () => ({
+    stored: [document.cookie, localStorage.getItem('left'), sessionStorage.getItem('left')],
+    databases: await indexedDB.databases(),
+    width: innerWidth,
+    dark: matchMedia('(prefers-color-scheme: dark)').matches,
+  }));
+  expect(found).toEqual({ stored: ['', null, null], databases: [], width: 1440, dark: false });
+  expect(loads).toBe(0);
+});
