@@ -53,7 +53,7 @@ export function CodeEditor({ options, onReady, ref }: CodeEditorProps) {
       <div ref={container} className="absolute inset-0" data-editor={loading.kind} translate="no" />
       {loading.kind === 'loading' && <Placeholder />}
       {loading.kind === 'failed' && (
-        <div className="note note-ochre m-4" role="alert">
+        <div className="note note-ochre relative m-4" role="alert">
           <span>
             <b>Couldn’t load the editor.</b> Your work is safe.
             <br />

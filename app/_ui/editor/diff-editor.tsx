@@ -19,7 +19,7 @@ export function DiffEditor({ options, onReady, className = 'min-h-0 flex-1' }: D
     <div className={`relative ${className}`} aria-busy={state === 'loading'}>
       <div ref={container} className="absolute inset-0" data-diff={state} translate="no" />
       {state === 'failed' && (
-        <p className="note note-ochre m-4" role="alert">
+        <p className="note note-ochre relative m-4" role="alert">
           <span>
             <b>Couldn’t load the comparison.</b> Your work is safe. <Button onClick={retry}>Try again</Button>
           </span>

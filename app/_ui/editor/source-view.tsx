@@ -26,7 +26,7 @@ export function SourceView({ options, onReady }: SourceViewProps) {
     <div className="source-view" style={{ height: lines * linePx + aroundPx }} aria-busy={state === 'loading'}>
       <div ref={container} className="absolute inset-0" data-source={state} translate="no" />
       {state === 'failed' && (
-        <p className="note note-ochre m-4" role="alert">
+        <p className="note note-ochre relative m-4" role="alert">
           <span>
             <b>Couldn’t display the source.</b> Your work is safe. <Button onClick={retry}>Try again</Button>
           </span>
