@@ -32,6 +32,14 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
       setup: (bundler) =>
         bundler.onResolve({ filter: /\/internal\/common\/workers\.js$/ }, () => ({ path: source('create-worker.ts') })),
     },
+    {
+      // esbuild cannot drop the unused parts of `z`, and most of it is messages in other languages.
+      name: 'english-zod',
+      setup: (bundler) =>
+        bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({
+          contents: `export { default as en } from './en.js';`,
+        })),
+    },
   ],
 });
 
@@ -55,6 +63,11 @@ export async function bundleEditor(distDir: string): Promise<{ files: OutputFile
 /** For development: builds the files now and after every change. A page gets them when it is reloaded. */
 export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'): Promise<void> {
   const entryPoints = [source('bundle.ts'), ...workers];
-  const bundler = await context({ ...optionsFor(join(distDir, 'dev')), entryPoints, define: namesAre('{}') });
+  const bundler = await context({
+    ...optionsFor(join(distDir, 'dev')),
+    entryPoints,
+    assetNames: '[name]',
+    define: namesAre('{}'),
+  });
   await bundler.watch();
 }

@@ -1,6 +1,7 @@
 /** The addresses of the files that ops/editor-bundle.ts builds. */
 
-export type EditorFile = 'bundle.js' | 'bundle.css' | `${'editor' | 'typescript' | 'prettier'}.worker.js`;
+export type EditorFile =
+  'bundle.js' | 'bundle.css' | 'codicon.ttf' | `${'editor' | 'typescript' | 'prettier'}.worker.js`;
 
 /** Maps each name to one with a hash of the content. Empty in development, where files keep their names. */
 const hashedNames = JSON.parse(process.env.NEXT_PUBLIC_EDITOR_FILES ?? '{}') as Partial<Record<EditorFile, string>>;

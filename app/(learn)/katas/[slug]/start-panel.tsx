@@ -1,6 +1,7 @@
 'use client';
 /** Replaces the editor while no attempt is open: how the last one ended, the next step, and the modes to start in. */
 import { useEffect, useRef, useState } from 'react';
+import type { Kata } from '../../../../content/kata.ts';
 import { requiredKatas } from '../../../../content/standing/required-katas.ts';
 import type { Mode } from '../../../../contract/attempt.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
@@ -10,6 +11,7 @@ import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
 import { AskForm } from '../../../_ui/attempt/start-form.tsx';
 import type { AttemptControls } from '../../../_ui/attempt/use-attempt.ts';
 import { clockTerms, StartSheet, useStart } from '../../../_ui/desk/start-sheet.tsx';
+import { fetchAhead } from '../../../_ui/editor/fetch-ahead.ts';
 import { loadEditor } from '../../../_ui/editor/load-editor.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
@@ -26,7 +28,7 @@ interface StartPanelProps {
 export function StartPanel({ page, controls, onOvertime }: StartPanelProps) {
   const { kata, attempts, onward, asked, extraMinutes } = page;
   const start = useStart(page.account, attempts, controls, page.actions);
-  const { waiting, begin } = useEditorFirst(start.begin);
+  const { waiting, begin } = useEditorFirst(kata, start.begin);
   const starting = controls.starting ?? waiting;
   // A link that asks for a mode has already chosen the next step.
   const step = asked.mode === null ? onward?.step : null;
@@ -59,15 +61,25 @@ export function StartPanel({ page, controls, onOvertime }: StartPanelProps) {
   );
 }
 
-/** Loads the editor while the learner reads, and holds back a start until it has loaded, so that no time is lost. */
-function useEditorFirst(start: (mode: Mode) => Promise<unknown>) {
+/**
+ * Loads the editor while the learner reads, and holds back a start until it has loaded, so that no time is lost. Its
+ * workers and icons follow, but hold nothing back: a learner can type without them.
+ */
+function useEditorFirst(kata: Kata, start: (mode: Mode) => Promise<unknown>) {
   /** Null once loading has finished. */
   const loading = useRef<Promise<void> | null>(null);
   const [waiting, setWaiting] = useState<Mode | null>(null);
+  const countsLines = Boolean(kata.lineLimit);
   useEffect(() => {
-    const finish = () => void (loading.current = null);
+    const leaving = new AbortController();
+    const finish = () => {
+      loading.current = null;
+      const counter = countsLines ? (['prettier.worker.js'] as const) : [];
+      void fetchAhead(['codicon.ttf', 'editor.worker.js', 'typescript.worker.js', ...counter], leaving.signal);
+    };
     loading.current = loadEditor().then(finish, finish);
-  }, []);
+    return () => leaving.abort();
+  }, [countsLines]);
   const begin = async (mode: Mode) => {
     if (waiting !== null) return;
     if (loading.current !== null) {
