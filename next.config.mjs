@@ -25,8 +25,12 @@ export default {
   reactStrictMode: true,
   // If this checkout lies inside another, Next would take the wrong lockfile for the root.
   turbopack: { root: import.meta.dirname },
-  // These have native code or workers, so they are required at run time and never bundled.
-  serverExternalPackages: ['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
+  serverExternalPackages: [
+    // These have native code or workers, so they are required at run time and never bundled.
+    ...['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
+    // These are large, and the build would copy them into the bundles of many routes.
+    ...['bowser', 'rehype-highlight', 'remark-gfm', 'temporal-polyfill', 'zod'],
+  ],
   // `npm test` checks all types, so an operator's build need not.
   typescript: { ignoreBuildErrors: true, tsconfigPath },
   experimental: {
@@ -41,17 +45,4 @@ export default {
     // Each worker would load all the server's code, only to learn that every page is dynamic.
     cpus: 1,
   },
-  headers: async () => [
-    {
-      source: '/:path*',
-      headers: [
-        { key: 'X-Content-Type-Options', value: 'nosniff' },
-        { key: 'Referrer-Policy', value: 'same-origin' },
-        { key: 'Cross-Origin-Opener-Policy', value: 'same-origin' },
-        { key: 'Permissions-Policy', value: 'camera=(), geolocation=(), microphone=(), payment=(), usb=()' },
-      ],
-    },
-    // A proxy that collects the stream before passing it on would turn progress into silence.
-    { source: '/api/:path*/events', headers: [{ key: 'X-Accel-Buffering', value: 'no' }] },
-  ],
 };

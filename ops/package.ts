@@ -23,7 +23,9 @@ await runCommand(async () => {
     run('npm', 'pack', '--loglevel=error', `--pack-destination=${scratch}`);
     const [name] = readdirSync(scratch) as [string];
     run('tar', '-xzf', join(scratch, name), '-C', scratch);
-    const unneeded = ['--exclude=.next/cache', '--exclude=.next/dev', '--exclude=*.map', '--exclude=*.nft.json'];
+    const unneeded = ['.next/cache', '.next/compressed', '.next/dev', '*.nft.json'].map(
+      (files) => `--exclude=${files}`,
+    );
     run('tar', '-czf', join(scratch, 'package/built-site.tgz'), ...unneeded, '.next');
     run('tar', '-czf', join(folder, name), '-C', scratch, 'package');
     console.log(join(folder, name));

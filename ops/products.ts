@@ -66,7 +66,7 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
     'prisma/schema.prisma',
     'public',
     'records',
-  ].concat(['proxy.ts', 'next.config.mjs', 'postcss.config.mjs', 'tsconfig.json', 'package-lock.json']),
+  ].concat(['next.config.mjs', 'postcss.config.mjs', 'tsconfig.json', 'package-lock.json']),
   module: 'ops/build-site.ts',
   arguments: [],
   env: {

@@ -20,7 +20,7 @@ export interface KataTexts {
 export async function readKataTexts(slug: string): Promise<KataTexts> {
   const kata = findKata(slug);
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
-  const folder = join(process.cwd(), 'content', 'katas', kata.slug);
+  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', kata.slug);
   const read = (file: string): Promise<string> => textOf(join(folder, file));
   const inEveryLanguage = async (name: string): Promise<Partial<Record<Language, string>>> =>
     Object.fromEntries(

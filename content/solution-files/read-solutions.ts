@@ -40,7 +40,7 @@ export interface KataSolution {
 
 /** In the order listed. Throws if the list does not match the files. */
 export async function readSolutions({ slug }: Pick<Kata, 'slug'>): Promise<KataSolution[]> {
-  const folder = join(process.cwd(), 'content', 'katas', slug);
+  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
   const list = listSchema.parse(JSON.parse(await readFile(join(folder, 'solutions.json'), 'utf8')));
   return Promise.all(
     list.map(async ({ file, theirs, ...words }): Promise<KataSolution> => {
