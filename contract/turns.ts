@@ -34,8 +34,7 @@ const isPressing = `
  * - `overBudget`;
  * - `ahead`: how many jobs are running or come before it.
  *
- * Each `limit 1` makes PostgreSQL look its row up by id. A plan is kept, and one made while the tables were small would
- * otherwise go on reading them whole.
+ * Each `limit 1` keeps its lookup per job. As a plain join, PostgreSQL might hash every submission ever made.
  */
 export const lineSql = `
   select id, account, "inHand", turn, "overBudget",

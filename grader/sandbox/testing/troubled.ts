@@ -22,14 +22,11 @@ export function stopProcess(pid: number): void {
  * Signals a process in the middle of a request. It is stopped first, so that it cannot finish before the signal
  * arrives.
  */
-function befall<Text, Answer, Process extends HelperProcess<Text, Answer> & { pid(): number }>(
-  helper: Process,
-  trouble: Trouble,
-): Process {
+function befall<Text, Answer, Process extends HelperProcess<Text, Answer>>(helper: Process, trouble: Trouble): Process {
   const attempt: Process['attempt'] = (text) => {
-    stopProcess(helper.pid());
+    stopProcess(helper.pid()!);
     const attempted = helper.attempt(text);
-    process.kill(helper.pid(), trouble);
+    process.kill(helper.pid()!, trouble);
     return attempted;
   };
   return { ...helper, attempt };
