@@ -8,13 +8,10 @@ export const judgingKinds = ['submission', 'run'] as const;
 export const judgingJobSchema = z.object({ kind: z.enum(judgingKinds), id: z.uuid() });
 export type JudgingJob = z.infer<typeof judgingJobSchema>;
 
-/**
- * The NOTIFY channel. It carries a job's kind and id whenever its state changes, and listeners read the state from the
- * database.
- */
+/** The NOTIFY channel that sites and workers both hear. It names a job when that is queued or handed back. */
 export const judgingChannel = 'judging';
 
-/** A second channel, for news that only open pages need, such as a new draft. It does not wake the workers. */
+/** A second channel, for news that only open pages need, such as a new draft or a job's start, progress and end. */
 export const pagesChannel = 'pages';
 
 /**
@@ -26,7 +23,7 @@ export const newsSchema = z.object({
   id: z.uuid(),
   /** Present if a new draft is all that happened, so that no listener needs to read. */
   draft: z.object({ revision: z.int(), tab: z.uuid(), savedAt: z.number() }).optional(),
-  /** Present if a submission's progress is all that happened. */
+  /** Present if a job's start or progress is all that happened. */
   progress: z.object({ schedules: z.number(), of: z.number() }).optional(),
 });
 export type PieceOfNews = z.infer<typeof newsSchema>;
@@ -80,8 +77,8 @@ export const queues = [
     retryLimit: 3,
     retryDelay: 0,
     heartbeatSeconds: 10,
-    /** Far beyond any kata's time limit, so a job that takes this long is lost. */
-    expireInSeconds: 300,
+    /** Beyond any kata's time limit, even for a sandbox that gets a thirtieth of a core, so such a job is lost. */
+    expireInSeconds: 900,
     deleteAfterSeconds: hourSeconds,
   },
   {
