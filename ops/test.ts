@@ -60,7 +60,7 @@ function unexpected(error: unknown): StepFailure {
 }
 
 async function checks(): Promise<void> {
-  const cruised = [...folders, 'proxy.ts', 'instrumentation-client.ts'];
+  const cruised = [...folders, 'instrumentation-client.ts'];
   for (const check of [
     { signal, name: 'types and lint', command: process.execPath, args: ['ops/check-code.ts'] },
     tool('format', 'prettier', '--check', '--log-level', 'warn', '.'),
