@@ -13,7 +13,7 @@ import { Workbench } from './harness/workbench.ts';
 test.use({ languageService: true });
 
 const kata = 'logical-clocks';
-const wrong = mutant('receive-does-not-tick').source;
+const wrong = mutant('receive-does-not-tick.ts').source;
 
 /** A request without its ids and values. Nothing for a file, which each browser's cache decides about. */
 function shapeOf({ method, path, headers = {}, body }: Sent): string[] {

@@ -50,7 +50,7 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
   async function openEditor(): Promise<void> {
     page.abort();
     page = new AbortController();
-    void Array.fromAsync(listen(seat, `/api/attempts/${attempt}/events`, page.signal), () => null);
+    void ignore(listen(seat, `/api/attempts/${attempt}/events`, page.signal));
     const paths = [`/api/attempts/${attempt}`, ...(dialect.readsDraft ? [`/api/drafts/${attempt}`] : [])];
     await Promise.all(paths.map((path) => browser.load({ path })));
   }
@@ -89,4 +89,9 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
       await visit(seat, tour.refresh);
     },
   };
+}
+
+/** An attempt's news only echoes the learner's own saves. */
+async function ignore(states: AsyncIterable<string>): Promise<void> {
+  for await (const state of states) void state;
 }
