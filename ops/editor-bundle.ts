@@ -16,6 +16,8 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   format: 'esm',
   // The browsers that Next supports.
   target: ['chrome111', 'firefox111', 'safari16.4'],
+  // Escaped letters would hide a sentence from ops/bundle-secrets.ts.
+  charset: 'utf8',
   loader: { '.ttf': 'file' },
   logLevel: 'warning',
   // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer
