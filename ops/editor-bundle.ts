@@ -3,7 +3,7 @@
  * them than on the rest of the site. No file imports another, so a page can fetch each ahead, and retry it, by itself.
  */
 import { basename, join } from 'node:path';
-import { build, context, type BuildOptions, type OutputFile } from 'esbuild';
+import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
 
 const root = join(import.meta.dirname, '..');
 const source = (name: string): string => join(root, 'app/_ui/editor', name);
@@ -71,5 +71,7 @@ export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'
     assetNames: '[name]',
     define: namesAre('{}'),
   });
+  // While it watches, esbuild's own process would outlive this one.
+  process.once('exit', () => void stop());
   await bundler.watch();
 }

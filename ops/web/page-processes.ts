@@ -50,8 +50,9 @@ export function startPageProcesses(
     });
   });
   const running = (): PageProcess[] => places.filter((page) => page !== null);
-  // A process that hangs would not notice that the front has gone.
-  process.once('exit', () => running().forEach((page) => end(page, 'SIGKILL')));
+  // A process that hangs would not notice that the front has gone. In development it has compilers to stop first.
+  const lastSignal = process.env.NODE_ENV === 'production' ? 'SIGKILL' : 'SIGTERM';
+  process.once('exit', () => running().forEach((page) => end(page, lastSignal)));
   const ready = Promise.all(supervised.map(({ ready }) => ready));
   ready.catch(() => {});
   return {
