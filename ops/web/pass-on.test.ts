@@ -43,13 +43,13 @@ test('a page gets the request as it was sent, without the headers of the client�
   });
 });
 
-test('the client gets the page’s status and cookies, the front’s request id, and a download’s own policy', async () => {
-  const headers = { 'Set-Cookie': ['a=1', 'b=2'], 'X-Request-Id': 'another', 'Content-Security-Policy': 'sandbox' };
+test('the client gets the page’s status and cookies, but the front’s request id and policy', async () => {
+  const headers = { 'Set-Cookie': ['a=1', 'b=2'], 'X-Request-Id': 'another', 'Content-Security-Policy': 'another' };
   const { ask } = await site((_request, response) => response.writeHead(303, headers).end('see other'));
   expect(await ask('/')).toMatchObject({
     status: 303,
     text: 'see other',
-    headers: { 'set-cookie': ['a=1', 'b=2'], 'x-request-id': 'ours', 'content-security-policy': 'sandbox' },
+    headers: { 'set-cookie': ['a=1', 'b=2'], 'x-request-id': 'ours', 'content-security-policy': 'usual' },
   });
 });
 

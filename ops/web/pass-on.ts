@@ -81,9 +81,9 @@ function sendTo(target: PageProcess, { request, body, response }: Exchange): Pro
 }
 
 function relay(answer: IncomingMessage, response: ServerResponse): void {
-  // The front's own headers stand, except that a download may bring a stricter policy.
+  // The front's own headers stand. After a form's redirect, Next repeats those of the page that it fetched.
   for (const [name, value] of Object.entries(endToEnd(answer.headers)))
-    if (!response.hasHeader(name) || name === 'content-security-policy') response.setHeader(name, value!);
+    if (!response.hasHeader(name)) response.setHeader(name, value!);
   response.writeHead(answer.statusCode!);
   // A page that breaks off must not look complete.
   answer.once('error', () => response.destroy()).pipe(response);
