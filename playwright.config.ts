@@ -1,6 +1,5 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { byDepth } from './contract/testing/depth.ts';
 import { shareCompiledCode } from './ops/compile-cache.ts';
 
 shareCompiledCode();
@@ -44,8 +43,6 @@ export default defineConfig({
   expect: { timeout: 45_000 },
   use: {
     viewport: { width: 1440, height: 900 },
-    // Without a GPU, every frame of a transition is painted in software.
-    contextOptions: { reducedMotion: byDepth('reduce', 'no-preference') },
     // Once in a long while Chromium never answers a click. Without a limit that would take the test's whole time.
     actionTimeout: 90_000,
     // Recording every test would cost a seventh of the processor time.

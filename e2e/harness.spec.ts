@@ -1,3 +1,4 @@
+import { isFull } from '../contract/testing/depth.ts';
 import { expect, test } from './harness/test.ts';
 
 test('a browser that the tests use again keeps nothing of its last use', async ({ anotherBrowser }) => {
@@ -24,8 +25,9 @@ test('a browser that the tests use again keeps nothing of its last use', async (
     stored: [document.cookie, localStorage.getItem('left'), sessionStorage.getItem('left')],
     databases: await indexedDB.databases(),
     width: innerWidth,
+    calm: matchMedia('(prefers-reduced-motion: reduce)').matches,
     dark: matchMedia('(prefers-color-scheme: dark)').matches,
   }));
-  expect(found).toEqual({ stored: ['', null, null], databases: [], width: 1440, dark: false });
+  expect(found).toEqual({ stored: ['', null, null], databases: [], width: 1440, calm: !isFull, dark: false });
   expect(loads).toBe(0);
 });

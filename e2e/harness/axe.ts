@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import type * as Axe from 'axe-core';
 
-export interface Violation {
+interface Violation {
   id: string;
   /** The offending elements, as HTML. */
   elements: string[];

@@ -46,12 +46,13 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
   async function takeBack(pooled: Pooled, script?: { dispose(): Promise<void> }): Promise<void> {
     const { context, resident, spoilt, own } = pooled;
     if (spoilt) return own.close();
-    const closePagesExcept = (kept?: KeptPage) =>
-      Promise.all(context.pages().map((page) => page === resident || page === kept?.page || page.close()));
-    await closePagesExcept(pooled.kept);
+    const closeOtherPages = async () => {
+      for (const page of context.pages()) if (page !== resident && page !== pooled.kept?.page) await page.close();
+    };
+    await closeOtherPages();
     await Promise.all([context.unrouteAll({ behavior: 'ignoreErrors' }), context.setOffline(false), script?.dispose()]);
     if (!(await pooled.kept?.reset())) pooled.kept = undefined;
-    await closePagesExcept(pooled.kept);
+    await closeOtherPages();
     idle.push(pooled);
   }
 
@@ -76,5 +77,9 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
     return context;
   }
 
-  return { lend, close: async () => void (await Promise.all(idle.map(({ own }) => own.close()))) };
+  async function close(): Promise<void> {
+    await Promise.all(idle.map(({ own }) => own.close()));
+  }
+
+  return { lend, close };
 }

@@ -13,7 +13,7 @@ export function keepPage(page: Page, idleAddress: string): KeptPage {
   let spoilt = false;
   page.on('crash', () => (spoilt = true));
   const addInitScript = page.addInitScript.bind(page);
-  page.addInitScript = (...script: Parameters<Page['addInitScript']>) => {
+  page.addInitScript = (...script) => {
     spoilt = true;
     return addInitScript(...script);
   };
@@ -27,14 +27,11 @@ export function keepPage(page: Page, idleAddress: string): KeptPage {
     if (spoilt || page.isClosed()) return false;
     for (const { name, listener } of listeners()) if (!lasting.has(listener)) events.off(name, listener as () => void);
     await page.unrouteAll({ behavior: 'ignoreErrors' });
-    // A page that is navigating by itself can interrupt this.
-    if (
-      !(await page
-        .mainFrame()
-        .goto(idleAddress)
-        .catch(() => null))
-    )
-      return false;
+    try {
+      await page.mainFrame().goto(idleAddress);
+    } catch {
+      return false; // The page was navigating by itself.
+    }
     await Promise.all([
       page.evaluate(() => sessionStorage.clear()),
       page.emulateMedia({ media: null, colorScheme: 'light', forcedColors: null }),

@@ -1,6 +1,7 @@
 /** The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. */
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
+import { byDepth } from '../../contract/testing/depth.ts';
 import { createPrisma } from '../../prisma/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { makeAccount, removeAccount, signIn, type TestAccount } from './account.ts';
@@ -91,6 +92,8 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     },
     { scope: 'worker' },
   ],
+  // Without a GPU, every frame of a transition is painted in software.
+  reducedMotion: byDepth('reduce', 'no-preference'),
   languageService: [false, { option: true }],
   anotherBrowser: async ({ browser, contexts, languageService, timezoneId }, provide) => {
     const closers: (() => Promise<void>)[] = [];
