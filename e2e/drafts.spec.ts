@@ -9,7 +9,6 @@ test('a draft is there again after a crash: from the server in another browser, 
   signedIn,
   context,
   anotherBrowser,
-  browser,
   installation,
   account,
 }) => {
