@@ -5,7 +5,7 @@ import { readDialect } from '../ops/bench-load/dialect.ts';
 import { createLedger } from '../ops/bench-load/ledger.ts';
 import { recordTour } from '../ops/bench-load/tour.ts';
 import { openWorkbench } from '../ops/bench-load/workbench.ts';
-import { sessionCookie } from './harness/account.ts';
+import { sessionCookie, signIn } from './harness/account.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
@@ -23,7 +23,16 @@ function shapeOf({ method, path, headers = {}, body }: Sent): string[] {
   return /\.\w+($|\?)/.test(address) ? [] : [[method, address, how, ...fields].join(' ')];
 }
 
-test('the load benchmark’s learners send what the editor sends', async ({ signedIn: page, installation, other }) => {
+test('the load benchmark’s learners send what the editor sends', async ({
+  browser: chromium,
+  installation,
+  account,
+  other,
+}) => {
+  // A first visit needs an empty cache.
+  const context = await chromium.newContext({ baseURL: installation.url });
+  await signIn(context, installation, account);
+  const page = await context.newPage();
   const [real, imitated] = [[] as string[], [] as string[]];
   page.on('request', (request) => {
     if (!request.url().startsWith(installation.url)) return;
@@ -62,5 +71,6 @@ test('the load benchmark’s learners send what the editor sends', async ({ sign
     expect(seat.ledger.errors).toEqual({});
   } finally {
     browser.close();
+    await context.close();
   }
 });
