@@ -48,7 +48,11 @@ it
   'every thread of the sandbox, the parser, the static checker and their keepers gives way, for %s',
   async (_who, user) => {
     const started = spawn(process.execPath, [script], { ...user, stdio: ['pipe', 'pipe', 'inherit'] });
-    onTestFinished(async () => void (await Promise.all([once(started, 'close'), started.stdin.end()])));
+    onTestFinished(async () => {
+      const closed = once(started, 'close');
+      started.stdin.end();
+      await closed;
+    });
     const [line] = (await once(createInterface({ input: started.stdout }), 'line')) as [string];
     const { worker, children } = JSON.parse(line) as { worker: number; children: number[] };
     const keepers = children.map(parentOf).filter((pid) => pid !== worker);

@@ -42,6 +42,7 @@ describe('a text that is written at leisure', () => {
     expect(await save(actor, first, 'A leader', 0, tab)).toEqual({
       kind: 'saved',
       attempt: null,
+      deadlineAt: null,
       revision: 1,
       savedAt: expect.any(Number),
     });
