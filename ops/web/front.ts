@@ -23,6 +23,7 @@ import { siteMetrics } from './site-metrics.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from './site-process.ts';
 import { staticFiles } from './static-files.ts';
 import { turnAway } from './turn-away.ts';
+import { checkEveryMs, watchPages } from './watch-pages.ts';
 import { watchRequests } from './watch-requests.ts';
 
 /**
@@ -53,6 +54,8 @@ export async function startFront(pages: PageProcesses): Promise<void> {
     });
     server.listen(port, host, listening);
   });
+  // In development, a compiler or a debugger may hold a page process up.
+  if (!isDevelopment) setInterval(watchPages(pages, console.error), checkEveryMs).unref();
   // As in Next: one request's stray error must not end everyone else's.
   process.on('uncaughtException', (error) => console.error(error));
   stopWhenTold(server, pages.stop);
