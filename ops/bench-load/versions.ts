@@ -34,9 +34,10 @@ export async function buildVersions({ against, keep, phases }: Options, log: Log
   return [own, await build(commit, root, clean, log)];
 }
 
-function findCommit(name: string): string {
+/** Throws unless the commit has the drafts' route, in Next or in the front. */
+export function findCommit(name: string): string {
   const commit = resolve(`${name}^{commit}`);
-  if (commit && resolve(`${commit}:app/api/drafts`)) return commit;
+  if (commit && ['app/api/drafts', 'app/_server/hot'].some((folder) => resolve(`${commit}:${folder}`))) return commit;
   throw new OperatorError(`${name} is not a commit whose site saves drafts; give --against one from git log.`);
 }
 
