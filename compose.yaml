@@ -55,6 +55,8 @@ services:
 
   database:
     image: postgres:18
+    # Enough for a site and eight workers, on 16 cores.
+    command: [postgres, -c, max_connections=300]
     restart: unless-stopped
     environment:
       POSTGRES_USER: dojo
