@@ -20,9 +20,9 @@ export const budgetMs = 20_000;
 export const givesWayMs = { run: 30_000, submission: 120_000 } as const;
 
 /** Overtime has no clock. The deadline's own submission is dated at the deadline, so it has. */
+const isTimed = `coalesce(submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms', false)`;
 const isPressing = `
-  coalesce(submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms', false)
-    or job.created_on < now() - case when submission."accountId" is null
+  ${isTimed} or job.created_on < now() - case when submission."accountId" is null
       then interval '${givesWayMs.run} ms' else interval '${givesWayMs.submission} ms' end`;
 
 /**
@@ -42,10 +42,10 @@ export const lineSql = `
       order by "inHand" desc, "overBudget", turn, pressing desc, "begunAt" nulls first, "createdAt", id) - 1)::int as ahead
   from (
     select unfinished.*, share."begunAt",
-      (row_number() over (partition by account order by "inHand" desc, pressing desc, "createdAt", id))::int as turn,
+      (row_number() over (partition by account order by "inHand" desc, timed desc, "createdAt", id))::int as turn,
       coalesce(share."usedMs" > ${budgetMs} and share."minuteFrom" > now() - interval '1 minute', false) as "overBudget"
     from (
-      select job.id, job.state = 'active' as "inHand", ${isPressing} as pressing,
+      select job.id, job.state = 'active' as "inHand", ${isTimed} as timed, ${isPressing} as pressing,
         coalesce(submission."accountId", run."accountId", job.id) as account,
         coalesce(submission."createdAt", run."createdAt", job.created_on) as "createdAt"
       from pgboss.job

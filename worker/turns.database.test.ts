@@ -162,9 +162,10 @@ describe('a submission in a timed attempt', () => {
     expect(await next(5)).toEqual(['memory', 'exam', 'practice', 'run', 'overtime']);
   });
 
-  it('goes before its owner’s earlier run', async () => {
+  it.each([0, givesWayMs.run + 1])('goes before its owner’s run that has waited %i ms', async (ms) => {
     const exam = await timed('exam');
     const [run, submission] = [await send(exam, 'run'), await send(exam)];
+    await wait(run, ms);
     expect([(await take())?.id, (await take())?.id]).toEqual([submission, run]);
   });
 
