@@ -201,6 +201,15 @@ describe('a save that waits for the attempt’s lock', () => {
     expect(raced).toMatchObject({ answer: { status: 410 }, revisions: [1] });
   });
 
+  it('keeps the revision that the deadline has submitted meanwhile', async () => {
+    const raced = await race(
+      `insert into "Submission" (id, "accountId", kata, "attemptId", language, source, "createdAt")
+        select gen_random_uuid(), "accountId", kata, id, 'typescript', 'a', "deadlineAt" from "Attempt" where id = $1`,
+      `update "Attempt" set "endedAt" = "deadlineAt", "end" = 'expired' where id = $1`,
+    );
+    expect(raced).toMatchObject({ answer: { status: 200 }, revisions: [1, 2] });
+  });
+
   it.each([2, 3])('loses to other saves that have reached revision %i meanwhile', async (revision) => {
     const raced = await race(
       `insert into "Draft" select "attemptId", ${revision}, tab, language, 'theirs', prose, "savedAt" from "Draft" where "attemptId" = $1`,

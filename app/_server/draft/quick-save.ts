@@ -87,6 +87,7 @@ function statement(session: Session, id: string, head: Head | null, next: Revisi
       from "Attempt" as own
       where id = ${id}::uuid and "accountId" = ${accountId}::uuid and ${sessionHolds(session)} and ${isUnchanged}
         and ${hasQuotaLeft(accountId, next.savedAt)}
+        and "endedAt" is not distinct from (select "endedAt" from "Attempt" where id = own.id)
         and ("endedAt" is null or "end" = 'expired' and not exists (
           select from "Attempt" where "accountId" = own."accountId" and kata = own.kata and number > own.number))
       for update of own

@@ -98,6 +98,10 @@ function mayHandInSource(kata: Kata, { language, source }: Solution): Decision {
   );
 }
 
+/** Such work takes the attempt's lock first. Otherwise the deadline could overtake it, and submit the same text. */
+const isNearDeadline = ({ deadlineAt }: Attempt, at: Date): boolean =>
+  deadlineAt !== null && deadlineAt.getTime() - at.getTime() < 15_000;
+
 async function createJob(
   actor: Actor,
   { language, source, attempt: believed, unsavedMs }: Solution,
@@ -113,8 +117,10 @@ async function createJob(
   const open = await database().attempt.findFirst({
     where: { accountId: actor.id, kata: kata.slug, endedAt: null, ...(believed !== undefined && { id: believed }) },
   });
-  const accepted = open && (await writeJob(database(), await jobIn(database(), open), openAttemptFor(work, open.id)));
-  if (accepted !== null) return accepted;
+  if (open !== null && !isNearDeadline(open, createdAt)) {
+    const accepted = await writeJob(database(), await jobIn(database(), open), openAttemptFor(work, open.id));
+    if (accepted !== null) return accepted;
+  }
 
   const refusal = await handInRefusal(database(), actor.id, createdAt);
   if (refusal !== null) return refused(refusal);

@@ -11,7 +11,7 @@ function bench(initial: DraftSync = { kind: 'clean', known: { revision: 0, saved
   /** Written in another language, and left unsaved. */
   let beside: string | null = null;
   let storageWorks = true;
-  const sent: { source: string; base: number; answer: (answer: SaveAnswer) => void }[] = [];
+  const sent: { source: string; base: number; unsavedMs: number; answer: (answer: SaveAnswer) => void }[] = [];
   const copies: { source: string; base: number; unsaved: boolean }[] = [];
   const content = (): DraftContent =>
     beside === null
@@ -24,7 +24,7 @@ function bench(initial: DraftSync = { kind: 'clean', known: { revision: 0, saved
       if (language === 'javascript') beside = null;
       return language === 'javascript';
     },
-    send: ({ source }, base) => new Promise((answer) => sent.push({ source, base, answer })),
+    send: ({ source }, base, unsavedMs) => new Promise((answer) => sent.push({ source, base, unsavedMs, answer })),
     keep: (base, unsaved) => storageWorks && copies.push({ source: text, base, unsaved }) > 0,
     now: () => nowMs,
     after(ms, work) {
@@ -249,7 +249,8 @@ test('the editor leaves as long as a busy server asks, but keeps every change in
   pass(7999);
   expect(sent).toHaveLength(1);
   pass(1);
-  expect(sent).toHaveLength(2);
+  // The wait does not count as typing time.
+  expect(sent.map(({ unsavedMs }) => unsavedMs)).toEqual([1000, 1000]);
 
   await answer(saved(2));
   type('abc');

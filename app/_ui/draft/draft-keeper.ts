@@ -93,11 +93,13 @@ export function createDraftKeeper(initial: DraftSync, ports: KeeperPorts): Draft
   /** Returns whether the save succeeded and there is more to save. */
   async function save(): Promise<boolean> {
     if (kept.sync.kind !== 'dirty' && kept.sync.kind !== 'offline') return false;
-    heldUntil = -Infinity;
     const sentAt = ports.now();
+    // The wait that the server asked for was not spent typing, and must not make a paste look typed.
+    const heldMs = Math.max(0, Math.min(sentAt, heldUntil) - saveDueAt(kept.sync)!);
+    heldUntil = -Infinity;
     dispatch({ kind: 'sent', at: sentAt });
     const sent = ports.read();
-    const answer = await ports.send(sent, kept.sync.known.revision, unsavedFor(kept.sync, ports.now()));
+    const answer = await ports.send(sent, kept.sync.known.revision, unsavedFor(kept.sync, sentAt - heldMs));
     if (answer.kind === 'saved') {
       const more = ports.saved(sent);
       // From the sending, so that a slow answer cannot push the wait into an attempt's last minute.
