@@ -44,5 +44,8 @@ export const warmLimits = (limits: Limits): Limits & { pauseMs: number } => ({
 /** Submissions after which a warm isolate retires. */
 export const submissionsPerIsolate = 20;
 
-/** Submissions after which a sandbox process is replaced, as every disposed isolate leaves a little behind. */
-export const submissionsPerChild = 3 * submissionsPerIsolate;
+/**
+ * Jobs after which a sandbox process is replaced, as every disposed isolate leaves about 60 KB behind. Most are runs,
+ * so with fewer its warm isolates would go before they had paid for their warming.
+ */
+export const jobsPerChild = 300;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ChildReply, ChildRequest } from './child-protocol.ts';
-import { defaultLimits, submissionsPerChild } from '../limits.ts';
+import { defaultLimits, jobsPerChild } from '../limits.ts';
 import { createPool } from './pool.ts';
 import type { Exchange, SandboxProcess } from './sandbox-process.ts';
 
@@ -114,10 +114,10 @@ describe('the pool', () => {
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('replaces a process after its quota of submissions', async () => {
+  test('replaces a process after its quota of jobs', async () => {
     const { seen, open } = scripted([[judged]]);
     const pool = createPool(1, open);
-    for (let n = 0; n < submissionsPerChild + 1; n += 1) await pool.judge(script, request);
+    for (let n = 0; n < jobsPerChild + 1; n += 1) await pool.judge(script, request);
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 

@@ -1,7 +1,7 @@
 /** A pool of warm sandbox processes. Each judges one submission at a time, and is replaced after anything unusual. */
 import type { JudgeScript } from '../bundle.ts';
 import type { ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
-import { defaultLimits, submissionsPerChild, submissionsPerIsolate, warmLimits, type Limits } from '../limits.ts';
+import { defaultLimits, jobsPerChild, submissionsPerIsolate, warmLimits, type Limits } from '../limits.ts';
 import type { Broken, Endless, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
 import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
@@ -115,7 +115,7 @@ export function createPool(
       const { process } = await ready(slot, script);
       const exchanged = await process.exchange(request, limits, onProgress);
       if (exchanged.kind !== 'replied' || exchanged.reply.kind !== 'declined') slot.judged += 1;
-      if (!isClean(exchanged) || slot.judged >= submissionsPerChild) await replace(slot);
+      if (!isClean(exchanged) || slot.judged >= jobsPerChild) await replace(slot);
       return exchanged;
     } catch (error) {
       slot.process?.catch(() => undefined);
