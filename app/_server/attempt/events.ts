@@ -62,15 +62,14 @@ export async function attemptEvents(session: Session | null, given: string, requ
   const id = known(given);
   if (session === null || id === null) return answerNothing(session);
   return answerWithStream<AttemptNews>(session, request, {
+    about: id,
     read: () => selectSessionNews(session, id),
     // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',
     // A draft's number and time reveal no work, so they need no new check of the session. The heartbeat makes that.
-    amend({ id: of, draft }, news) {
-      if (of !== id || draft === undefined) return undefined;
-      return draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined;
-    },
-    concern: (piece) => (piece === null || piece.id === id ? 'now' : 'no'),
+    amend: ({ draft }, news) =>
+      draft && draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined,
+    concern: () => 'now',
   });
 }
 

@@ -7,7 +7,10 @@ import { siteNews } from './site-news.ts';
 import { lastEventId, plain } from './stream-request.ts';
 
 /** `read` must also find nothing once the session has ended, because a stream outlives its request. */
-export type Streamed<State> = Omit<Watched<State>, 'account' | 'subscribe' | 'signal' | 'lastEventId'>;
+export type Streamed<State> = Omit<Watched<State>, 'account' | 'subscribe' | 'signal' | 'lastEventId'> & {
+  /** Set if only news with this id can matter. */
+  about?: string;
+};
 
 /** The answer to a request that found nothing: 401 if signed out, otherwise 404. */
 export const answerNothing = async (session: Session | null): Promise<Response> =>
@@ -28,7 +31,7 @@ export async function answerWithStream<State>(
       return state;
     },
     account: session.accountId,
-    subscribe: (listener) => siteNews().subscribe(listener),
+    subscribe: (listener) => siteNews().subscribe(listener, streamed.about),
     signal: request.signal,
     lastEventId: lastEventId(request),
   });

@@ -49,3 +49,15 @@ it('passes news on to everybody over one connection, through its loss, until nob
   await news.close();
   await eventually(async () => expect(await connections()).toBe(0));
 });
+
+it('tells a listener for one id nothing about others', async () => {
+  const news = createNews(databaseUrl());
+  const [own, other] = [randomUUID(), randomUUID()];
+  const heard: (string | null)[] = [];
+  news.subscribe(() => {}, own)();
+  news.subscribe((piece) => heard.push(piece && piece.id), own);
+  await eventually(() => expect(heard).toEqual([null]));
+  for (const id of [other, own]) await tell(JSON.stringify({ kind: 'attempt', id }));
+  await eventually(() => expect(heard).toEqual([null, own]));
+  await news.close();
+});

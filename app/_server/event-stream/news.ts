@@ -11,9 +11,10 @@ export type Listener = (news: PieceOfNews | null) => void;
 
 export interface News {
   /**
-   * Calls `listener` on every piece of news until the returned function is called. Connects on the first subscription.
+   * Calls `listener` on every piece of news, or only on those `about` one id, until the returned function is called.
+   * Connects on the first subscription.
    */
-  subscribe(listener: Listener): () => void;
+  subscribe(listener: Listener, about?: string): () => void;
   close(): Promise<void>;
 }
 
@@ -23,14 +24,16 @@ const retryMsMax = 10_000;
  * Reconnects every time the database goes away. Do not connect through a transaction pooler: LISTEN needs a session.
  */
 export function createNews(databaseUrl: string, log: (line: string) => void = console.error): News {
-  const listeners = new Set<Listener>();
+  /** By id, so that a draft's news does not pass through the streams of a whole class. */
+  const listeners = new Map<string | undefined, Set<Listener>>();
   let client: Connection | undefined;
   let retryMs = 250;
   let state: 'idle' | 'live' | 'closed' = 'idle';
   let retry: NodeJS.Timeout | undefined;
 
   const tell = (news: PieceOfNews | null): void => {
-    for (const listener of [...listeners]) listener(news);
+    const groups = news === null ? [...listeners.values()] : [listeners.get(undefined), listeners.get(news.id)];
+    for (const listener of groups.flatMap((group) => [...(group ?? [])])) listener(news);
   };
 
   async function connect(): Promise<void> {
@@ -61,13 +64,16 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
   }
 
   return {
-    subscribe(listener) {
-      listeners.add(listener);
+    subscribe(listener, about) {
+      const group = listeners.get(about) ?? new Set();
+      listeners.set(about, group.add(listener));
       if (state === 'idle') {
         state = 'live';
         void connect();
       }
-      return () => listeners.delete(listener);
+      return () => {
+        if (group.delete(listener) && group.size === 0) listeners.delete(about);
+      };
     },
     async close() {
       state = 'closed';
