@@ -13,7 +13,8 @@ import type { Actor } from './actor.ts';
 import { signInPath } from './own-path.ts';
 import { rememberBrowser } from './remember-browser.ts';
 import { sessionCookie, sessionSecret } from './session-cookie.ts';
-import { isDueForRenewal, openToken, sealToken, sessionMaxAgeSeconds } from './session-token.ts';
+import { sessionIn } from './session-in.ts';
+import { isDueForRenewal, sealToken, sessionMaxAgeSeconds } from './session-token.ts';
 import type { Session } from './session-token.ts';
 import { keepSeen, listOwnSessions, recordSession } from './sessions.ts';
 import type { OwnSession } from './sessions.ts';
@@ -103,7 +104,7 @@ async function renew(session: Session): Promise<void> {
 /** The session in this browser's cookie. Only the database knows whether it has ended since. */
 async function ownSession(): Promise<Session | null> {
   const token = (await cookies()).get(sessionCookie().name)?.value;
-  return token === undefined ? null : openToken(token, sessionSecret());
+  return token === undefined ? null : sessionIn(token);
 }
 
 function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: string): void {

@@ -2,15 +2,10 @@
 import { now } from '../../../records/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import { cookieFor, sessionSecret, tokenIn } from '../account/session-cookie.ts';
-import { isDueForRenewal, openToken, sealToken, type Session } from '../account/session-token.ts';
+import { isDueForRenewal, sealToken, type Session } from '../account/session-token.ts';
+import { sessionIn } from '../account/session-in.ts';
 import { keepSeen } from '../account/sessions.ts';
 import { database } from '../database.ts';
-
-/** About a kilobyte each. */
-const rememberedMax = 10_000;
-
-/** Tokens that we sealed, oldest first. Decrypting one costs nearly as much as saving a draft. */
-const remembered = new Map<string, Session>();
 
 /** Only the database knows whether the session has ended since, so `answer` must ask it. */
 export async function withSession(
@@ -18,23 +13,11 @@ export async function withSession(
   answer: (session: Session | null) => Promise<Response>,
 ): Promise<Response> {
   const token = tokenIn(request.headers.get('cookie'));
-  const session = token === undefined ? null : await open(token);
+  const session = token === undefined ? null : await sessionIn(token);
   if (session === null || !isDueForRenewal(session, now())) return answer(session);
   const [response, cookie] = await Promise.all([answer(session), renew(session, request)]);
   if (cookie !== null) response.headers.append('Set-Cookie', cookie);
   return response;
-}
-
-async function open(token: string): Promise<Session | null> {
-  const known = remembered.get(token);
-  if (known !== undefined && known.endsAt > now()) return known;
-  remembered.delete(token);
-  const session = await openToken(token, sessionSecret());
-  if (session === null) return null;
-  // A copy, because a slice would keep the whole header alive.
-  remembered.set(structuredClone(token), session);
-  if (remembered.size > rememberedMax) remembered.delete(remembered.keys().next().value!);
-  return session;
 }
 
 /** The new cookie, or null if the session has ended. A failure must not spoil the answer: the next request retries. */
