@@ -50,7 +50,10 @@ it.runIf(canMeter)('the meter counts a real child that starts and ends between t
   const parent = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
   onTestFinished(() => void parent.kill());
   const meter = openMeter(new Map([[parent.pid!, 'worker']]));
-  const time = await meter.during(() => Promise.all([once(parent, 'message'), parent.send('go')]));
+  const time = await meter.during(() => {
+    parent.send('go');
+    return once(parent, 'message');
+  });
   expect(time.sandbox).toBeGreaterThanOrEqual(180);
   expect(meter.pidsOf('worker', 'sandbox')).toEqual([parent.pid]);
 });

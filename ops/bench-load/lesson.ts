@@ -1,5 +1,4 @@
 /** Holds one lesson, and checks the records afterwards. */
-import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { randomOf } from '../../grader/sim/random.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
@@ -49,7 +48,8 @@ export async function holdLesson(
   log(`Working for ${seconds - first} s, then waiting up to ${patienceSeconds} s for the last results …`);
   const over = AbortSignal.timeout((seconds - first) * 1000);
   const outOfTime = AbortSignal.timeout((seconds - first + patienceSeconds) * 1000);
-  setMaxListeners(0, over);
+  // Every pause listens for the end, and a signal searches all its listeners each time.
+  const ownOver = (): AbortSignal => AbortSignal.any([over]);
   const leave = (): void => [instructor, ...everybody].forEach(({ browser }) => browser.close());
   outOfTime.addEventListener('abort', leave);
   const started = sleep(-first * 1000);
@@ -57,7 +57,7 @@ export async function holdLesson(
     started.then(() => site.meter.during(() => sleep(seconds * 1000))),
     started.then(() => killInTurn(site, options.kill ? killMoments(last, seconds, randomOf(seed)) : [])),
     watchCohort(instructor, cohort.id, over),
-    ...everybody.map((learner) => work(learner, { habits, arrivalMs: (last - first) * 1000, over })),
+    ...everybody.map((learner) => work(learner, { habits, arrivalMs: (last - first) * 1000, over: ownOver() })),
   ]);
   leave();
 
