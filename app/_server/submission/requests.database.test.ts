@@ -9,7 +9,7 @@ import type { Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { after, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
+import { after, deadlineAt, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listSubmissions } from './queries.ts';
 import { answerHandIn, answerSubmissionList } from './requests.ts';
@@ -100,8 +100,17 @@ it.each([
 ] as const)('accepts a %s in an open attempt with %i statement(s)', async (kind, count) => {
   const actor = await someActor();
   const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
-  expect(await statementsOf(() => post(session, kind, { ...solution, attempt }))).toHaveLength(count);
+  const send = () => withClock(startedAt, () => post(session, kind, { ...solution, attempt }));
+  expect(await statementsOf(send)).toHaveLength(count);
   expect(await jobCount(actor)).toBe(1);
+});
+
+it('locks the attempt before it reads any draft for a submission near the deadline', async () => {
+  const actor = await someActor();
+  const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
+  const send = () => withClock(after(deadlineAt, -1000), () => post(session, 'submission', { ...solution, attempt }));
+  const steps = (await statementsOf(send)).flatMap((text) => /for update|"Draft"/.exec(text)?.[0] ?? []);
+  expect(steps.slice(0, 2)).toEqual(['for update', '"Draft"']);
 });
 
 it('accepts sixty runs a minute, even all at once, and an ended session uses up none of them', async () => {
