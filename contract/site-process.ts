@@ -1,6 +1,6 @@
 /** What the site's front process (ops/web.ts) tells the routes and pages. */
 
-/** `1` or `0`. The front sets it on every request, whatever the client sent. */
+/** `1` or `0`. The front sets it on every request, and overwrites the client's. */
 export const fromThisMachineHeader = 'x-from-this-machine';
 
 /** A page's own path and query, which Next does not tell it. The front overwrites the client's. */

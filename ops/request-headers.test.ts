@@ -13,7 +13,7 @@ describe('forwarding headers', () => {
     return request.headers;
   };
 
-  it('say what the socket says, whatever a client claims', () => {
+  it('say what the socket says, and never a client’s claims', () => {
     const claims = {
       forwarded: 'for=1.1.1.1',
       'x-forwarded-for': '1.1.1.1',

@@ -38,7 +38,7 @@ function ownPageHost({ origin, 'sec-fetch-site': site }: IncomingHttpHeaders, pu
   return isOwn ? URL.parse(origin ?? '')?.host : undefined;
 }
 
-/** Tells a page process what only the front knows, whatever the client sent. */
+/** Tells a page process what only the front knows, and overwrites a client's claims. */
 export function prepareForPage(
   { headers, url = '/' }: IncomingMessage,
   { policy, requestId }: { policy: string; requestId: string },

@@ -37,7 +37,7 @@ it('a learner leaves the pause that the site asks for, and then saves only the n
   expect(ledger.paces).toEqual([8000, 8000]);
 });
 
-it('a submission saves at once, whatever the pace', async () => {
+it('a submission saves at once, even when the site has asked for a pause', async () => {
   const { saver, type, sent } = saverWith(({ base }) => ({ kind: 'saved', revision: base + 1, nextSaveMs: 8000 }));
   for (const text of ['a', 'b']) await type(text, 1000);
   await saver.flush();

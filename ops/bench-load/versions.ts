@@ -61,7 +61,7 @@ function copyCommit(commit: string, root: string): void {
 }
 
 /**
- * Hard links, because Turbopack refuses a symbolic link out of its root. The copy's own bootstrap installs whatever
+ * Hard links, because Turbopack refuses a symbolic link out of its root. The copy's own bootstrap installs what
  * differs, or everything if the links fail.
  */
 function sharePackages(root: string): void {

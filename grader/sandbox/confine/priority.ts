@@ -1,7 +1,7 @@
 /**
  * Lowers the priority of processes. Linux has two kinds. In a control group with a share of the processors, as in most
  * containers, each thread's niceness counts. Elsewhere it usually shares the processors among sessions first, and a new
- * session starts at full priority whatever its niceness. We cannot choose which applies, so we set both.
+ * session starts at full priority even if its threads do not. We cannot choose which applies, so we set both.
  */
 import { closeSync, openSync, readdirSync, writeSync } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
