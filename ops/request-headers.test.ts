@@ -76,7 +76,7 @@ describe('a page process', () => {
     return request.headers;
   };
 
-  it('learns the page’s path, its policy and the request’s id, whatever a client claims', () => {
+  it('learns the page’s path, its policy and the request’s id, and ignores a client’s claims', () => {
     const claims = { 'x-own-path': '/other', 'content-security-policy': 'theirs', 'x-request-id': '1' };
     expect(told('/attempts?kata=a%20b', claims)).toEqual({
       'x-own-path': '/attempts?kata=a%20b',
