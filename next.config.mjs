@@ -23,6 +23,9 @@ export default {
   // The development badge would cover the viewer's first button.
   devIndicators: false,
   reactStrictMode: true,
+  // Next otherwise sends browsers a page's title after the page. In between, the tab has none, and a screen reader
+  // announces the heading as if it were a new page.
+  htmlLimitedBots: /./,
   // If this checkout lies inside another, Next would take the wrong lockfile for the root.
   turbopack: { root: import.meta.dirname },
   serverExternalPackages: [

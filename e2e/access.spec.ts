@@ -122,8 +122,8 @@ const subjects: [string, string][] = [
 /** `pages`: the HTML that one role got, by address. */
 function expectTellingTitles(pages: ReadonlyMap<string, string>): void {
   const titles = [...pages].map(([address, html]) => {
-    const title = /<title>([^<]*) · Quorum Dojo<\/title>/.exec(html)?.[1];
-    expect(title, `${address} has a title`).toBeDefined();
+    const title = /<title>([^<]*) · Quorum Dojo<\/title>/.exec(html.slice(0, html.indexOf('</head>')))?.[1];
+    expect(title, `${address} has its title before its content`).toBeDefined();
     const subject = address.includes('[') ? subjects.find(([start]) => address.startsWith(start))?.[1] : '';
     if (subject === undefined) throw new Error(`Say what the title of ${address} names.`);
     expect(title, address).toContain(subject);

@@ -39,7 +39,7 @@ const Prefix = memo(function Prefix({ text, renderedAt }: { text: string; render
     // Next writes the plain title again whenever the page's metadata arrives.
     const observer = new MutationObserver(putOn);
     function putOn() {
-      const title = document.querySelector('head > title, body > div > title');
+      const title = document.querySelector('head > title');
       if (title && !document.title.startsWith(text)) document.title = text + document.title;
       for (const node of [document.head, title]) if (node) observer.observe(node, changes);
     }
