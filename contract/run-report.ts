@@ -4,7 +4,14 @@
  */
 import { z } from 'zod';
 import { traceSchema } from './trace.ts';
-import { crashedSchema, exhaustedSchema, internalErrorSchema, rejectedSchema, remarkSchema } from './verdict.ts';
+import {
+  crashedSchema,
+  exhaustedSchema,
+  internalErrorSchema,
+  rejectedSchema,
+  remarkSchema,
+  stagesSchema,
+} from './verdict.ts';
 
 const common = {
   kata: z.string(),
@@ -28,8 +35,9 @@ export const runReportSchema = z.discriminatedUnion('kind', [
     /** A sentence for each part of the answer that breaks the contract. Empty for a well-formed answer. */
     complaints: z.array(z.string()),
     remarks: z.array(remarkSchema).optional(),
+    stages: stagesSchema,
   }),
-  crashedSchema.extend(common),
+  crashedSchema.extend({ ...common, stages: stagesSchema }),
   exhaustedSchema.extend(common),
   rejectedSchema.extend(common),
   internalErrorSchema.extend(common),

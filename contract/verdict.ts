@@ -47,6 +47,10 @@ export const violationSchema = z.object({
    * verdicts.
    */
   line: z.number().int().positive().optional(),
+  /** The learner's function that broke the rule, if the judge knows that but not the line. */
+  within: z.string().optional(),
+  /** Set if the rule's breach is damage that a user would see, such as two leaders. Readers get it first. */
+  harm: z.literal(true).optional(),
   counterexample: counterexampleSchema,
 });
 export type Violation = z.infer<typeof violationSchema>;
@@ -78,8 +82,23 @@ export type RuleResult = z.infer<typeof ruleResultSchema>;
  */
 const rules = z.array(ruleResultSchema).optional();
 
+/** One step of a kata that gives credit on the way, such as its `Process` class. */
+export const stageResultSchema = z.object({
+  id: z.string(),
+  /** Code is in backticks. */
+  title: z.string(),
+  /** `broken` includes a crash. A run judges nothing, so there a stage is only `started` or `not-started`. */
+  outcome: z.enum([...ruleOutcomes, 'started', 'not-started']),
+});
+export type StageResult = z.infer<typeof stageResultSchema>;
+
+/** In the order in which a learner writes them. Absent if the kata has none, and in older verdicts. */
+export const stagesSchema = z.array(stageResultSchema).optional();
+
 const provenance = {
   kata: z.string(),
+  /** Set if only this part of the kata was judged, such as `process`. */
+  part: z.string().optional(),
   /** Content hash of the hidden suite, as 12 hex digits. */
   suite: z.string(),
   seed: z.number().int().nonnegative(),
@@ -143,6 +162,7 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     bonusViolations: z.array(violationSchema),
     sample: traceSchema,
     rules,
+    stages: stagesSchema,
   }),
   z.object({
     ...provenance,
@@ -151,8 +171,9 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     /** Absent if there are none, and in older verdicts. */
     remarks: z.array(remarkSchema).optional(),
     rules,
+    stages: stagesSchema,
   }),
-  crashedSchema.extend({ ...provenance, counterexample: counterexampleSchema.optional(), rules }),
+  crashedSchema.extend({ ...provenance, counterexample: counterexampleSchema.optional(), rules, stages: stagesSchema }),
   exhaustedSchema.extend(provenance),
   rejectedSchema.extend(provenance),
   internalErrorSchema.extend(provenance),

@@ -6,8 +6,10 @@ export interface Invariant<Observed> {
   id: string;
   /** The rule in a few words. */
   title: string;
-  /** Why the rule exists, for readers of the suite. */
+  /** Why the rule matters. Learners who break it read this, and so do instructors. */
   explanation: string;
+  /** Breaking it is damage that a user would see, such as two leaders. A verdict then always has its counterexample. */
+  harm?: true;
   /** The paper and section that says so, or the sentence of the contract. */
   source: string;
   /**

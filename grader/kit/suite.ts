@@ -4,6 +4,17 @@ import { openSession } from './session.ts';
 import type { Scenario } from './scenario.ts';
 import { Crash, type Subject, subjectOf } from './subject.ts';
 
+/** One step of a kata that gives credit on the way. */
+export interface Stage {
+  id: string;
+  /** Code is in backticks. */
+  title: string;
+  /** The ids of its rules, static ones included. A rule belongs to one stage. */
+  rules: readonly string[];
+  /** False while the learner has left this step as the starter had it. Default: always started. */
+  started?(subject: Subject): boolean | Steps<boolean>;
+}
+
 /** A kata's hidden suite, as its author writes it. */
 export interface SuiteDefinition {
   /** The contract's exports by name. */
@@ -23,6 +34,8 @@ export interface SuiteDefinition {
   eventsPerSchedule?: number;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
   invariants: readonly { id: string; bonus?: boolean }[];
+  /** In the order in which a learner writes them. */
+  stages?: readonly Stage[];
   /**
    * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
    * guest.
