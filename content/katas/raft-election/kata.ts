@@ -43,5 +43,5 @@ export const kata: Kata = {
       text: 'When the cluster splits 2–3, the three-node side elects a leader.',
     },
   ],
-  formerStarters: ['8ff9271730b8f3c3', '622c0fe309c2dc8c'],
+  formerStarters: ['8ff9271730b8f3c3', '622c0fe309c2dc8c', '2053173068b93f67', 'c1dcb25079febeb8'],
 };

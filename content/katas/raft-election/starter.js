@@ -1,34 +1,28 @@
-/** @import { Environment, LogEntry, Message } from './raft-election' */
+/** @import { Environment, Message } from './raft-election' */
 
 export class Node {
-  currentTerm = 0;
-  /** @type {number | null} */
-  votedFor = null;
   /** @type {'Follower' | 'Candidate' | 'Leader'} */
   state = 'Follower';
-  /** @type {LogEntry[]} */
-  log = [];
 
   /**
-   * A node is constructed at its first start and after every crash.
-   * `environment.disk` holds what was saved, or null.
+   * Runs at the first start and after every crash.
    * @param {Environment} environment
    */
   constructor(environment) {
     this.environment = environment;
     this.id = environment.id;
+    const saved = environment.disk.load();
+    this.currentTerm = saved?.currentTerm ?? 0;
+    this.votedFor = saved?.votedFor ?? null;
+    this.log = saved?.log ?? [];
   }
 
-  /**
-   * Called once after construction. From here on a node that hears from no
-   * leader starts an election.
-   */
+  /** From here on, a node that hears from no leader starts an election. */
   start() {}
 
   /**
-   * Answer every RequestVote and AppendEntries with this.environment.send(from,
-   * …).
-   * @param {number} from the sender's id
+   * Answer a request with this.environment.send(from, …).
+   * @param {number} from
    * @param {Message} message
    */
   receive(from, message) {
@@ -42,5 +36,19 @@ export class Node {
       case 'AppendEntriesReply': // term, success
         break;
     }
+  }
+
+  /** Writes term, vote and log to disk. You decide when. */
+  save() {
+    const { currentTerm, votedFor, log } = this;
+    this.environment.disk.save({ currentTerm, votedFor, log });
+  }
+
+  /** Where this node's log ends, as a RequestVote states it. */
+  logEnd() {
+    return {
+      lastLogIndex: this.log.length,
+      lastLogTerm: this.log.at(-1)?.term ?? 0,
+    };
   }
 }
