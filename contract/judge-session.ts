@@ -4,7 +4,7 @@
  * only through `Guest`.
  */
 import type { Replay } from './replay.ts';
-import type { Counterexample, Remark, RuleResult, Verdict, Violation } from './verdict.ts';
+import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from './verdict.ts';
 import type { Trace } from './trace.ts';
 
 /** The kind of value that a kata's contract requires of an export. */
@@ -24,8 +24,17 @@ export interface CrashSite extends Partial<Position> {
 /** How much a session has explored. A verdict carries these fields unchanged. */
 export type Tally = Pick<Verdict, 'schedules' | 'events' | 'traceHash' | 'coverage'>;
 
+/** A stage's outcome before the static checks, which may still break it. */
+export type SessionStage = StageResult & { staticRules?: readonly string[] };
+
+/** What a result says about a kata's stages, if it has any. A verdict or a report has the same fields. */
+export interface Staged {
+  stages?: SessionStage[];
+  unfinished?: true;
+}
+
 /** The guest threw. Only a crash that a session reports has a whole tally, rules and perhaps a counterexample. */
-export interface Crash extends CrashSite, Partial<Tally> {
+export interface Crash extends CrashSite, Partial<Tally>, Staged {
   kind: 'crashed';
   counterexample?: Counterexample;
   rules?: RuleResult[];
@@ -77,6 +86,8 @@ export interface Guest extends GuestRealm {
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */
   printed(): string;
+  /** Empties the console output that a run has kept so far. */
+  discardOutput?(): void;
   /** Restarts the virtual Math.random and Date for a schedule, so that no schedule depends on the one before it. */
   reseed(seed: number): void;
 }
@@ -88,9 +99,11 @@ export type LocatedRemark = Remark & { column?: number };
 
 /** A session's findings. The judge built every part of it, never the guest. */
 export type SessionResult = Tally &
+  Staged &
   ({ kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] } | Crash);
 
-export type RunResult = { kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash;
+export type RunResult = Staged &
+  ({ kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash);
 
 /** The default export of a kata's `suite/index.ts`, made by the kit's `defineSuite`. */
 export interface Suite {

@@ -11,6 +11,7 @@ import {
   rejectedSchema,
   remarkSchema,
   stagesSchema,
+  unfinishedSchema,
 } from './verdict.ts';
 
 const common = {
@@ -37,7 +38,7 @@ export const runReportSchema = z.discriminatedUnion('kind', [
     remarks: z.array(remarkSchema).optional(),
     stages: stagesSchema,
   }),
-  crashedSchema.extend({ ...common, stages: stagesSchema }),
+  crashedSchema.extend({ ...common, stages: stagesSchema, unfinished: unfinishedSchema }),
   exhaustedSchema.extend(common),
   rejectedSchema.extend(common),
   internalErrorSchema.extend(common),

@@ -3,6 +3,7 @@
  * exports and other tools rely on it.
  */
 import { z } from 'zod';
+import { notStartedId } from './stages.ts';
 import { traceSchema } from './trace.ts';
 
 /**
@@ -95,6 +96,9 @@ export type StageResult = z.infer<typeof stageResultSchema>;
 /** In the order in which a learner writes them. Absent if the kata has none, and in older verdicts. */
 export const stagesSchema = z.array(stageResultSchema).optional();
 
+/** Set if nothing is wrong but stages that are not started. Read it with `isUnfinished`. */
+export const unfinishedSchema = z.literal(true).optional();
+
 const provenance = {
   kata: z.string(),
   /** Set if only this part of the kata was judged, such as `process`. */
@@ -172,8 +176,15 @@ export const verdictSchema = z.discriminatedUnion('kind', [
     remarks: z.array(remarkSchema).optional(),
     rules,
     stages: stagesSchema,
+    unfinished: unfinishedSchema,
   }),
-  crashedSchema.extend({ ...provenance, counterexample: counterexampleSchema.optional(), rules, stages: stagesSchema }),
+  crashedSchema.extend({
+    ...provenance,
+    counterexample: counterexampleSchema.optional(),
+    rules,
+    stages: stagesSchema,
+    unfinished: unfinishedSchema,
+  }),
   exhaustedSchema.extend(provenance),
   rejectedSchema.extend(provenance),
   internalErrorSchema.extend(provenance),
@@ -186,6 +197,12 @@ export const rulesOf = (verdict: Verdict): readonly RuleResult[] | undefined =>
 
 /** The broken rules that the verdict shows with a counterexample, missed bonuses included. */
 export function violationsOf(verdict: Verdict): readonly Violation[] {
-  if (verdict.kind === 'failed') return verdict.violations;
+  if (verdict.kind === 'failed') return verdict.violations.filter(({ invariant }) => invariant !== notStartedId);
   return verdict.kind === 'passed' ? verdict.bonusViolations : [];
+}
+
+/** The order for readers: the first harm, then the others as the verdict lists them, causes first. */
+export function harmFirst(violations: readonly Violation[]): readonly Violation[] {
+  const harm = violations.find((violation) => violation.harm);
+  return harm ? [harm, ...violations.filter((violation) => violation !== harm)] : violations;
 }

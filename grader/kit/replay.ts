@@ -52,7 +52,7 @@ function originOf({ scenarios, seed: sessionSeed, schedules }: Session, seed: nu
   if (index === undefined) return undefined;
   const directed = scenarios.flatMap((scenario) => scenario.directed);
   if (scenarios.every(({ share }) => share === 0)) return directed[index];
-  return schedulesOf(scenarios, sessionSeed)(index).play;
+  return schedulesOf(scenarios, sessionSeed)(index)?.play;
 }
 
 /**

@@ -101,7 +101,7 @@ export interface Scenario {
   id: string;
   plan: Play['plan'];
   share: number;
-  invariants: readonly { id: string; title: string }[];
+  invariants: readonly { id: string; title: string; harm?: true }[];
   directed: readonly Play[];
   typical: readonly Play[];
   seeded(random: Random): Play;

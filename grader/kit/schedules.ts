@@ -8,16 +8,25 @@ export interface Scheduled {
   seed: number;
 }
 
-/** Returns the schedule at each index. Each has its own random stream, so none depends on those before it. */
-export function schedulesOf(scenarios: readonly Scenario[], sessionSeed: number): (index: number) => Scheduled {
+/**
+ * Returns the schedule at each index, or null if its scenario is `unplayed`. Each has its own random stream, so none
+ * depends on those before it.
+ */
+export function schedulesOf(
+  scenarios: readonly Scenario[],
+  sessionSeed: number,
+  unplayed: ReadonlySet<Play['plan']> = new Set(),
+): (index: number) => Scheduled | null {
   const root = randomOf(sessionSeed);
   const directed = scenarios.flatMap((scenario) => scenario.directed);
   const shares = scenarios.flatMap((scenario) => new Array<Scenario>(scenario.share).fill(scenario));
   return (index) => {
     const random = root.split(index);
     const seed = random.uint32();
-    const play = directed[index] ?? random.pick(shares).seeded(random);
-    return { play, seed };
+    const fixed = directed[index];
+    if (fixed) return unplayed.has(fixed.plan) ? null : { play: fixed, seed };
+    const scenario = random.pick(shares);
+    return unplayed.has(scenario.plan) ? null : { play: scenario.seeded(random), seed };
   };
 }
 

@@ -5,8 +5,10 @@
 import { atOnce, type Steps } from '../check/steps.ts';
 import type { Explored, Guest, JudgeSession, LocatedViolation, SessionResult } from '../../contract/judge-session.ts';
 import type { Replay } from '../../contract/replay.ts';
+import { notStartedId, notStartedSentence } from '../../contract/stages.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { violationsShown } from '../../contract/violations-shown.ts';
+import { violationWithoutExecution } from '../../contract/without-execution.ts';
 import { type Broken, noteBreach } from './breaches.ts';
 import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample.ts';
 import { located } from './located.ts';
@@ -16,13 +18,18 @@ import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { typicalSample } from './sample.ts';
 import type { Play, Scenario } from './scenario.ts';
-import { schedulesOf } from './schedules.ts';
+import { type Scheduled, schedulesOf } from './schedules.ts';
+import { type Stage, type StageSheet, stageSheet, unstartedOf } from './stages.ts';
 import type { Crash, Subject } from './subject.ts';
 
 export interface SessionOptions {
   scenarios: readonly Scenario[];
   /** Worst first. */
   rules: readonly ListedRule[];
+  /** The ids of the rules whose breach is harm. */
+  harms: ReadonlySet<string>;
+  stages: readonly Stage[];
+  unfinishedAs: 'crashed' | 'failed';
   /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
   eventsMax: number;
   subject: Subject;
@@ -54,7 +61,7 @@ const shrinkEvents = 40_000;
 
 /** Opens a session, which runs no guest code until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
-  const { guest, subject, rules, effort = 1, replay } = options;
+  const { guest, subject, rules, harms, effort = 1, replay } = options;
   const replayed = replay && rebuilt(options, replay);
   const schedules = replayed ? 1 : options.schedules;
   const severity = rules.map(({ id }) => id);
@@ -67,33 +74,45 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     triesMax: replayed ? 0 : shrinkTries * effort,
     eventsMax: Math.min(shrinkEvents, options.eventsMax / 5) * effort,
   };
-  const scheduleAt = replayed ? () => replayed : schedulesOf(options.scenarios, options.seed);
+  // One schedule says nothing about a stage.
+  const stages = replayed ? [] : options.stages;
   const directed = options.scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
   const failures = new Map<string, Broken>();
   let crashed: { play: Play; seed: number; crash: Crash } | undefined;
   let first: Trace = { nodes: 1, events: [] };
+  /** Known once the guest has been asked which stages it has started. */
+  let course: { staging: StageSheet; scheduleAt: (index: number) => Scheduled | null } | undefined;
+  /** The index of the next schedule. It runs ahead of `explored` if a stage is not played. */
+  let next = 0;
   let explored = 0;
   let firstFailure: number | undefined;
   let eventsAtFailure = 0;
 
+  /** Whether the verdict has no room for another violation. There is always room for the first harm. */
+  const full = (): boolean =>
+    failures.size >= effort * violationsShown && (harms.size === 0 || [...harms].some((id) => failures.has(id)));
+
   const finished = (): boolean => {
-    if (crashed || explored >= schedules) return true;
-    if (firstFailure === undefined)
-      return explored >= Math.max(directed, schedulesMin) && log.events >= options.eventsMax;
+    if (crashed || next >= schedules) return true;
+    if (firstFailure === undefined) return next >= Math.max(directed, schedulesMin) && log.events >= options.eventsMax;
     if (log.events - eventsAtFailure >= (effort * options.eventsMax) / 5) return true;
-    if (explored < directed) return false;
-    return (
-      failures.size >= effort * violationsShown ||
-      explored >= Math.max(firstFailure, directed) + effort * schedulesAfterFailure
-    );
+    if (next < directed) return false;
+    return full() || next >= Math.max(firstFailure, directed) + effort * schedulesAfterFailure;
   };
 
-  function* exploreOne(): Steps<void> {
-    const { play, seed } = scheduleAt(explored);
+  function* begun(): Steps<NonNullable<typeof course>> {
+    if (course) return course;
+    const staging = stageSheet(stages, yield* unstartedOf(stages, options), bonus);
+    const scheduleAt = replayed ? () => replayed : schedulesOf(options.scenarios, options.seed, staging.unplayed);
+    return (course = { staging, scheduleAt });
+  }
+
+  function* exploreOne({ play, seed }: Scheduled, staging: StageSheet): Steps<void> {
     const before = log.events;
     const outcome = yield* playOnce(options, play, seed, log);
     explored += 1;
     sheet.note(outcome);
+    staging.note(play, outcome);
     if (outcome.kind === 'crashed') {
       // A crash after a broken rule is probably its consequence, and says less. After only a broken bonus, the crash is
       // the verdict.
@@ -111,28 +130,45 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         breachesKept * effort,
       );
       if (bonus.has(id) || firstFailure !== undefined) continue;
-      firstFailure = explored;
+      firstFailure = next;
       eventsAtFailure = log.events;
     }
   }
 
   const session = {
     *exploring(count: number): Steps<Explored> {
-      for (let left = count; left > 0 && !finished(); left--) yield* exploreOne();
+      const { staging, scheduleAt } = yield* begun();
+      for (const end = explored + count; explored < end && !finished();) {
+        const scheduled = scheduleAt(next++);
+        if (scheduled) yield* exploreOne(scheduled, staging);
+      }
       const broken = [...failures.keys()].filter((id) => !bonus.has(id)).length;
       return { schedules: explored, broken, finished: finished() };
     },
     *concluding(): Steps<SessionResult> {
-      const tally = { schedules: explored, ...toldBy(log), rules: sheet.results() };
+      const staged = (yield* begun()).staging.results();
+      const tally = {
+        schedules: explored,
+        ...toldBy(log),
+        rules: sheet.results(),
+        ...(staged.length > 0 && { stages: staged }),
+      };
       if (crashed)
         return { kind: 'crashed', ...(yield* crashOf(shrinking, crashed.play, crashed.seed, crashed.crash)), ...tally };
+      const missing = notStartedSentence(staged);
+      if (missing !== '' && firstFailure === undefined) return { ...tally, ...unfinished(options, missing) };
       const broken = severity.filter((id) => failures.has(id));
       const worstFirst = [...broken.filter((id) => !bonus.has(id)), ...broken.filter((id) => bonus.has(id))];
       const told: Told[] = [];
-      for (const id of firstWith(replay?.invariant, worstFirst, effort * violationsShown))
+      const worst = firstWith(replay?.invariant, worstFirst, effort * violationsShown);
+      for (const id of worstFirst.filter((id) => worst.includes(id) || harms.has(id)))
         told.push(yield* violationOf(shrinking, id, failures.get(id) as Broken, bonus.has(id)));
       const violations: LocatedViolation[] = [];
-      for (const one of told) violations.push(yield* located(shrinking, one));
+      for (const one of told)
+        violations.push({
+          ...(yield* located(shrinking, one)),
+          ...(harms.has(one.violation.invariant) && { harm: true }),
+        });
       if (replayed) {
         // One schedule earns only a bonus that it put to the test.
         const held = tally.rules.filter((rule) => rule.bonus && rule.outcome === 'held').map(({ id }) => id);
@@ -148,6 +184,14 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     explore: (count) => atOnce(session.exploring(count)),
     conclude: () => atOnce(session.concluding()),
   };
+}
+
+/** The result if nothing is wrong but stages that are not started. Whatever reads it, it is no pass. */
+function unfinished({ unfinishedAs, seed }: SessionOptions, message: string) {
+  if (unfinishedAs === 'crashed') return { kind: 'crashed', error: message, unfinished: true } as const;
+  const standIn = violationWithoutExecution({ invariant: notStartedId, message, state: {} }, seed);
+  const sample = standIn.counterexample.trace;
+  return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
 }
 
 const toldBy = (log: SessionLog) => ({ events: log.events, traceHash: log.hash(), coverage: log.coverage() });

@@ -1,19 +1,10 @@
 import type { ExportKind, Guest, JudgeSession, RunResult, Suite } from '../../contract/judge-session.ts';
+import { notStartedSentence } from '../../contract/stages.ts';
 import { atOnce, isSteps, type Steps } from '../check/steps.ts';
 import { openSession } from './session.ts';
 import type { Scenario } from './scenario.ts';
+import { checkStages, type Stage, unstartedOf } from './stages.ts';
 import { Crash, type Subject, subjectOf } from './subject.ts';
-
-/** One step of a kata that gives credit on the way. */
-export interface Stage {
-  id: string;
-  /** Code is in backticks. */
-  title: string;
-  /** The ids of its rules, static ones included. A rule belongs to one stage. */
-  rules: readonly string[];
-  /** False while the learner has left this step as the starter had it. Default: always started. */
-  started?(subject: Subject): boolean | Steps<boolean>;
-}
 
 /** A kata's hidden suite, as its author writes it. */
 export interface SuiteDefinition {
@@ -36,11 +27,17 @@ export interface SuiteDefinition {
   invariants: readonly { id: string; bonus?: boolean }[];
   /** In the order in which a learner writes them. */
   stages?: readonly Stage[];
+  /** The kind of a verdict whose only fault is a stage that is not started. Default: `crashed`. */
+  unfinishedAs?: 'crashed' | 'failed';
   /**
    * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
-   * guest.
+   * guest. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
    */
-  visible(subject: Subject, seed: number): RunResult | Steps<RunResult>;
+  visible(
+    subject: Subject,
+    seed: number,
+    started: (stage: string) => boolean,
+  ): RunResult | null | Steps<RunResult | null>;
 }
 
 /** A suite built by the kit. It has every optional part of the contract, except perhaps `reset`. */
@@ -54,13 +51,16 @@ export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'r
 export function defineSuite(definition: SuiteDefinition): KitSuite {
   const ids = definition.invariants.map((rule) => rule.id);
   const checked = new Map(
-    definition.scenarios.flatMap((scenario) => scenario.invariants).map(({ id, title }) => [id, title]),
+    definition.scenarios.flatMap((scenario) => scenario.invariants).map((rule) => [rule.id, rule]),
   );
   for (const id of checked.keys()) if (!ids.includes(id)) throw new Error(`invariant ${id} is checked but not listed`);
   for (const id of ids) if (!checked.has(id)) throw new Error(`invariant ${id} is listed but never checked`);
+  const { stages = [], unfinishedAs = 'crashed' } = definition;
+  checkStages(stages, definition.scenarios);
 
   const bonus = new Set(definition.invariants.flatMap((rule) => (rule.bonus ? [rule.id] : [])));
-  const rules = ids.map((id) => ({ id, title: checked.get(id) as string, bonus: bonus.has(id) }));
+  const rules = ids.map((id) => ({ id, title: checked.get(id)!.title, bonus: bonus.has(id) }));
+  const harms = new Set(ids.filter((id) => checked.get(id)!.harm && !bonus.has(id)));
   return {
     exports: definition.exports,
     invariants: ids.filter((id) => !bonus.has(id)),
@@ -71,6 +71,9 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
       openSession({
         scenarios: definition.scenarios,
         rules,
+        harms,
+        stages,
+        unfinishedAs,
         eventsMax: (definition.eventsPerSchedule ?? Infinity) * Math.max(1_000, options.schedules),
         subject: subjectOf(guest),
         guest,
@@ -82,12 +85,23 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
 }
 
 function* running(definition: SuiteDefinition, guest: Guest, { seed }: { seed: number }): Steps<RunResult> {
+  const subject = subjectOf(guest);
+  const unstarted = yield* unstartedOf(definition.stages ?? [], { guest, subject, seed });
+  const stages = definition.stages?.map(({ id, title }) => ({
+    id,
+    title,
+    outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
+  }));
+  const staged = stages && { stages };
+  guest.discardOutput?.();
   guest.reseed(seed);
   try {
-    const shown = definition.visible(subjectOf(guest), seed);
-    return isSteps(shown) ? yield* shown : shown;
+    const showing = definition.visible(subject, seed, (stage) => !unstarted.has(stage));
+    const shown = isSteps(showing) ? yield* showing : showing;
+    if (shown) return { ...shown, ...staged };
+    return { kind: 'crashed', error: notStartedSentence(stages ?? []), ...staged, unfinished: true };
   } catch (error) {
     if (!(error instanceof Crash)) throw error;
-    return { kind: 'crashed', error: error.message, line: error.line, column: error.column };
+    return { kind: 'crashed', error: error.message, line: error.line, column: error.column, ...staged };
   }
 }

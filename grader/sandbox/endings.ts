@@ -1,5 +1,5 @@
 /** Turns an outcome into what a verdict or a report says. Lines become the learner's own, and nothing of ours shows. */
-import type { Crash, LocatedRemark, LocatedViolation, Position, Tally } from '../../contract/judge-session.ts';
+import type { Crash, LocatedRemark, LocatedViolation, Position, Staged, Tally } from '../../contract/judge-session.ts';
 import type { RunReport } from '../../contract/run-report.ts';
 import { printable } from '../../contract/text/sanitise.ts';
 import type { Counterexample, Remark, Verdict, Violation } from '../../contract/verdict.ts';
@@ -13,7 +13,9 @@ export type Provenance = Pick<Verdict, 'kata' | 'suite' | 'seed' | 'elapsedMs' |
 
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 /** The rest of a verdict or a report. It has a tally if anything was explored, and console output after a run. */
-export type Ending = Without<Verdict | RunReport, keyof Provenance | 'console'> & Partial<Tally> & { console?: string };
+export type Ending = Without<Verdict | RunReport, keyof Provenance | keyof Staged | 'console'> &
+  Partial<Tally> &
+  Staged & { console?: string };
 
 const errorUnitsMax = 500;
 /** The realm has already cut each event's output to half of this. */
@@ -102,7 +104,7 @@ const changesFrozen =
   /^TypeError: (?:Cannot (?:assign to read only|add|delete|redefine) property|Cannot define property .*not extensible)/;
 
 function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): Ending {
-  const { schedules = 0, events = 0, traceHash = '', coverage = {}, counterexample, rules } = crash;
+  const { schedules = 0, events = 0, traceHash = '', coverage = {}, counterexample, rules, stages, unfinished } = crash;
   const tally: Tally = { schedules, events, traceHash, coverage };
   if (crash.error === allocationFailed)
     return { ...tally, kind: 'exhausted', resource: 'memory', limit: limits.memoryMib };
@@ -115,5 +117,7 @@ function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): 
     ...lineOf(crash, positions),
     ...(counterexample && { counterexample: inOwnWords(counterexample, positions) }),
     ...(rules && { rules }),
+    ...(stages && { stages }),
+    ...(unfinished && { unfinished }),
   };
 }

@@ -9,6 +9,8 @@ import { overhear, type Overheard } from './overheard.ts';
 export interface Output {
   /** Discards earlier output, and keeps up to `units` UTF-16 units of later output. 0 keeps nothing. */
   keep(units: number): void;
+  /** Discards earlier output, and keeps as much as before. */
+  discard(): void;
   /** Closes all groups, as a new schedule begins. */
   restart(): void;
   /** The output that was kept, one line per call. */
@@ -27,6 +29,7 @@ export interface Output {
 export function installConsole(): Output {
   let kept: Excerpt | null = null;
   let listener: Overheard | null = null;
+  let keptUnits = 0;
   let indent = '';
   let check: (() => void) | undefined;
 
@@ -63,11 +66,14 @@ export function installConsole(): Output {
   const console = { ...methods, groupCollapsed: methods.group };
   Object.defineProperty(globalThis, 'console', { value: console, writable: false, enumerable: false });
 
+  const keep = (units: number): void => {
+    keptUnits = units;
+    kept = units > 0 ? createExcerpt(units) : null;
+    indent = '';
+  };
   return {
-    keep(units) {
-      kept = units > 0 ? createExcerpt(units) : null;
-      indent = '';
-    },
+    keep,
+    discard: () => keep(keptUnits),
     restart: () => void (indent = ''),
     text: () => kept?.text() ?? '',
     listen: (on, formats) => void (listener = on ? overhear(formats) : null),

@@ -24,6 +24,7 @@ export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: 
     // Only a proxy could notice being inspected, and the guest cannot create one without using one of these names.
     listen: (on) => output.listen(on, !/\b(?:Proxy|globalThis)\b/.test(sourceOf.call(evaluate))),
     printed: output.overheard,
+    discardOutput: output.discard,
     reseed(seed) {
       world.reseed(seed);
       output.restart();

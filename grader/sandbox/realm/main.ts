@@ -61,7 +61,7 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
         const complaint = wrongKind(exports, suite.exports);
         if (complaint) return { kind: 'unfit', message: complaint };
         // Discard this first instance's output, because every later instance prints it again.
-        output.keep(command.consoleUnits);
+        output.discard();
         return { kind: 'opened', texts: textsOf(exports, suite.exports) };
       }
       case 'explore': {

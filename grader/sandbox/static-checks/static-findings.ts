@@ -1,26 +1,38 @@
 /** Merges the findings of a kata's static checks into the ending that the sandbox reached. */
+import type { SessionStage } from '../../../contract/judge-session.ts';
 import type { StaticFinding, StaticRule } from '../../../contract/static-checks.ts';
-import type { RuleResult, Violation } from '../../../contract/verdict.ts';
+import type { RuleResult } from '../../../contract/verdict.ts';
+import { violationWithoutExecution } from '../../../contract/without-execution.ts';
 import type { Ending } from '../endings.ts';
 import type { Broken } from '../outcome.ts';
 import type { StaticOutcome } from './static-checker.ts';
 
-/** Adds the static findings to a pass or a failure. Any other ending stays as it is. */
+/** Adds the static findings to a pass, a failure or an unfinished verdict. Any other ending stays as it is. */
 export function withStaticFindings(
   ending: Ending,
   statics: Exclude<StaticOutcome, Broken> | undefined,
   seed: number,
 ): Ending {
-  if (!statics || (ending.kind !== 'passed' && ending.kind !== 'failed')) return ending;
+  if (!statics || (ending.kind !== 'passed' && ending.kind !== 'failed' && !ending.unfinished)) return ending;
   if (statics.kind === 'exhausted') return statics;
-  const found = statics.findings.map((finding) => staticViolation(finding, seed));
+  const found = statics.findings
+    .filter(({ invariant }) => isStarted(ending, invariant))
+    .map((finding) => violationWithoutExecution(finding, seed));
   if (found.length === 0) return ending;
-  if (ending.kind === 'failed') return { ...ending, violations: [...ending.violations, ...found] };
-  const { bonus: _, bonusViolations, sample: __, ...tally } = ending;
-  return { ...tally, kind: 'failed', violations: [...found, ...bonusViolations] };
+  if (ending.kind === 'passed') {
+    const { bonus: _, bonusViolations, sample: __, ...tally } = ending;
+    return { ...tally, kind: 'failed', violations: [...found, ...bonusViolations] };
+  }
+  // A real failure takes the place of whatever said that the verdict was unfinished.
+  const { unfinished, ...failed } = ending;
+  const before = ending.kind === 'failed' && !unfinished ? ending.violations : [];
+  return { ...failed, kind: 'failed', violations: [...before, ...found] };
 }
 
-/** Adds the static rules to the ending's list of rules, if it has one. `findings` is null if the checks did not run. */
+/**
+ * Adds the static rules to the ending's list of rules, if it has one, and to the outcomes of their stages. `findings`
+ * is null if the checks did not run.
+ */
 export function withStaticRules(
   ending: Ending,
   staticRules: readonly StaticRule[],
@@ -28,24 +40,19 @@ export function withStaticRules(
 ): Ending {
   if (!('rules' in ending) || !ending.rules) return ending;
   const outcomeOf = (id: string): RuleResult['outcome'] => {
-    if (findings === null) return 'not-reached';
+    if (findings === null || !isStarted(ending, id)) return 'not-reached';
     return findings.some(({ invariant }) => invariant === id) ? 'broken' : 'held';
   };
+  const checked = ({ staticRules: ids = [], ...stage }: SessionStage): SessionStage => {
+    const outcomes = ids.map(outcomeOf);
+    if (outcomes.includes('broken')) return { ...stage, outcome: 'broken' };
+    return stage.outcome === 'held' && outcomes.includes('not-reached') ? { ...stage, outcome: 'not-reached' } : stage;
+  };
   const added = staticRules.map(({ id, title }) => ({ id, title, bonus: false, outcome: outcomeOf(id) }));
-  return { ...ending, rules: [...ending.rules, ...added] };
+  const stages = ending.stages?.map(checked);
+  return { ...ending, rules: [...ending.rules, ...added], ...(stages && { stages }) };
 }
 
-/** A static finding has no execution, so its counterexample is a trace with a single event. */
-const staticViolation = ({ invariant, message, state }: StaticFinding, seed: number): Violation => ({
-  invariant,
-  bonus: false,
-  message,
-  counterexample: {
-    seed,
-    schedule: [],
-    violatedAt: 0,
-    causes: [0],
-    shrunkFrom: 1,
-    trace: { nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state }] },
-  },
-});
+/** Whether the learner has started the stage of this static rule. */
+const isStarted = ({ stages = [] }: Ending, rule: string): boolean =>
+  !stages.some(({ outcome, staticRules }) => outcome === 'not-started' && staticRules?.includes(rule));

@@ -1,0 +1,21 @@
+/** How to read the stages of a verdict or a run. It imports nothing, because the judge's script includes it. */
+
+/**
+ * A `failed` verdict always has a violation. If it is merely unfinished, that is a stand-in with this id, which is no
+ * rule's.
+ */
+export const notStartedId = 'not-started';
+
+/** Whether nothing is wrong but stages that are not started. Such a result is no pass, but no error either. */
+export const isUnfinished = (result: { kind: string; unfinished?: true | undefined }): boolean =>
+  result.unfinished === true;
+
+/** "`simulate` and `verify` are not started." Empty if all are started. */
+export function notStartedSentence(stages: readonly { title: string; outcome: string }[]): string {
+  const titles = stages.filter(({ outcome }) => outcome === 'not-started').map(({ title }) => title);
+  const last = titles.pop();
+  if (last === undefined) return '';
+  const sentence =
+    titles.length === 0 ? `${last} is not started.` : `${titles.join(', ')} and ${last} are not started.`;
+  return sentence.charAt(0).toUpperCase() + sentence.slice(1);
+}

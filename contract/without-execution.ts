@@ -1,0 +1,20 @@
+import type { TraceEvent } from './trace.ts';
+import type { Violation } from './verdict.ts';
+
+/** A violation that no schedule led to, such as a static rule's. Its trace is a single event, which holds `state`. */
+export const violationWithoutExecution = (
+  { invariant, message, state }: { invariant: string; message: string; state: TraceEvent['state'] },
+  seed: number,
+): Violation => ({
+  invariant,
+  bonus: false,
+  message,
+  counterexample: {
+    seed,
+    schedule: [],
+    violatedAt: 0,
+    causes: [0],
+    shrunkFrom: 1,
+    trace: { nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state }] },
+  },
+});

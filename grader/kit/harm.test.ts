@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { harmFirst } from '../../contract/verdict.ts';
+import { at, finding } from '../check/finding.ts';
+import { invariant } from './invariant.ts';
+import { scenario } from './scenario.ts';
+import { defineSuite } from './suite.ts';
+import { inProcessGuest } from './testing/in-process-guest.ts';
+
+const rule = (id: string, breaks: (number: number) => boolean) =>
+  invariant<number>({
+    id,
+    title: id,
+    explanation: id,
+    source: 'this test',
+    check: (number) => (breaks(number) ? finding`${number} ${at(0)}.` : null),
+  });
+
+/** The first schedule breaks six rules. The harm comes last, and only seeded schedules can do it. */
+function judge(harms: (number: number) => boolean) {
+  const invariants = [
+    ...[...'abcdef'].map((id) => rule(id, () => true)),
+    { ...rule('harm', harms), harm: true as const },
+  ];
+  const numbers = scenario<number, number>({
+    id: 'numbers',
+    title: 'Some numbers',
+    directed: [0],
+    share: 1,
+    seeded: (random) => random.below(100),
+    play: (number) => number,
+    invariants,
+    smaller: (number) => (number > 0 ? [number - 1] : []),
+    asData: (number) => [{ kind: 'number', number }],
+    trace: () => ({ nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: {} }] }),
+  });
+  const suite = defineSuite({ exports: {}, scenarios: [numbers], invariants, visible: () => null });
+  const session = suite.open(inProcessGuest(''), { seed: 1, schedules: 1_000 });
+  session.explore(Infinity);
+  const result = session.conclude();
+  if (result.kind !== 'explored') throw new Error('crashed');
+  return result;
+}
+
+test('a full verdict still gets its harm: searched for, shrunk and marked, and first for readers', () => {
+  const { violations } = judge((number) => number >= 95);
+  expect(violations.map(({ invariant }) => invariant)).toEqual(['a', 'b', 'c', 'd', 'e', 'harm']);
+  expect(violations.filter(({ harm }) => harm)).toMatchObject([{ invariant: 'harm', message: '95 at tick 0.' }]);
+  expect(harmFirst(violations).map(({ invariant }) => invariant)).toEqual(['harm', 'a', 'b', 'c', 'd', 'e']);
+});
+
+test('the search for harm ends with the first, or after 200 further schedules', () => {
+  expect(judge(() => true).schedules).toBe(1);
+  expect(judge(() => false)).toMatchObject({ schedules: 201, violations: { length: 5 } });
+});

@@ -1,0 +1,129 @@
+import { describe, expect, test } from 'vitest';
+import type { SessionResult } from '../../contract/judge-session.ts';
+import { at, finding } from '../check/finding.ts';
+import { invariant } from './invariant.ts';
+import { scenario } from './scenario.ts';
+import { type Stage, throwsUnwritten } from './stages.ts';
+import type { Subject } from './subject.ts';
+import { defineSuite, type SuiteDefinition } from './suite.ts';
+import { inProcessGuest } from './testing/in-process-guest.ts';
+
+const trace = { nodes: 1, events: [{ at: 0, node: 0, kind: 'local' as const, state: {} }] };
+
+/** One rule, which serves both stages. */
+const isRight = invariant<boolean>({
+  id: 'is-right',
+  title: 'Is right',
+  explanation: 'Is right',
+  source: 'this test',
+  check: (right) => (right ? null : finding`Wrong ${at(0)}.`),
+});
+
+const ask = (subject: Subject, name: string, number: number) =>
+  subject.call(name, () => (subject.load()[name] as (number: number) => unknown)(number));
+
+function stageOf(name: string, factor: number): Stage {
+  const multiplies = scenario<number, boolean>({
+    id: name,
+    title: name,
+    directed: [1, 2],
+    share: 1,
+    seeded: (random) => random.below(100),
+    play(number, subject, log) {
+      log.event(number);
+      log.reached(name);
+      return ask(subject, name, number) === factor * number;
+    },
+    invariants: [isRight],
+    smaller: () => [],
+    asData: (number) => [{ kind: name, number }],
+    trace: () => trace,
+  });
+  const started = (subject: Subject) => !throwsUnwritten(() => ask(subject, name, 1));
+  return { id: name, title: `\`${name}\``, scenarios: [multiplies], started };
+}
+
+const [twice, thrice] = [stageOf('twice', 2), stageOf('thrice', 3)];
+
+const suiteOf = (more: Partial<SuiteDefinition> = {}) =>
+  defineSuite({
+    exports: { twice: 'function', thrice: 'function' },
+    scenarios: [...twice.scenarios!, ...thrice.scenarios!],
+    invariants: [isRight],
+    stages: [twice, thrice],
+    visible: (subject, _, started) =>
+      started('twice') ? { kind: 'ran', trace, complaints: [String(ask(subject, 'twice', 4))] } : null,
+    ...more,
+  });
+
+const unwritten = `throw new Error('it is not written yet')`;
+const guestOf = (first: string, second: string) =>
+  inProcessGuest(`export function twice(n) { ${first} }\nexport function thrice(n) { ${second} }`);
+
+function judge(first: string, second: string, more?: Partial<SuiteDefinition>): SessionResult {
+  const session = suiteOf(more).open(guestOf(first, second), { seed: 1, schedules: 100 });
+  session.explore(Infinity);
+  return session.conclude();
+}
+
+const outcomes = ({ stages }: Pick<SessionResult, 'stages'>) => stages?.map(({ outcome }) => outcome);
+
+test('a right program holds every stage, with the trace that it has without stages', () => {
+  const result = judge('return 2 * n', 'return 3 * n');
+  expect(outcomes(result)).toEqual(['held', 'held']);
+  expect({ ...result, stages: undefined }).toEqual(judge('return 2 * n', 'return 3 * n', { stages: [] }));
+});
+
+describe('a stage that is not started', () => {
+  test('is left out, and the other gets every schedule that it would get anyway', () => {
+    const result = judge(unwritten, 'return 3 * n');
+    const { thrice: all } = judge('return 2 * n', 'return 3 * n').coverage;
+    expect(result).toMatchObject({ kind: 'crashed', error: '`twice` is not started.', unfinished: true });
+    expect(result.schedules).toBe(all);
+    expect(result.coverage).toEqual({ thrice: all });
+    expect(outcomes(result)).toEqual(['not-started', 'held']);
+  });
+
+  test('breaks no rule, but has a stand-in if the verdict must be a failure', () => {
+    expect(judge(unwritten, unwritten, { unfinishedAs: 'failed' })).toMatchObject({
+      kind: 'explored',
+      unfinished: true,
+      schedules: 0,
+      violations: [{ invariant: 'not-started', bonus: false, message: '`twice` and `thrice` are not started.' }],
+      rules: [{ id: 'is-right', outcome: 'not-reached' }],
+    });
+  });
+
+  test.each([
+    ['a failure', 'return n < 90 ? 3 * n : 0', { kind: 'explored', violations: [{ invariant: 'is-right' }] }],
+    ['a crash', 'throw new Error("no")', { kind: 'crashed', error: 'Error: no' }],
+  ])('gives way to %s in another', (_, second, expected) => {
+    const result = judge(unwritten, second);
+    expect(result).toMatchObject(expected);
+    expect(result.unfinished).toBeUndefined();
+    expect(outcomes(result)).toEqual(['not-started', 'broken']);
+  });
+
+  test('keeps a stage that needs it from being played', () => {
+    const result = judge(unwritten, 'return 0', { stages: [twice, { ...thrice, needs: ['twice'] }] });
+    expect(result).toMatchObject({ unfinished: true, schedules: 0 });
+    expect(outcomes(result)).toEqual(['not-started', 'not-reached']);
+  });
+});
+
+test('a crash leaves the later stages not reached, even if it happened when the judge asked', () => {
+  const stages = [{ ...twice, started: (subject: Subject) => ask(subject, 'twice', 1) !== null }, thrice];
+  expect(outcomes(judge('throw new Error("no")', 'return 3 * n', { stages }))).toEqual(['broken', 'not-reached']);
+});
+
+test('a run says which stages are started, and is unfinished only if it has nothing to show', () => {
+  const run = (first: string, second: string) => suiteOf().run(guestOf(first, second), { seed: 1 });
+  expect(run('return 2 * n', unwritten)).toMatchObject({ kind: 'ran', complaints: ['8'] });
+  expect(outcomes(run('return 2 * n', unwritten))).toEqual(['started', 'not-started']);
+  expect(run(unwritten, 'return 0')).toMatchObject({ kind: 'crashed', unfinished: true });
+  expect(run('throw new Error("no")', unwritten)).not.toHaveProperty('unfinished');
+});
+
+test('a scenario without a stage is an author’s mistake', () => {
+  expect(() => suiteOf({ stages: [twice] })).toThrow('scenario thrice belongs to 0 stages, not to one');
+});
