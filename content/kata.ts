@@ -29,6 +29,11 @@ export interface Kata {
   /** The default number of schedules per submission. */
   schedules: number;
   lineLimit?: LineLimit;
+  /**
+   * Set if an attempt from memory asks for less than the whole kata. `part` names a suite in its suite/parts, and `asks`
+   * completes “It asks for …”, with code in backticks.
+   */
+  fromMemory?: { part: string; asks: string };
   /** The concepts that it drills. Their glossary pages link to it once it is open. */
   concepts: readonly ConceptId[];
   /** Its rubric is `explanation` in the kata's rubric-key.ts. A required kata must have both. */

@@ -7,4 +7,6 @@ export interface JudgedKata {
   suiteFile: string;
   /** The absolute path of the module that default-exports its `StaticChecks`, if it has any. */
   staticFile?: string;
+  /** Like `suiteFile`, for each part that can be judged alone, by the part's name. */
+  parts?: Readonly<Record<string, string>>;
 }

@@ -8,6 +8,8 @@ export const seedSchema = z.number().int().min(0).max(0xffff_ffff);
 
 export const gradeRequestSchema = z.object({
   kata: z.string(),
+  /** Judges only this part of the kata, with a suite of its own. Default: the whole kata. */
+  part: z.string().optional(),
   language: languageSchema,
   source: z.string(),
   /**

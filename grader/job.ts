@@ -90,6 +90,7 @@ export async function carryOut<Result>(
   let prepared: PreparedJob | undefined;
   const provenance = (): Provenance => ({
     kata: request.kata.slug,
+    ...(request.part !== undefined && { part: request.part }),
     suite: prepared?.suite ?? '',
     seed: prepared?.seed ?? request.seed ?? 0,
     schedules: 0,

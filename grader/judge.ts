@@ -29,7 +29,7 @@ export interface Judge {
    */
   warm(): Promise<void>;
   /**
-   * Judges a submission. Rejects with a RangeError if the kata is unknown or its suite cannot read `request.replay`.
+   * Judges a submission. Rejects with a RangeError if the kata or part is unknown or its suite cannot read `request.replay`.
    * Every failure of ours is an `internal-error`.
    */
   grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
@@ -76,10 +76,14 @@ export function createJudge(options: JudgeOptions): Judge {
   const lanes = children + spares;
   const parser = options.parser ?? createParser(undefined, lanes);
 
-  const kataOf = (slug: string): JudgedKata => {
+  /** A part is judged as a kata of its own, with no static checks. */
+  const kataOf = ({ kata: slug, part }: RunRequest): JudgedKata => {
     const kata = katas.find((one) => one.slug === slug);
     if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} to judge`);
-    return kata;
+    if (part === undefined) return kata;
+    const suiteFile = new Map(Object.entries(kata.parts ?? {})).get(part);
+    if (suiteFile === undefined) throw new RangeError(`${slug} has no part ${JSON.stringify(part)} to judge`);
+    return { slug, schedules: kata.schedules, suiteFile };
   };
   const checkers = new Map<string, Promise<StaticChecker>>();
   const checkerOf = memoise(async (file) => createStaticChecker(file, undefined, lanes), checkers);
@@ -93,20 +97,21 @@ export function createJudge(options: JudgeOptions): Judge {
     async warm() {
       pool.wake();
       await pool.warm(await Promise.all(katas.map(({ suiteFile }) => bundleJudge(suiteFile))));
+      await Promise.all(katas.flatMap(({ parts = {} }) => Object.values(parts).map((file) => bundleJudge(file))));
       await Promise.all(katas.flatMap(({ staticFile }) => (staticFile ? [staticsOf(staticFile)] : [])));
       await parser.wake();
       await stopBundling();
     },
 
     async grade(request, onProgress) {
-      const kata = kataOf(request.kata);
+      const kata = kataOf(request);
       const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
       const job = { kind: 'grade', schedules, replay } as const;
       return carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
     },
 
     async run(request) {
-      return carryOut({ ...request, kata: kataOf(request.kata), job: { kind: 'run' } }, asReport, context);
+      return carryOut({ ...request, kata: kataOf(request), job: { kind: 'run' } }, asReport, context);
     },
 
     async walls(folder) {

@@ -33,7 +33,8 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
   const { judge, records, workerId, log, tell = log } = runner;
   const startedAt = performance.now();
   try {
-    const request = { kata: job.kata, language: languageSchema.parse(job.language), source: job.source };
+    const { kata, part, source } = job;
+    const request = { kata, part, language: languageSchema.parse(job.language), source };
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, records));
     const written = await pRetry(() => records.finish(finished, cpuMs), {
       ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),

@@ -2,6 +2,7 @@
  * A worker's reads and writes of submissions and runs. A job's start, progress and end are one statement each, with
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
+import { findKata } from '../content/catalogue.ts';
 import { decodeText } from '../contract/text/codec.ts';
 import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
 import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '../contract/queue.ts';
@@ -11,6 +12,8 @@ import { tell } from '../records/queue.ts';
 
 export interface JobInput extends JudgingJob {
   kata: string;
+  /** Set if its attempt asks for only a part of the kata. */
+  part?: string;
   language: string;
   source: string;
 }
@@ -42,23 +45,30 @@ const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
 const telling = (news: PieceOfNews): Prisma.Sql =>
   Prisma.sql`pg_notify(${pagesChannel}, ${JSON.stringify(news)})::text`;
 
-export type TakenRow = Omit<JobInput, 'id' | 'source'> & { source: Uint8Array };
+export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
+
+/** A run has no attempt of its own. It belongs to the one that took work when the run was sent, even in overtime. */
+const attemptOf = {
+  submission: Prisma.sql`select mode from "Attempt" where id = "Submission"."attemptId"`,
+  run: Prisma.sql`
+    select case when "endedAt" is null or "end" = 'expired' or "endedAt" > "Run"."createdAt" then mode end
+    from "Attempt" where "accountId" = "Run"."accountId" and kata = "Run".kata and "startedAt" <= "Run"."createdAt"
+    order by number desc limit 1`,
+};
 
 /** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
 export const takingRow = (kind: JudgingJob['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
   update ${tables[kind]} set state = 'running', "workerId" = ${workerId}::uuid
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
-  returning ${kind}::text as kind, kata, language, source, pg_notify(${pagesChannel}, json_build_object(
+  returning ${kind}::text as kind, kata, language, source,
+    (${attemptOf[kind]}) is not distinct from 'from-memory' as "fromMemory", pg_notify(${pagesChannel}, json_build_object(
     'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
 
-export const inputOf = (id: string, { kind, kata, language, source }: TakenRow): JobInput => ({
-  kind,
-  id,
-  kata,
-  language,
-  source: decodeText(source),
-});
+export function inputOf(id: string, { kind, kata, language, source, fromMemory }: TakenRow): JobInput {
+  const part = fromMemory ? findKata(kata)?.fromMemory?.part : undefined;
+  return { kind, id, kata, language, source: decodeText(source), ...(part !== undefined && { part }) };
+}
 
 const outcomeColumns = (finished: Finished): Prisma.Sql =>
   finished.kind === 'run'

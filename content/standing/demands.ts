@@ -1,7 +1,7 @@
 /** Measures a learner's records against each kind of demand that a requirement can make. Pure. */
 import type { Kata } from '../kata.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
-import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf } from './evidence.ts';
+import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf, isWhole } from './evidence.ts';
 import type { Requirement } from './requirement.ts';
 import type { StandingRecord } from './standing-record.ts';
 import { awaited, type Evidence, type RequirementStanding } from './standing.ts';
@@ -36,18 +36,21 @@ const thatCount = <T extends Evidence>(evidence: readonly T[]): T[] =>
 function onePass(records: Records, kata: string): Progress {
   const evidence = attemptsOf(records, kata);
   const missing = () => 'Pass it once within the time limit.';
-  return { have: Math.min(thatCount(evidence).length, 1), need: 1, evidence, missing };
+  return { have: Math.min(thatCount(evidence).filter(isWhole).length, 1), need: 1, evidence, missing };
 }
 
+/** A pass from memory may cover only a part of the kata, so one of the two must be whole. */
 function twoPasses(records: Records, kata: string): Progress {
   const evidence = attemptsOf(records, kata);
   const passes = thatCount(evidence);
   const remembered = passes.some(({ attempt }) => attempt.mode === 'from-memory');
+  const whole = passes.some(isWhole);
   const missing = () => {
     if (passes.length === 0) return 'Pass it in two timed attempts, one of them from memory.';
+    if (!whole) return 'Pass the whole kata in a timed attempt.';
     return remembered ? 'Pass it in one more attempt, timed or from memory.' : 'Pass it once more, from memory.';
   };
-  return { have: Math.min(passes.length, remembered ? 2 : 1), need: 2, evidence, missing };
+  return { have: Math.min(passes.length, remembered && whole ? 2 : 1), need: 2, evidence, missing };
 }
 
 /** The pass and the argument count as two parts, and must come from the same attempt. */

@@ -36,6 +36,9 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
 
 describe('a bonus', () => {
   const bonus = ['partition-majority-elects'];
+  it('needs a whole pass', () => {
+    expect(distinction('raft-partition', pass('raft-election', { bonus, part: 'votes' })).state.kind).toBe('open');
+  });
   it('is earned by the first pass in time in which it held', () => {
     const started = attempt('raft-election', 'timed');
     const withBonus = submission(started, { at: into(started, 30), bonus });

@@ -1,6 +1,6 @@
-/** Distinctions go beyond the standard, under the same rule: only passes within a time limit count. Pure. */
+/** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
 import { languageRecords } from '../../contract/languages.ts';
-import { analysesOf, attemptsOf } from './evidence.ts';
+import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
 import type { Kata } from '../kata.ts';
 import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
 import type { Distinction } from './standing.ts';
@@ -25,7 +25,7 @@ const bonusesOf = (records: readonly StandingRecord[], { slug, distinctions = []
 const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRecord[] =>
   records
     .filter((record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata)
-    .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts')
+    .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts' && record.part === null)
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 
 /** Fluency is offered only once every coding kata has a second language to earn it in. */
@@ -39,7 +39,7 @@ const canBeFluent = (katas: readonly Kata[]): boolean =>
 function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
     (languages.length > 0 ? attemptsOf(records, slug) : analysesOf(records, slug)).filter(
-      ({ counting }) => counting.kind === 'counts',
+      (one) => one.counting.kind === 'counts' && isWhole(one),
     ).length;
   const code = katas.filter(({ languages }) => languages.length > 0);
   const twice = katas.filter((kata) => timesOf(kata) >= 2).length;

@@ -24,6 +24,10 @@ const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });
 export const isGivenUp = ({ mode, end }: Pick<AttemptRecord, 'mode' | 'end'>): boolean =>
   mode !== 'practice' && end === 'abandoned';
 
+/** False for an attempt that was judged on a part of its kata. That sets no best time, and earns no distinction. */
+export const isWhole = (evidence: Evidence): boolean =>
+  evidence.kind !== 'attempt' || evidence.submission.part === null;
+
 /** Why work submitted in this attempt at `at` can't count. Null if it can. */
 function barOf(attempt: AttemptRecord, at: Date): WhyNot | null {
   if (attempt.mode === 'practice') return 'practice';
@@ -153,12 +157,15 @@ const best = <T extends WritingRecord>(inOrder: readonly T[]): T =>
 
 const rank: Record<Counting['kind'], number> = { counts: 0, waits: 1, 'does-not-count': 2 };
 
-/** Counted evidence first, fastest at the top, then evidence awaiting review, then the rest. Ties go to the newest. */
+/**
+ * Counted evidence first, with the fastest whole pass at the top, then evidence awaiting review, then the rest. Ties go
+ * to the newest.
+ */
 const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: readonly T[]): T[] =>
   evidence.toSorted(
     (a, b) =>
       rank[a.counting.kind] - rank[b.counting.kind] ||
-      (a.counting.kind === 'counts' ? usedMsOf(a) - usedMsOf(b) : 0) ||
+      (a.counting.kind === 'counts' ? Number(isWhole(b)) - Number(isWhole(a)) || usedMsOf(a) - usedMsOf(b) : 0) ||
       b.attempt.number - a.attempt.number,
   );
 

@@ -127,7 +127,17 @@ describe('“1. `logical-clocks` passed in two attempts, at least one of them `f
     expect(state(1, passed(clocks), passed(clocks, 'from-memory'))).toBe('met, 2 of 2');
     expect(state(1, passed(clocks, 'from-memory'), passed(clocks))).toBe('met, 2 of 2');
   });
-  it('is met by two from memory', () => {
+  it('needs one whole pass beside a pass of `Process` from memory, and shows the whole one first', () => {
+    const part = () => {
+      const started = attempt(clocks, 'from-memory');
+      return submission(started, { part: 'process', at: into(started, 3) });
+    };
+    expect(state(1, part(), part())).toBe('partly, 1 of 2');
+    expect(requirement(1, part(), part()).missing).toBe('Pass the whole kata in a timed attempt.');
+    const whole = passed(clocks);
+    expect(requirement(1, part(), whole)).toMatchObject({ state: 'met', evidence: [{ submission: whole }, {}] });
+  });
+  it('is met by two whole passes from memory, which released versions gave', () => {
     expect(state(1, passed(clocks, 'from-memory'), passed(clocks, 'from-memory'))).toBe('met, 2 of 2');
   });
   it('is one from memory short after two timed ones, or ten', () => {

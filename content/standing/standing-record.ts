@@ -30,6 +30,8 @@ export interface SubmissionRecord {
   usedMs: number;
   language: Language;
   outcome: Verdict['kind'] | 'queued' | 'running';
+  /** Set if only this part of the kata was judged, as in clocks from memory. */
+  part: string | null;
   /** The first broken invariant, or the error. Null if there is neither. */
   headline: string | null;
   /** Schedules explored. */

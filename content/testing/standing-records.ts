@@ -56,6 +56,7 @@ export function submission(of: AttemptRecord, more: Partial<SubmissionRecord> = 
     usedMs: at.getTime() - of.startedAt.getTime(),
     language: 'typescript',
     outcome: 'passed',
+    part: null,
     headline: null,
     schedules: 1000,
     suite: '41bd07e9ab12',

@@ -1,6 +1,6 @@
 /** Turns the command line and the files that it names into a request for the judge. */
 import { parseArgs } from 'node:util';
-import { judgedKatas } from '../../content/catalogue.ts';
+import { findKata, judgedKatas } from '../../content/catalogue.ts';
 import { commandLine } from '../../contract/command/command-line.ts';
 import { findLanguageOfFile, languageRecords, languages } from '../../contract/languages.ts';
 import { type GradeRequest, gradeRequestSchema, seedSchema } from '../../contract/request.ts';
@@ -10,7 +10,7 @@ import { UsageError } from './usage-error.ts';
 
 // Without --silent, npm prints lines of its own before the verdict.
 const command = commandLine('grade', '<kata> <file>').replace('npm run', 'npm run --silent');
-const usage = `Usage: ${command} [--json] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]`;
+const usage = `Usage: ${command} [--json] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]`;
 
 export interface Command {
   request: GradeRequest;
@@ -27,7 +27,7 @@ export async function readCommand(args: string[]): Promise<Command> {
   if (values.replay !== undefined) return readReplayCommand(values.replay, values, positionals);
   const [kata, file, ...others] = positionals;
   if (!kata || !file || others.length > 0 || values.rule !== undefined) throw new UsageError(usage);
-  const solution = await readSolution(kata, file);
+  const solution = await readSolution(kata, values.part, file);
   const seed = seedOf(values);
   const schedules = wholeNumber('--schedules', values.schedules, 1, 10_000_000);
   return { json: values.json, request: gradeRequestSchema.parse({ ...solution, seed, schedules }) };
@@ -46,22 +46,27 @@ async function readReplayCommand(verdictFile: string, flags: Flags, positionals:
   const seed = seedOf(flags) ?? saved.seed;
   const request = {
     seed,
-    ...(await readSolution(saved.kata, file)),
+    ...(await readSolution(saved.kata, flags.part ?? saved.part, file)),
     replay: chooseReplay(saved, verdictFile, flags.rule),
   };
   return { json: flags.json, request, replayedSuite: saved.suite };
 }
 
-async function readSolution(kata: string, file: string): Promise<GradeRequest> {
+async function readSolution(kata: string, part: string | undefined, file: string): Promise<GradeRequest> {
   const open = judgedKatas.map(({ slug }) => slug);
   if (!open.includes(kata))
     throw new UsageError(`Cannot grade kata ${JSON.stringify(kata)}. Choose one of: ${open.join(', ')}.`);
+  const known = findKata(kata)?.fromMemory?.part;
+  if (part !== undefined && part !== known)
+    throw new UsageError(
+      `${kata} has no part ${JSON.stringify(part)}. ${known ? `Use --part ${known}, or leave it out.` : 'Leave out --part.'}`,
+    );
   const language = findLanguageOfFile(file);
   if (!language) {
     const endings = languages.flatMap((one) => languageRecords[one].endings).join(', ');
     throw new UsageError(`Cannot detect the language of ${file}. Use one of these extensions: ${endings}.`);
   }
-  return { kata, language, source: await readFile(file) };
+  return { kata, part, language, source: await readFile(file) };
 }
 
 const readFile = (file: string): Promise<string> =>
@@ -72,7 +77,7 @@ const readFile = (file: string): Promise<string> =>
 function parseFlags(args: string[]) {
   const text = { type: 'string' } as const;
   const json = { type: 'boolean', default: false } as const;
-  const options = { json, seed: text, schedules: text, replay: text, rule: text };
+  const options = { json, part: text, seed: text, schedules: text, replay: text, rule: text };
   try {
     return parseArgs({ args, allowPositionals: true, options });
   } catch (error) {

@@ -7,6 +7,8 @@ import { UsageError } from './usage-error.ts';
 
 export interface Saved {
   kata: string;
+  /** Set if the verdict covered only this part of the kata. */
+  part?: string;
   suite: string;
   /** The verdict's seed, which an exported execution lacks. */
   seed?: number;
@@ -27,7 +29,11 @@ const savedOf = ({ kata, suite }: { kata: string; suite: string }, candidates: o
 
 /** docs/executions.md describes an execution's file. That of a passing sample has no schedule. */
 const savedSchema = z.union([
-  verdictSchema.transform((verdict): Saved => ({ ...savedOf(verdict, replaysOf(verdict)), seed: verdict.seed })),
+  verdictSchema.transform((verdict): Saved => ({
+    ...savedOf(verdict, replaysOf(verdict)),
+    seed: verdict.seed,
+    ...(verdict.part !== undefined && { part: verdict.part }),
+  })),
   z
     .looseObject({
       format: z.literal('quorum-dojo-execution'),

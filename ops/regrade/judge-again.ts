@@ -15,9 +15,9 @@ export interface Regrading {
   signal: AbortSignal;
 }
 
-/** The hash of a kata's current suite, or null if the judge fails. Judging an empty source is enough to get it. */
-export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string): Promise<string | null> {
-  const verdict = await judge.grade({ kata, language: languages[0], source: '' });
+/** The hash of the current suite of a kata or its part, or null if the judge fails. Judging an empty source is enough to get it. */
+export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string, part?: string): Promise<string | null> {
+  const verdict = await judge.grade({ kata, part, language: languages[0], source: '' });
   return verdict.kind === 'internal-error' ? null : verdict.suite;
 }
 
@@ -26,18 +26,23 @@ export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string): P
  * nothing is recorded and the next run tries again. `onJudged` gets the new verdict's kind.
  */
 export async function judgeAgain(
-  failures: readonly Pick<StoredFailure, 'id' | 'kata'>[],
+  failures: readonly Pick<StoredFailure, 'id' | 'kata' | 'part'>[],
   { database, judge, signal }: Regrading,
   onJudged: (submission: string, outcome: string) => void,
 ): Promise<void> {
-  for (const { id, kata } of failures) {
+  for (const { id, kata, part } of failures) {
     await untilNobodyWaits(database, signal);
     if (signal.aborted) return;
     const { language, source } = await database.submission.findUniqueOrThrow({
       where: { id },
       select: { language: true, source: true },
     });
-    const request = { kata, language: languageSchema.parse(language), source: decodeText(source) };
+    const request = {
+      kata,
+      part: part ?? undefined,
+      language: languageSchema.parse(language),
+      source: decodeText(source),
+    };
     const verdict = await judge.grade(request);
     if (verdict.kind !== 'internal-error') {
       const pass = verdict.kind === 'passed' ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;

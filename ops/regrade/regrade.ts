@@ -1,9 +1,10 @@
 /** A whole regrade, from today's suites to the list of learners who gain a pass. */
+import { findKata } from '../../content/catalogue.ts';
 import type { Judge } from '../../grader/judge.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
 import type { Report } from './report.ts';
-import { listGains, listLeft } from './stored-failures.ts';
+import { listGains, listLeft, type TodaysSuite } from './stored-failures.ts';
 
 export interface Asked {
   database: PrismaClient;
@@ -20,11 +21,13 @@ const tellMs = 10_000;
 
 /** Judges the remaining failures, and lists those that now pass but do not have the pass yet. Changes no submission. */
 export async function findGains({ database, judge, katas, since, signal, log }: Asked): Promise<Report> {
-  const suites = new Map<string, string>();
+  const suites: TodaysSuite[] = [];
   for (const kata of katas) {
     const suite = await suiteOfToday(judge, kata);
-    if (suite === null) log(`Skipping ${kata}: the judge hit an internal error.`);
-    else suites.set(kata, suite);
+    const part = findKata(kata)?.fromMemory?.part ?? null;
+    const ofPart = part === null ? suite : await suiteOfToday(judge, kata, part);
+    if (suite === null || ofPart === null) log(`Skipping ${kata}: the judge hit an internal error.`);
+    else suites.push({ kata, fromMemory: false, part: null, suite }, { kata, fromMemory: true, part, suite: ofPart });
   }
   const left = await listLeft(database, { suites, since });
   const unjudged: string[] = [];

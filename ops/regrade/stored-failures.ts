@@ -14,6 +14,8 @@ export interface StoredFailure {
   name: string;
   email: string;
   kata: string;
+  /** Set if its attempt asks for only this part of the kata today. */
+  part: string | null;
   /** When it was submitted. */
   at: Date;
   /** The stored verdict's kind. */
@@ -23,10 +25,17 @@ export interface StoredFailure {
   worth: Worth;
 }
 
+/** The suite that judges a kata today, in attempts from memory or in the others. */
+export interface TodaysSuite {
+  kata: string;
+  fromMemory: boolean;
+  part: string | null;
+  suite: string;
+}
+
 /** Which submissions are asked for. */
 export interface Scope {
-  /** Today's suite of each kata, by slug. */
-  suites: ReadonlyMap<string, string>;
+  suites: readonly TodaysSuite[];
   /** Only submissions from this moment on. */
   since: Date | null;
 }
@@ -44,6 +53,12 @@ export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFa
 export const listGains = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
   read(database, scope, Prisma.sql`r.suite = today.suite and r.pass is not null`, Prisma.sql`name, email, at, id`);
 
+/** An attempt's first pass stands for it, so an earlier pass of a part would take a whole pass away. */
+const wholePassInTime = Prisma.sql`
+  select from "Submission" other
+  where other."attemptId" = s."attemptId" and other.outcome = 'passed' and other.verdict->>'part' is null
+    and other."createdAt" <= attempt."deadlineAt" + ${graceMs} * interval '1 ms'`;
+
 function read(
   database: PrismaClient,
   { suites, since }: Scope,
@@ -52,7 +67,7 @@ function read(
 ): Promise<StoredFailure[]> {
   return database.$queryRaw<StoredFailure[]>`
     select * from (
-      select s.id, account.name, account.email, s.kata, s."createdAt" as at, s.outcome,
+      select s.id, account.name, account.email, s.kata, today.part, s."createdAt" as at, s.outcome,
         coalesce(nullif(replace(s."brokenRules", ',', ', '), ''), s.verdict->>'error', s.verdict->>'message', s.verdict->>'resource', '') as said,
         case
           when exists (select from "Submission" other where other."attemptId" = s."attemptId" and other.outcome = 'passed') then 'is-earlier'
@@ -60,12 +75,14 @@ function read(
           else 'counts'
         end as worth
       from "Submission" s
-      join unnest(${[...suites.keys()]}::text[], ${[...suites.values()]}::text[]) as today (kata, suite) on today.kata = s.kata
       join "Account" account on account.id = s."accountId"
       join "Attempt" attempt on attempt.id = s."attemptId"
+      join jsonb_to_recordset(${JSON.stringify(suites)}::jsonb) as today (kata text, "fromMemory" boolean, part text, suite text)
+        on today.kata = s.kata and today."fromMemory" = (attempt.mode = 'from-memory')
       left join "Regrade" r on r."submissionId" = s.id
       where s.outcome in ('failed', 'crashed', 'rejected', 'exhausted')
         and (${since}::timestamptz is null or s."createdAt" >= ${since}) and ${which}
+        and (today.part is null or not exists (${wholePassInTime}))
     ) as failure
     order by ${order}`;
 }

@@ -38,7 +38,14 @@ export type AttemptRow = {
   /** The best submission's outcome: a pass, or else the last one judged. Null if there is none. */
   outcome: Verdict['kind'] | null;
   /** The first pass, if any. `usedMs` counts from the attempt's start. */
-  passed: { submission: string; at: Date; usedMs: number; inTime: boolean; pastedPercent: number | null } | null;
+  passed: {
+    submission: string;
+    at: Date;
+    usedMs: number;
+    inTime: boolean;
+    pastedPercent: number | null;
+    part: string | null;
+  } | null;
 };
 
 /** What an attempt's hints, drafts, submissions and argument add up to. */
@@ -51,6 +58,7 @@ interface Summary {
   passed: string | null;
   passedAt: Date | null;
   pastedPercent: number | null;
+  part: string | null;
   last: Verdict['kind'] | null;
   argumentComplete: boolean | null;
 }
@@ -84,7 +92,7 @@ export async function listAttempts(
     const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = summaries.get(row.id)!;
     const passed =
       outcome.passed && outcome.passedAt
-        ? { submission: outcome.passed, at: outcome.passedAt, pastedPercent: outcome.pastedPercent }
+        ? { submission: outcome.passed, at: outcome.passedAt, pastedPercent: outcome.pastedPercent, part: outcome.part }
         : null;
     return {
       ...row,
@@ -104,11 +112,16 @@ export async function listAttempts(
 /** Earlier versions saved analyses with a language, but an analysis has none. */
 const isProse = (kata: string): boolean => findKata(kata)?.languages.length === 0;
 
-/** Reads each submission's derived `outcome`, because its verdict would have to be unpacked, traces and all. */
+/**
+ * Reads each submission's derived `outcome`, because its verdict would have to be unpacked, traces and all. Only a pass
+ * from memory is unpacked, for its part.
+ */
 async function summariesOf(attempts: string[]): Promise<Map<string, Summary>> {
   if (attempts.length === 0) return new Map();
   const rows = await database().$queryRaw<Summary[]>`
     select attempt.id, submitted.*,
+      (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
+        where s.id = submitted.passed and a.mode = 'from-memory') as part,
       (select count(*)::int from "HintUse" where "attemptId" = attempt.id) as "hintsOpened",
       (select language from (
           select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id and language is not null

@@ -94,11 +94,11 @@ function attemptRecord(row: AttemptColumns): AttemptRecord {
 
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
 function passRecord(row: PassRow): StandingRecord {
-  const { id, kata, at, language, pastedPercent } = row;
+  const { id, kata, at, language, pastedPercent, part } = row;
   const unread = { headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] };
   const attempt = attemptRecord(row);
   const timing = { at, attempt, usedMs: usedMs(attempt, at) };
-  return { kind: 'submission', id, kata, language, pastedPercent, outcome: 'passed', ...timing, ...unread };
+  return { kind: 'submission', id, kata, language, pastedPercent, part, outcome: 'passed', ...timing, ...unread };
 }
 
 function writingRecord(row: WritingRow): StandingRecord {

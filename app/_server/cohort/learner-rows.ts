@@ -48,15 +48,16 @@ function readTry(text: string): Try {
 type OfAttempt = Pick<AttemptRecord, 'startedAt' | 'deadlineAt' | 'endedAt' | 'end' | 'mode' | 'number' | 'incident'>;
 
 export type PassRow = OfAttempt &
-  Pick<SubmissionRecord, 'id' | 'kata' | 'at' | 'language' | 'pastedPercent'> & {
+  Pick<SubmissionRecord, 'id' | 'kata' | 'at' | 'language' | 'pastedPercent' | 'part'> & {
     accountId: string;
     attemptId: string;
   };
 
-/** Reads the first pass of each attempt that has a clock. */
+/** Reads the first pass of each attempt that has a clock. It unpacks only the verdicts that may name a part. */
 export const readPasses = (ids: readonly string[]): Promise<PassRow[]> =>
   database().$queryRaw`
     select distinct on (s."attemptId") s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
+      case when a.mode = 'from-memory' then s.verdict->>'part' end as part,
       s."pastedPercent", a."startedAt", a."deadlineAt", a."endedAt", a."end"::text as "end", a.mode::text as mode, a.number, a.incident
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
     where s."accountId" = any(${[...ids]}::uuid[]) and s.outcome = 'passed' and a.mode <> 'practice'

@@ -2,6 +2,7 @@
 import { isPasted } from '../../../content/attempt/arrival.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
+import { isWhole } from '../../../content/standing/evidence.ts';
 import { standard } from '../../../content/standing/standard.ts';
 import type { RequirementStanding, WhyNot } from '../../../content/standing/standing.ts';
 import { stuckOn } from '../../../content/trouble/stuck.ts';
@@ -69,7 +70,7 @@ function workOf(facts: LearnerFacts | undefined, dues: Board['dues'], at: Date):
 
 function cellOf({ requirement, state, have, need, evidence }: RequirementStanding, facts: LearnerFacts): BoardCell {
   const [best] = evidence;
-  const counts = best?.counting.kind === 'counts';
+  const counts = best?.counting.kind === 'counts' && isWhole(best);
   const usedMs = best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null;
   return {
     state,

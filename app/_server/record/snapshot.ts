@@ -33,6 +33,8 @@ const entry = z.discriminatedUnion('kind', [
     at: z.iso.datetime(),
     usedMs: z.number(),
     language: z.string(),
+    /** Set if only this part of the kata was judged. */
+    part: z.string().optional(),
     suite: z.string(),
     traceHash: z.string(),
     /** How much of the code arrived at once. Null in records that predate this field. */
@@ -81,7 +83,7 @@ export const writingsIn = (standing: Standing): string[] =>
 
 /**
  * Takes only as much evidence as the requirement needs, best first. For logical clocks, that includes one pass from
- * memory.
+ * memory and one whole pass, which is the best.
  */
 function enough({ requirement, evidence }: RequirementStanding): Evidence[] {
   const counted = evidence.filter(({ counting }) => counting.kind === 'counts');
@@ -113,6 +115,7 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
         at: submission.at.toISOString(),
         usedMs: submission.usedMs,
         language: submission.language,
+        ...(submission.part !== null && { part: submission.part }),
         suite: submission.suite,
         traceHash: submission.traceHash,
         pastedPercent: submission.pastedPercent,

@@ -37,3 +37,10 @@ test.each(['timed', 'from-memory'] as const)('an open %s attempt closes them, ev
   expect(access([submission(running)]).kind).toBe('attempt-open');
   expect(access([earlier], attempt('logical-clocks', mode, open)).kind).toBe('shown');
 });
+
+test('a pass of a part opens no solution, and leaves an earlier whole pass beside them', () => {
+  const whole = submission(attempt(kata, 'timed'));
+  const part = submission(attempt(kata, 'from-memory'), { part: 'process' });
+  expect(access([part])).toEqual({ kind: 'not-passed' });
+  expect(access([whole, part])).toEqual({ kind: 'shown', pass: whole });
+});

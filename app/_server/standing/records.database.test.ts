@@ -124,6 +124,7 @@ describe('a learner’s record list', () => {
         usedMs: 12.5 * minuteMs,
         language: 'typescript',
         outcome: 'passed',
+        part: null,
         headline: null,
         schedules: 1000,
         suite: '41bd07e9ab12',

@@ -92,13 +92,13 @@ type SubmissionRow = Omit<SubmissionRecord, 'kind' | 'attempt' | 'usedMs'> & { a
 const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
     select s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
-      coalesce(v.kind, s.state::text) as outcome,
+      coalesce(v.kind, s.state::text) as outcome, v.part,
       coalesce(v.violations->0->>'invariant', v.error, v.message, v.resource) as headline,
       coalesce(v.schedules, s."schedulesExplored") as schedules,
       coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
     from "Submission" s
     left join lateral jsonb_to_record(s.verdict) as v(
-      kind text, violations jsonb, error text, message text, resource text,
+      kind text, part text, violations jsonb, error text, message text, resource text,
       schedules int, suite text, "traceHash" text, bonus text[]) on true
     where s."accountId" = any(${[...ids]}::uuid[])
     order by s."createdAt", s.id`;

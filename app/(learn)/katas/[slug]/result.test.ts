@@ -24,11 +24,11 @@ const row = (id: string, changes: Partial<AttemptRow> = {}): AttemptRow => ({
   draftHandedIn: false,
   argument: null,
   outcome: 'passed',
-  passed: { submission: 's', at: at(12), usedMs: 12 * minute, inTime: true, pastedPercent: 0 },
+  passed: { submission: 's', at: at(12), usedMs: 12 * minute, inTime: true, pastedPercent: 0, part: null },
   ...changes,
 });
 const passedAfter = (minutes: number, inTime = true) => ({
-  passed: { submission: 's', at: at(minutes), usedMs: minutes * minute, inTime, pastedPercent: 0 },
+  passed: { submission: 's', at: at(minutes), usedMs: minutes * minute, inTime, pastedPercent: 0, part: null },
 });
 
 test('a pass in time says how long it took, and how that compares', () => {
@@ -38,6 +38,12 @@ test('a pass in time says how long it took, and how that compares', () => {
     'Passed in 9:00 of 20:00. New best time. Your previous best was 12:00. 1 hint used.',
   );
   expect(passedSentence(row('a'), [row('a'), quicker])).toContain('Your best is 9:00.');
+});
+
+test('a pass of a part sets no best time, and is compared with none', () => {
+  const part = row('b', { mode: 'from-memory', passed: { ...passedAfter(3).passed, part: 'process' } });
+  expect(personalBestMs([part, row('a')])).toBe(12 * minute);
+  expect(passedSentence(part, [part, row('a')])).toBe('Passed in 3:00 of 20:00. No hints used.');
 });
 
 test('passes in overtime and practice are kept, with a note that they don’t count', () => {

@@ -13,12 +13,14 @@ const wasGivenUp = ({ mode, state }: AttemptRow): boolean =>
   isGivenUp({ mode, end: state.kind === 'ended' ? state.end : null });
 
 /**
- * The fastest time in milliseconds among attempts that count: timed, passed within the limit and not given up. Null if
+ * The fastest time in milliseconds among attempts that count: timed, passed whole within the limit and not given up. Null if
  * there are none.
  */
 export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
   const times = attempts.flatMap((one) =>
-    one.mode !== 'practice' && one.passed?.inTime && !wasGivenUp(one) ? [one.passed.usedMs] : [],
+    one.mode !== 'practice' && one.passed?.inTime && one.passed.part === null && !wasGivenUp(one)
+      ? [one.passed.usedMs]
+      : [],
   );
   return times.length === 0 ? null : Math.min(...times);
 }
@@ -40,7 +42,7 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
       `Passed in ${clockText(passed.usedMs)} of ${clockText(deadlineAt.getTime() - startedAt.getTime())}.`,
     );
     const best = personalBestMs(attempts.filter(({ id }) => id !== attempt.id));
-    if (best !== null)
+    if (best !== null && passed.part === null)
       sentences.push(
         passed.usedMs < best
           ? `New best time. Your previous best was ${clockText(best)}.`

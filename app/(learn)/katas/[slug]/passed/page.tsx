@@ -35,12 +35,15 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
           <>
             <PassedHead kata={kata} passed={passed} />
             <NextSteps progress={passed.progress} kata={kata.slug} />
-            <OtherSolutions
-              solutions={passed.solutions}
-              own={passed.own}
-              chosen={typeof solution === 'string' ? solution : null}
-              whole={whole !== undefined}
-            />
+            {passed.compared ? (
+              <OtherSolutions
+                {...passed.compared}
+                chosen={typeof solution === 'string' ? solution : null}
+                whole={whole !== undefined}
+              />
+            ) : (
+              <p className="mt-8 text-ink-2">Other solutions open once you pass the whole kata.</p>
+            )}
           </>
         ) : (
           <Refused kata={kata} why={passed} />

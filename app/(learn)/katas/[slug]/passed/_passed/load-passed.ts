@@ -5,6 +5,7 @@ import type { Language } from '../../../../../../contract/languages.ts';
 import type { Verdict } from '../../../../../../contract/verdict.ts';
 import type { Actor } from '../../../../../_server/account/actor.ts';
 import { listAttempts, type AttemptRow } from '../../../../../_server/attempt/history.ts';
+import { passesOf } from '../../../../../_server/solution/policy.ts';
 import { selectSolutions, type KataSolution, type RefusedSolutions } from '../../../../../_server/solution/queries.ts';
 import { selectProgress, type Progress } from '../../../../../_server/standing/progress.ts';
 import { selectOptionalSubmission } from '../../../../../_server/submission/queries.ts';
@@ -12,30 +13,34 @@ import { attemptsMax } from '../../result.ts';
 
 export interface Passed {
   kind: 'shown';
-  /** The latest one. */
+  /** The latest one, which may cover only a part of the kata. */
   pass: SubmissionRecord;
   verdict: Verdict & { kind: 'passed' };
-  own: { source: string; language: Language };
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
-  solutions: readonly KataSolution[];
+  /** The kata's solutions, and the learner's latest whole pass. Null before they have one. */
+  compared: { solutions: readonly KataSolution[]; own: { source: string; language: Language } } | null;
   progress: Progress;
 }
 
 export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | RefusedSolutions> {
-  const seen = await selectSolutions(actor, kata);
-  if (seen.kind !== 'shown') return seen;
-  const [submission, attempts, progress] = await Promise.all([
-    selectOptionalSubmission(actor, seen.pass.id),
+  const [seen, progress] = await Promise.all([selectSolutions(actor, kata), selectProgress(actor)]);
+  if (seen.kind === 'attempt-open') return seen;
+  const pass = passesOf(kata.slug, progress.read.records).at(-1);
+  if (pass === undefined) return { kind: 'not-passed' };
+  const [latest, attempts] = await Promise.all([
+    selectOptionalSubmission(actor, pass.id),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
-    selectProgress(actor),
   ]);
-  if (submission?.state.kind === 'done' && submission.state.verdict.kind === 'passed') {
-    const { source, language } = submission;
-    return { ...seen, verdict: submission.state.verdict, own: { source, language }, attempts, progress };
+  const whole =
+    seen.kind === 'shown' && seen.pass.id !== pass.id ? await selectOptionalSubmission(actor, seen.pass.id) : latest;
+  if (whole && latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
+    const own = { source: whole.source, language: whole.language };
+    const compared = seen.kind === 'shown' ? { solutions: seen.solutions, own } : null;
+    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, progress };
   }
   // An attempt from memory that has just begun in another tab hides the pass.
   const again = await selectSolutions(actor, kata);
-  if (again.kind === 'shown') throw new Error(`cannot read the passing submission ${seen.pass.id}`);
+  if (again.kind !== 'attempt-open') throw new Error(`cannot read the passing submission ${pass.id}`);
   return again;
 }

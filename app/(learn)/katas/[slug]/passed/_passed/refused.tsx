@@ -25,7 +25,7 @@ function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | '
     case 'not-passed':
       return {
         title: 'Solutions open after a pass',
-        text: `Pass ${kata.title} in any mode to compare your code with other solutions.`,
+        text: `Pass ${kata.title}, in practice or against the clock, to compare your code with other solutions.`,
         act: 'Open kata',
       };
     case 'attempt-open':

@@ -21,6 +21,7 @@ const submission = (minutes: number, outcome: SheetSubmission['outcome'], rules:
   outcome,
   rules,
   pastedPercent: 97,
+  part: null,
   headline: null,
   schedules: 0,
   suite: '',
