@@ -28,5 +28,15 @@ export const kata: Kata = {
       task: 'Write Lamport and vector clocks, which tell a system of several computers which events could have caused which. Do it twice within a time limit, once from memory: no instructions, no earlier work and no pasting.',
     },
   },
-  formerStarters: ['41f0ec2d6d703584', '405ab0ea0c0958e3', 'cc875acf7ad90805', 'd47546428ee9405f', '805bbb71c309b601'],
+  formerStarters: [
+    '41f0ec2d6d703584',
+    '405ab0ea0c0958e3',
+    'cc875acf7ad90805',
+    'd47546428ee9405f',
+    '805bbb71c309b601',
+    'df0050431f1cb66c',
+    '2492d6c3d76e86d5',
+    'b23fc9b14a621f80',
+    '3b95bfabf4a684f1',
+  ],
 };

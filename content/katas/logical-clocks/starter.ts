@@ -1,51 +1,76 @@
 import type { Message, Stamp, TraceEvent } from './logical-clocks';
 
 export class Process {
+  id: number;
   lamport = 0;
-  vector: number[] = [];
+  vector: number[];
 
   constructor(id: number, processCount: number) {
-    // Both clocks start at zero; the vector has one entry per process.
+    this.id = id;
+    this.vector = new Array(processCount).fill(0);
   }
 
-  /** Records an event that involves no other process. */
   localEvent(): Stamp {
     throw new Error('localEvent is not written yet');
   }
 
-  /**
-   * Stamps a message for `receiver`. The caller delivers it later, in any
-   * order.
-   */
   send(receiver: number): Message {
     throw new Error('send is not written yet');
   }
 
-  /** Merges the message's stamp, then counts the receive as an event. */
   receive(message: Message): Stamp {
     throw new Error('receive is not written yet');
   }
 }
 
-/** One event per tick, chosen by `random` alone. */
 export function simulate(options: {
   processes: number;
   ticks: number;
   random: () => number;
 }): TraceEvent[] {
-  throw new Error('simulate is not written yet');
+  const { processes, ticks, random } = options;
+  /** Removes a random item from the list, and returns it. */
+  const take = <Item>(list: Item[]): Item =>
+    list.splice(Math.floor(random() * list.length), 1)[0];
+
+  const ids = [...Array(processes).keys()];
+  const nodes = ids.map((id) => new Process(id, processes));
+  /** By receiver: the messages in flight, each with its number. */
+  const queues = ids.map((): { message: number; sent: Message }[] => []);
+  const trace: TraceEvent[] = [];
+
+  for (let tick = 0; tick < ticks; tick++) {
+    const process = take([...ids]);
+    const others = ids.filter((id) => id !== process);
+    const kinds: TraceEvent['kind'][] = ['local'];
+    if (others.length > 0) kinds.push('send');
+    if (queues[process].length > 0) kinds.push('receive');
+    const kind = take(kinds);
+    // Replace the throw: have nodes[process] act, and push the event to trace.
+    throw new Error('simulate is not written yet');
+  }
+  return trace;
 }
 
-/** Every pair [i, j], i < j, of concurrent events, sorted. */
 export function concurrentPairs(
   trace: readonly TraceEvent[],
 ): [number, number][] {
-  throw new Error('concurrentPairs is not written yet');
+  return pairsWhere(trace.length, (i, j) => {
+    throw new Error('concurrentPairs is not written yet');
+  });
 }
 
-/**
- * Every pair [a, b] where a happened before b but the stamps disagree, sorted.
- */
 export function verify(trace: readonly TraceEvent[]): [number, number][] {
-  throw new Error('verify is not written yet');
+  // First work out which events happened before which.
+  return pairsWhere(trace.length, (a, b) => {
+    throw new Error('verify is not written yet');
+  });
+}
+
+/** Every pair of indices i < j that passes the test, sorted. */
+function pairsWhere(count: number, test: (i: number, j: number) => boolean) {
+  const pairs: [number, number][] = [];
+  for (let i = 0; i < count; i++)
+    for (let j = i + 1; j < count; j++) if (test(i, j)) pairs.push([i, j]);
+  return pairs;
 }
