@@ -16,6 +16,7 @@ import { attemptEvents, attemptNow, selectAttemptNews } from './events.ts';
 import { grant } from './grant.ts';
 import { listAttempts, listDrafts, selectOptionalDraft } from './history.ts';
 import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt } from './queries.ts';
+import { selectRuleGuide } from './rule-guide.ts';
 
 withServerDatabase();
 
@@ -79,6 +80,13 @@ describe('while an attempt from memory is open', () => {
     for (const secret of [prompt, ...hints]) expect(JSON.stringify(texts)).not.toContain(secret.slice(0, 40));
     expect((await selectKataTexts(actor, 'raft-election')).kind).toBe('shown');
     expect((await selectKataTexts(await someActor(), kata)).kind).toBe('shown');
+  });
+
+  it('its verdicts link to no sentence and no hint', async () => {
+    const { actor } = await beginningAgain();
+    expect(await selectRuleGuide(actor, kata)).toBeNull();
+    const other = await selectRuleGuide(actor, 'raft-election');
+    expect(other?.rules).toContainEqual({ rule: 'single-leader-per-term', hint: expect.any(Number) });
   });
 
   it('every way to old work leads nowhere', async () => {

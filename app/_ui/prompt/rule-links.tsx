@@ -1,0 +1,27 @@
+'use client';
+/** Links from a broken rule to its sentence in the prompt and to its hint. The kata's own page follows them in place. */
+import { createContext, use, type ReactNode } from 'react';
+import type { RuleGuide } from '../../_server/attempt/rule-guide.ts';
+import { anchorOf, type Place } from './place.ts';
+
+const Guide = createContext<RuleGuide | null>(null);
+
+/** `guide` is null while an attempt from memory hides the prompt. */
+export function RuleGuideProvider({ guide, children }: { guide: RuleGuide | null; children: ReactNode }) {
+  return <Guide value={guide}>{children}</Guide>;
+}
+
+/** Renders nothing without a guide, or for a rule of an old verdict that today's prompt does not name. */
+export function RuleLinks({ rule, className = '' }: { rule: string; className?: string }) {
+  const guide = use(Guide);
+  const guided = guide?.rules.find((one) => one.rule === rule);
+  if (!guide || !guided) return null;
+  const addressOf = (place: Place) => `/katas/${guide.kata}#${anchorOf(place)}`;
+  const { hint } = guided;
+  return (
+    <p className={`flex flex-wrap gap-x-4 text-13 *:py-0.5 max-wide:*:py-2 print:hidden ${className}`}>
+      <a href={addressOf({ kind: 'rule', rule })}>Read the rule</a>
+      {hint !== null && <a href={addressOf({ kind: 'hint', hint })}>Show hint {hint}</a>}
+    </p>
+  );
+}
