@@ -48,5 +48,7 @@ export const kata: Kata = {
     'f84c4416a56de0d5',
     '58f31b0e017699f9',
     '7dcc82a07db1a317',
+    '301dc70e7d5bdca0',
+    '63d1e385470bddc5',
   ],
 };

@@ -43,8 +43,8 @@ const argument: Rubric = {
     },
     {
       id: 'downstream',
-      text: 'The charge itself is deduplicated downstream by a key derived from the client’s, so repeating it after a timeout or crash is safe.',
-      lookFor: ['the same derived key on every retry', 'which request body it belongs to'],
+      text: 'A timeout or crash cannot cause a second charge: the processor deduplicates by a key derived from the client’s, or the handler never charges again.',
+      lookFor: ['a timeout may have moved the money', 'the same derived key on every retry, or no retry'],
     },
     {
       id: 'replay',
@@ -53,8 +53,8 @@ const argument: Rubric = {
     },
     {
       id: 'crash',
-      text: 'It walks through a crash at each step (after the claim, after the charge, before the answer is stored) and says what a retry finds.',
-      lookFor: ['each of the three points', 'who may take over a claim, and how the old owner finds out'],
+      text: 'It says what a retry finds after a crash before the charge, and after a crash that follows it.',
+      lookFor: ['a claim without an answer, in both cases', 'why the retry cannot move the money again'],
     },
     {
       id: 'limits',

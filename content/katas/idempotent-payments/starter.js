@@ -1,9 +1,11 @@
 /** @import { Environment, FailureMode } from './idempotent-payments' */
 /** @import { Request, Response } from './idempotent-payments' */
 
+/** How long a key lives. */
+const ttlMs = 24 * 60 * 60 * 1000;
+
 /**
- * Handles one POST /payments. Under 30 lines; helper functions can be any
- * length.
+ * Handles one POST /payments, in under 30 lines.
  * @param {Request} request
  * @param {Environment} environment
  * @returns {Promise<Response>}
@@ -12,20 +14,44 @@ export async function handlePayment(request, environment) {
   const { store, charges, hash, now, sleep } = environment;
   const key = request.headers['idempotency-key'];
 
-  return { status: 503, body: { error: 'not written yet' } };
+  return refusal(503, 'not written yet');
 }
 
 /**
- * The idempotency store's table: the key, the body's hash, the status, the
- * response, the creation time.
+ * @param {number} status
+ * @param {string} error
+ * @returns {Response}
+ */
+function refusal(status, error) {
+  return { status, body: { error } };
+}
+
+/**
+ * A request's body, under the names that `charges.create` takes.
+ * @param {Request['body']} body
+ */
+function chargeOf({ amount, currency, card_token }) {
+  return { amount, currency, cardToken: card_token };
+}
+
+/**
+ * The code of a failed call, such as 'CARD_DECLINED'.
+ * @param {unknown} error
+ */
+function codeOf(error) {
+  return /** @type {{ code?: string }} */ (error).code;
+}
+
+/**
+ * A CREATE TABLE statement with the columns key, request_hash, status,
+ * response and created_at.
  */
 export const schema = `
 
 `;
 
 /**
- * What happens when things go wrong, for at least four different faults. The
- * judge tests every row against your handler.
+ * What your handler does under at least four different faults.
  * @type {FailureMode[]}
  */
 export const failureModes = [

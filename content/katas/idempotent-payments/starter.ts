@@ -5,10 +5,10 @@ import type {
   Response,
 } from './idempotent-payments';
 
-/**
- * Handles one POST /payments. Under 30 lines; helper functions can be any
- * length.
- */
+/** How long a key lives. */
+const ttlMs = 24 * 60 * 60 * 1000;
+
+/** Handles one POST /payments, in under 30 lines. */
 export async function handlePayment(
   request: Request,
   environment: Environment,
@@ -16,21 +16,32 @@ export async function handlePayment(
   const { store, charges, hash, now, sleep } = environment;
   const key = request.headers['idempotency-key'];
 
-  return { status: 503, body: { error: 'not written yet' } };
+  return refusal(503, 'not written yet');
+}
+
+function refusal(status: number, error: string): Response {
+  return { status, body: { error } };
+}
+
+/** A request's body, under the names that `charges.create` takes. */
+function chargeOf({ amount, currency, card_token }: Request['body']) {
+  return { amount, currency, cardToken: card_token };
+}
+
+/** The code of a failed call, such as 'CARD_DECLINED'. */
+function codeOf(error: unknown) {
+  return (error as { code?: string }).code;
 }
 
 /**
- * The idempotency store's table: the key, the body's hash, the status, the
- * response, the creation time.
+ * A CREATE TABLE statement with the columns key, request_hash, status,
+ * response and created_at.
  */
 export const schema = `
 
 `;
 
-/**
- * What happens when things go wrong, for at least four different faults. The
- * judge tests every row against your handler.
- */
+/** What your handler does under at least four different faults. */
 export const failureModes: FailureMode[] = [
   // {
   //   fault: 'response-lost-to-client',
