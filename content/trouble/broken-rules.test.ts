@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { brokenRulesOf, medianOf } from './broken-rules.ts';
+import { brokenRulesOf, medianOf, rulesIn } from './broken-rules.ts';
 import type { Try } from './stuck.ts';
 
 const failed = (...rules: string[]): Try => ({ outcome: 'failed', rules });
@@ -22,6 +22,14 @@ it('takes a crash for no sign that a rule holds', () => {
 it('takes no rule for mended because a verdict had no room for it', () => {
   const [first] = brokenRulesOf([failed('a'), failed('b', 'c', 'd', 'e', 'f')]);
   expect(first).toEqual({ rule: 'a', tries: 1, mended: false });
+});
+
+it('takes an unwritten part neither for a broken rule nor for a mended one', () => {
+  const tries = ['a,b', 'not-started'].map((column) => failed(...rulesIn(column)));
+  expect(brokenRulesOf(tries)).toEqual([
+    { rule: 'a', tries: 1, mended: false },
+    { rule: 'b', tries: 1, mended: false },
+  ]);
 });
 
 it('finds the middle', () => {

@@ -2,6 +2,7 @@
  * Finds the rules that a learner broke in a kata, and whether they still break them. Every page that counts broken
  * rules uses this definition.
  */
+import { notStartedId } from '../../contract/stages.ts';
 import { violationsShown } from '../../contract/violations-shown.ts';
 import type { Try } from './stuck.ts';
 
@@ -13,6 +14,9 @@ export interface RuleBroken {
   /** The rule holds in the latest submission that is conclusive about it. */
   mended: boolean;
 }
+
+/** Reads a submission's `brokenRules` column. A stage that is not started breaks no rule, so its stand-in is left out. */
+export const rulesIn = (column: string): string[] => column.split(',').filter((id) => id !== '' && id !== notStartedId);
 
 /** Returns rules in the order they were first broken. `tries` are one learner's tries of one kata, oldest first. */
 export function brokenRulesOf(tries: readonly Try[]): RuleBroken[] {
@@ -26,10 +30,10 @@ export function brokenRulesOf(tries: readonly Try[]): RuleBroken[] {
 
 /**
  * Whether the rules that a try doesn't name hold. A crash is inconclusive, and so is a verdict with no room for more
- * violations.
+ * violations, or one that failed only because it is unfinished.
  */
 const keepsOthers = ({ outcome, rules }: Try): boolean =>
-  outcome === 'passed' || (outcome === 'failed' && rules.length < violationsShown);
+  outcome === 'passed' || (outcome === 'failed' && rules.length > 0 && rules.length < violationsShown);
 
 /** The middle figure, or the mean of the middle two. Null for an empty list. */
 export function medianOf(figures: readonly number[]): number | null {

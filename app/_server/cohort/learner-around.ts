@@ -2,6 +2,7 @@
  * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
  * rules they broke.
  */
+import { rulesIn } from '../../../content/trouble/broken-rules.ts';
 import { database } from '../database.ts';
 
 export interface Granted {
@@ -49,5 +50,5 @@ export async function readBroken(accountId: string): Promise<Map<string, readonl
     where: { accountId, brokenRules: { not: '' } },
     select: { id: true, brokenRules: true },
   });
-  return new Map(rows.map(({ id, brokenRules }) => [id, brokenRules!.split(',')]));
+  return new Map(rows.map(({ id, brokenRules }) => [id, rulesIn(brokenRules!)]));
 }

@@ -3,6 +3,7 @@
  * columns that a cohort's page needs. Every query takes account ids and checks no policy.
  */
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
+import { rulesIn } from '../../../content/trouble/broken-rules.ts';
 import type { Try } from '../../../content/trouble/stuck.ts';
 import { database } from '../database.ts';
 
@@ -40,7 +41,7 @@ function readTry(text: string): Try {
   if (triesRead.size >= triesReadMax) triesRead.clear();
   const read: Try = text.startsWith('!')
     ? { outcome: text.slice(1) as Try['outcome'], rules: [] }
-    : { outcome: 'failed', rules: text.split(',') };
+    : { outcome: 'failed', rules: rulesIn(text) };
   triesRead.set(text, read);
   return read;
 }

@@ -1,6 +1,7 @@
 /** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
 import type { Stuck } from '../../../content/trouble/stuck.ts';
 import type { SubmissionRecord } from '../../../content/standing/standing-record.ts';
+import { isUnfinished } from '../../../contract/stages.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import { verdictSchema } from '../../../contract/verdict.ts';
 import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
@@ -66,6 +67,7 @@ function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'li
   switch (verdict.kind) {
     case 'failed': {
       const violation = verdict.violations.find(({ invariant }) => invariant === rule) ?? verdict.violations[0]!;
+      if (isUnfinished(verdict)) return ending(violation.message);
       return { line: violation.line ?? null, shown: { kind: 'violation', violation } };
     }
     case 'crashed':

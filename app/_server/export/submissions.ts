@@ -1,5 +1,6 @@
 /** The export of submissions, without their sources. */
 import type { AttemptRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
+import { rulesIn } from '../../../content/trouble/broken-rules.ts';
 import { inTime, usedMs } from '../../../records/attempt/state.ts';
 import { database } from '../database.ts';
 import { secondsOf } from './table.ts';
@@ -38,7 +39,7 @@ export const submissions: Table<Row> = {
      */
     outcome: ({ outcome }) => outcome,
     /** The ids of the rules it broke, worst first, separated by commas. */
-    broken_rules: ({ brokenRules }) => brokenRules,
+    broken_rules: ({ brokenRules }) => brokenRules && rulesIn(brokenRules).join(','),
     /** How much of its text arrived at once. Empty if that was not recorded. */
     pasted_percent: ({ pastedPercent }) => pastedPercent,
     judged_at: ({ judgedAt }) => judgedAt,
