@@ -58,6 +58,7 @@ const breachesKept = 3;
 /** Executions, and events in them, spent on making one counterexample smaller. */
 const shrinkTries = 1_000;
 const shrinkEvents = 40_000;
+const sampleEventsMax = 2_000;
 
 /** Opens a session, which runs no guest code until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
@@ -176,7 +177,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       }
       const typical = firstFailure === undefined ? yield* typicalSample(options) : null;
       const kept = [...bonus].filter((id) => !failures.has(id));
-      return { kind: 'explored', ...tally, violations, sample: typical ?? first, bonus: kept };
+      return { kind: 'explored', ...tally, violations, sample: fitting(typical ?? first), bonus: kept };
     },
   };
   return {
@@ -193,6 +194,9 @@ function unfinished({ unfinishedAs, seed }: SessionOptions, message: string) {
   const sample = standIn.counterexample.trace;
   return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
 }
+
+/** A right program may have a fast ticker. Its sample must not cost it the pass, by exceeding the limit on output. */
+const fitting = (sample: Trace): Trace => (sample.events.length > sampleEventsMax ? endOf(sample) : sample);
 
 const toldBy = (log: SessionLog) => ({ events: log.events, traceHash: log.hash(), coverage: log.coverage() });
 

@@ -3,7 +3,7 @@
  * own limits.
  */
 export interface Limits {
-  /** Milliseconds of CPU time, over all threads of the sandbox process. */
+  /** Milliseconds of CPU time for one execution, over all threads of the sandbox process. A job gets `patience` times that. */
   cpuMs: number;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission

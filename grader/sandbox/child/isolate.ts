@@ -7,6 +7,7 @@ import type { ChildReply, JudgeRequest } from '../processes/child-protocol.ts';
 import { converse } from './conversation.ts';
 import { guestFile } from '../guest-module.ts';
 import type { Outcome } from '../outcome.ts';
+import { type Pulse, startPulse } from './pulse.ts';
 import { describeThrownOut } from './thrown-out.ts';
 import { goOn, type RealmCommand, type RealmReply, type SuiteDescription, waiting } from '../realm-protocol.ts';
 
@@ -16,7 +17,7 @@ export interface LoadedScript {
   cachedData: ivm.ExternalCopy<ArrayBuffer> | undefined;
 }
 
-export type Entry = ivm.Reference<(command: string, module?: unknown) => string>;
+export type Entry = ivm.Reference<(command: string, module?: unknown, counter?: unknown) => string>;
 
 /** Compiles a judge script and asks it to describe its suite. Throws if either fails. */
 export async function loadScript(code: string): Promise<{ script: LoadedScript; description: SuiteDescription }> {
@@ -50,15 +51,23 @@ export async function judgeInIsolate(
   report: (progress: ChildReply) => void,
 ): Promise<Outcome> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
+  const pulse = startPulse(report);
   try {
     const { context, entry } = await enter(isolate, script);
     const guest = await compileGuest(isolate, context, request.guest);
     if (guest.kind === 'uncompilable') return guest;
-    return await converse(isolate, (command, module) => ask(entry, command, module), guest.module, request, report);
+    return await converse(
+      isolate,
+      (command, module) => ask(entry, command, module, pulse),
+      guest.module,
+      request,
+      report,
+    );
   } catch (error) {
     if (isolate.isDisposed) return { kind: 'exhausted', resource: 'memory', limit: request.limits.memoryMib };
     throw error;
   } finally {
+    pulse.stop();
     if (!isolate.isDisposed) isolate.dispose();
   }
 }
@@ -90,11 +99,15 @@ export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, c
 }
 
 /** Asks on one of isolated-vm's threads, which have far more stack than V8 allows the main one. */
-async function ask(entry: Entry, command: RealmCommand, module?: ivm.Reference): Promise<RealmReply> {
-  let text = (await entry.apply(undefined, [JSON.stringify(command), module?.derefInto()])) as unknown as string;
+async function ask(entry: Entry, command: RealmCommand, module?: ivm.Reference, pulse?: Pulse): Promise<RealmReply> {
+  const opening = module ? [module.derefInto(), pulse?.counter] : [];
+  let text = (await entry.apply(undefined, [JSON.stringify(command), ...opening])) as unknown as string;
   // Every return from the isolate runs the guest's microtasks, and there are hundreds of thousands of returns. An
   // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a
   // timer. If a call never returns, the parent kills the process.
-  while (text === waiting) text = entry.applySync(undefined, [goOn]) as unknown as string;
+  while (text === waiting) {
+    pulse?.check();
+    text = entry.applySync(undefined, [goOn]) as unknown as string;
+  }
   return JSON.parse(text) as RealmReply;
 }

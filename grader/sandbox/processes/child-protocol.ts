@@ -35,6 +35,8 @@ export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessReq
 
 export type ChildReply =
   | { kind: 'progress'; schedules: number; of: number }
+  /** Another execution has begun, so the time limit for one execution starts again. */
+  | { kind: 'pulse' }
   | { kind: 'loaded'; description: SuiteDescription }
   | { kind: 'judged'; outcome: Outcome }
   | WarmReply

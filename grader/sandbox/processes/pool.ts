@@ -190,7 +190,8 @@ export function createPool(
             onProgress,
           );
           if (exchanged.kind === 'exhausted')
-            return exchanged.resource === 'time'
+            // If it used up the time for the whole job, every execution did return.
+            return exchanged.resource === 'time' && exchanged.limit <= request.limits.cpuMs
               ? { ...exchanged, endless: await findEndless(slot, script, request) }
               : exchanged;
           if (exchanged.kind === 'replied' && exchanged.reply.kind === 'judged') return exchanged.reply.outcome;

@@ -16,7 +16,7 @@ export type Exchange =
    * `swollen`: the process holds much more memory than before. The next submission's limit would then count from too
    * high a baseline.
    */
-  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' }>; swollen?: true }
+  | { kind: 'replied'; reply: Exclude<ChildReply, { kind: 'progress' | 'pulse' }>; swollen?: true }
   | Excess
   /** The process ended for an unknown reason; `note` is for the log. */
   | { kind: 'died'; note: string };
@@ -53,6 +53,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       const reply = parseReply(line);
       if (!reply)
         end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
+      else if (reply.kind === 'pulse') getsOn();
       else if (reply.kind === 'progress') {
         getsOn();
         onProgress?.(reply.schedules, reply.of);

@@ -22,12 +22,16 @@ const isRefusal = (thrown: unknown): thrown is Error =>
  * Hardens this realm permanently and returns the entry function. Call it once, after all of the judge's modules have
  * been evaluated.
  */
-export function openRealm(suite: Suite): (command: string, submission?: Submission) => string {
+export function openRealm(
+  suite: Suite,
+): (command: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
   const { allocation, output, errors, platform, world } = furnish(suite.instead);
   harden();
 
   let guest: Guest | undefined;
   let session: JudgeSession | undefined;
+  /** How many executions have begun: see child/pulse.ts. A warm isolate has none, because its limits decide nothing. */
+  let begun: Int32Array | undefined;
   let memoryMib = 0;
   let alarm: OwnRealm['alarm'] | undefined;
 
@@ -35,6 +39,15 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
     ...platform.remarks(),
     ...(guest?.promising && suite.promises ? [{ message: suite.promises }] : []),
   ];
+
+  /** Every execution begins with `reseed`, those that shrink a counterexample too. */
+  const counting = (counted: Guest): Guest => ({
+    ...counted,
+    reseed(seed) {
+      if (begun) begun[0]! += 1;
+      counted.reseed(seed);
+    },
+  });
 
   /** Yields whenever the guest's microtasks must run. */
   function* answer(command: RealmCommand, submission: Submission | undefined): Generator<void, RealmReply> {
@@ -55,7 +68,7 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
         guest =
           typeof submission === 'object'
             ? createWarmGuest(submission)
-            : createGuest(submission!, world, output, errors);
+            : counting(createGuest(submission!, world, output, errors));
         guest.reseed(command.seed);
         const exports = guest.instantiate();
         const complaint = wrongKind(exports, suite.exports);
@@ -94,7 +107,8 @@ export function openRealm(suite: Suite): (command: string, submission?: Submissi
   const outOfMemory = (): Exhausted => ({ kind: 'exhausted', resource: 'memory', limit: memoryMib });
 
   let answering: Generator<void, RealmReply> | undefined;
-  return (command, submission) => {
+  return (command, submission, counter) => {
+    if (counter) begun = new Int32Array(counter);
     let reply: RealmReply;
     try {
       if (command !== goOn) answering = answer(JSON.parse(command) as RealmCommand, submission);

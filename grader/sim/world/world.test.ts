@@ -253,6 +253,21 @@ describe('misuse of the environment ends the execution with a sentence', () => {
   );
   refuses('endless timers', flooding, 'More than 60,000 events within 0 virtual ms: your code sets timers too often.');
 
+  test('a steady ticker is no flood, however long the schedule', () => {
+    let ticks = 0;
+    const ticking: Make = ({ setTimer }) => ({
+      start() {
+        const tick = (): void => {
+          ticks += 1;
+          setTimer(1, tick);
+        };
+        setTimer(1, tick);
+      },
+    });
+    expect(play(ticking, { endAt: 60_000 }).ending).toEqual({ kind: 'ended' });
+    expect(ticks).toBe(120_000);
+  });
+
   test('a message that was written down leaves, however little stack its sender had left', () => {
     let received = 0;
     const make: Make = (environment) => ({

@@ -17,8 +17,11 @@ import { Places } from './places.ts';
 import { crashed, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
 
-/** More events than this within one schedule is a flood: a timer of 0 ms that arms itself again. */
-const eventsMax = 60_000;
+/**
+ * More events than this within one virtual second is a flood: a timer of 0 ms that arms itself again. The limit is a
+ * rate, so that a long schedule does not fail a node that passes the short ones. A kata's prompt must state it.
+ */
+const eventsPerSecondMax = 60_000;
 
 /** Executes schedules one at a time and reuses its buffers, so read `fates()` before the next one. */
 export class World<M, D> implements Host<M, D> {
@@ -40,6 +43,9 @@ export class World<M, D> implements Host<M, D> {
   readonly #wire = new Wire();
   #places = new Places(this);
   #flights = 0;
+  /** When the second that is being counted began, and how many events had taken place by then. */
+  #secondAt = 0;
+  #eventsBefore = 0;
   /** The messages that the running handler has sent. This is `step.sent` once it has sent one. */
   #outbox: Flight<M, D>[] = [];
   /** Whether to wait for a handler's promises before the observer inspects its node. */
@@ -142,7 +148,12 @@ export class World<M, D> implements Host<M, D> {
     const queuedAt = this.#queue.nextAt();
     const at = Math.min(decidedAt, queuedAt);
     if (at > this.schedule.endAt || at === Infinity) return { kind: 'ended' };
-    if (++this.events > eventsMax) return { kind: 'misused', message: floodMessage(at), by: this.#lastCallback };
+    if (at - this.#secondAt >= 1_000) {
+      this.#secondAt = at;
+      this.#eventsBefore = this.events;
+    }
+    if (++this.events - this.#eventsBefore > eventsPerSecondMax)
+      return { kind: 'misused', message: floodMessage(at - this.#secondAt), by: this.#lastCallback };
     this.now = at;
     return this.#take(decidedAt <= queuedAt ? this.#agenda.take() : (this.#queue.pop() as Item<M, D>));
   }
@@ -156,6 +167,8 @@ export class World<M, D> implements Host<M, D> {
     this.guard.reset();
     this.now = 0;
     this.events = 0;
+    this.#secondAt = 0;
+    this.#eventsBefore = 0;
     this.#flights = 0;
     this.slots.length = 0;
     for (let index = 0; index < schedule.ids.length; index++)
@@ -313,5 +326,5 @@ export class World<M, D> implements Host<M, D> {
 const nothing: readonly never[] = [{} as never].slice(1);
 const stopped: Ending = { kind: 'stopped' };
 
-const floodMessage = (at: number): string =>
-  `More than 60,000 events within ${Math.round(at)} virtual ms: your code sets timers too often.`;
+const floodMessage = (withinMs: number): string =>
+  `More than 60,000 events within ${Math.round(withinMs)} virtual ms: your code sets timers too often.`;
