@@ -79,9 +79,9 @@ export interface Guest extends GuestRealm {
   describe(thrown: unknown): CrashSite;
   /**
    * Finds where a guest function begins, or where the guest called the judge code that created an Error. Undefined if
-   * that is not certain.
+   * that is not certain. Only a function has `within`: its name in the generated module, which may be empty.
    */
-  locate(seen: unknown): Position | undefined;
+  locate(seen: unknown): (Position & { within?: string }) | undefined;
   /** Starts or stops recording the guest's console output. The guest cannot detect this. */
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */
@@ -92,7 +92,7 @@ export interface Guest extends GuestRealm {
   reseed(seed: number): void;
 }
 
-/** A violation whose line and column are those of the generated module. */
+/** A violation whose line, column and `within` are those of the generated module: see `Guest.locate`. */
 export type LocatedViolation = Violation & { column?: number };
 /** A remark whose line and column are those of the generated module. */
 export type LocatedRemark = Remark & { column?: number };

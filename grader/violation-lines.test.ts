@@ -1,4 +1,4 @@
-/** Checks the line that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
+/** Checks the line or function that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { mutantOf } from '../content/testing/mutants.ts';
@@ -7,17 +7,18 @@ import { createJudge } from './judge.ts';
 const judge = createJudge({ katas: suiteFiles(), children: 1 });
 afterAll(() => judge.close());
 
-/** The text of the line that the verdict blames for the mutant's rule. Undefined if it names none. */
-async function lineOf(kata: string, name: string): Promise<string | undefined> {
+/** The text of the line that the verdict blames for the mutant's rule, and the function. */
+async function placeOf(kata: string, name: string) {
   const { file, invariant, source } = await mutantOf(kata, name);
   const language = file.endsWith('.ts') ? 'typescript' : 'javascript';
   const verdict = await judge.grade({ kata, language, source });
   const violation = verdict.kind === 'failed' && verdict.violations.find((one) => one.invariant === invariant);
   if (!violation) throw new Error(`${name} was not killed for ${invariant}`);
-  return violation.line === undefined ? undefined : source.split('\n')[violation.line - 1]!.trim();
+  const { line, within } = violation;
+  return { line: line === undefined ? undefined : source.split('\n')[line - 1]!.trim(), within };
 }
 
-describe('the line of a broken rule is that of', () => {
+describe('a broken rule names', () => {
   test.each([
     [
       'a message',
@@ -30,25 +31,25 @@ describe('the line of a broken rule is that of', () => {
     ['a charge', 'idempotent-payments', 'amount-in-units', /charges\.create\(\{ amount: amount \/ 100/],
     ['a deletion', 'idempotent-payments', 'cleans-up-after-itself', /store\.delete\(key\)/],
     ['the last one of a loop without end', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
-  ])('the call: %s', async (_, kata, mutant, line) => {
-    expect(await lineOf(kata, mutant)).toMatch(line);
+  ])('the line of the call: %s', async (_, kata, mutant, line) => {
+    expect(await placeOf(kata, mutant)).toEqual({ line: expect.stringMatching(line) });
   });
 
   test.each([
-    ['the role that it stays in', 'raft-election', 'candidate-stays-candidate', /^receive\(/],
-    ['an answer', 'idempotent-payments', 'store-failure-is-500', /^export async function handlePayment\(/],
-    ['a stamp', 'logical-clocks', 'vector-by-name', /^localEvent\(\) \{/],
-    ['a message that it changed', 'logical-clocks', 'merges-into-the-message', /^receive\(/],
-    ['a trace', 'logical-clocks', 'stays-in-the-queue', /^export function simulate\(/],
-    ['a list of pairs', 'logical-clocks', 'verify-only-neighbours', /^export function verify\(/],
-  ])('the function that made it: %s', async (_, kata, mutant, line) => {
-    expect(await lineOf(kata, mutant)).toMatch(line);
+    ['the role that it stays in', 'raft-election', 'candidate-stays-candidate', 'receive'],
+    ['an answer', 'idempotent-payments', 'store-failure-is-500', 'handlePayment'],
+    ['a stamp', 'logical-clocks', 'vector-by-name', 'localEvent'],
+    ['a message that it changed', 'logical-clocks', 'merges-into-the-message', 'receive'],
+    ['a trace', 'logical-clocks', 'stays-in-the-queue', 'simulate'],
+    ['a list of pairs', 'logical-clocks', 'verify-only-neighbours', 'verify'],
+  ])('only the function that made it: %s', async (_, kata, mutant, within) => {
+    expect(await placeOf(kata, mutant)).toEqual({ within });
   });
 });
 
 test.each([
   ['something was not done in time', 'raft-election', 'heartbeats-100-ms-apart'],
   ['one event hands out what another changes', 'logical-clocks', 'live-vector-in-messages'],
-])('no line is named if %s', async (_, kata, mutant) => {
-  expect(await lineOf(kata, mutant)).toBeUndefined();
+])('neither is named if %s', async (_, kata, mutant) => {
+  expect(await placeOf(kata, mutant)).toEqual({});
 });

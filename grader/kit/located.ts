@@ -9,7 +9,7 @@ import { withDetails } from './details.ts';
 import { mayBeObserved, playedClosely } from './playing.ts';
 
 /**
- * Adds the position of the guest code that broke the rule, if that is certain, and the details of its events. Call it
+ * Adds the statement or else the function that broke the rule, if that is certain, and the details of its events. Call it
  * after everything else is concluded. It keeps nothing else from the execution, so a guest that detects it can only
  * hide or change its own line and output.
  */

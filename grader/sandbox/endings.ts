@@ -71,12 +71,13 @@ function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: Sou
   return { remarks: remarks.map((remark) => ({ message: remark.message, ...lineOf(remark, positions) })) };
 }
 
-/** Converts a violation's line to the learner's numbering. */
-const inOwnLines = ({ line, column, ...violation }: LocatedViolation, positions: SourcePositions): Violation => ({
-  ...violation,
-  counterexample: inOwnWords(violation.counterexample, positions),
-  ...lineOf({ line, column }, positions),
-});
+/** Gives a violation the learner's line if its statement is known, or else the learner's name for its function. */
+function inOwnLines({ line, column = 1, within, ...located }: LocatedViolation, positions: SourcePositions): Violation {
+  const violation = { ...located, counterexample: inOwnWords(located.counterexample, positions) };
+  if (within === undefined || line === undefined) return { ...violation, ...lineOf({ line, column }, positions) };
+  const name = positions.nameOf(within, line, column);
+  return name === undefined ? violation : { ...violation, within: name };
+}
 
 /** The submission's console output may name lines too. */
 function inOwnWords(counterexample: Counterexample, positions: SourcePositions): Counterexample {

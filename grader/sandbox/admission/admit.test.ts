@@ -107,3 +107,18 @@ test('the parser survives a source that kills its service', async () => {
   });
   expect(stdout.trim()).toBe('unparsable,parsed');
 }, 60_000);
+
+test.each([
+  ['a method', 'class A { receive() { return 7301; } }', 'receive', 'receive'],
+  ['a private method', 'class A { #step() { return 7301; } }', '#step', '#step'],
+  ['a function that esbuild renamed', 'function step() { return 7301; }', 'step2', 'step'],
+  ['a function assigned to a property', 'Object.prototype.send = function () { return 7301; };', '', 'send'],
+  ['not if it is anonymous', '[].map(function () { return 7301; });', '', undefined],
+  ['not if the program made the name up', 'function step() { return 7301; }', '\u001b[31m', undefined],
+])('a verdict names a function as the learner wrote it: %s', async (_, more, generated, name) => {
+  const { code, positions } = positionsOf(await admitted(toySolution(more)));
+  const lines = code.split('\n');
+  // esbuild puts the body on a line of its own.
+  const head = lines.findIndex((line) => line.includes('7301')) - 1;
+  expect(positions.nameOf(generated, head + 1, lines[head]!.indexOf('function') + 1)).toBe(name);
+});

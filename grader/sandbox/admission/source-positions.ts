@@ -7,6 +7,8 @@ export interface SourcePositions {
   original(line: number, column: number): { line: number; column: number } | undefined;
   /** Converts every `solution:LINE:COLUMN` in a text to the learner's numbering. */
   rewrite(text: string): string;
+  /** The learner's name for the function that has this name and position in the wrapped code, if they gave it one. */
+  nameOf(name: string, line: number, column: number): string | undefined;
 }
 
 /**
@@ -35,5 +37,23 @@ export function sourcePositions(map: string, source: string): SourcePositions {
       const at = original(Number(line), Number(column));
       return at ? `${guestFile}:${at.line}:${at.column}` : whole;
     });
-  return { original, rewrite };
+  const nameOf: SourcePositions['nameOf'] = (name, line, column) => {
+    if (name !== '') {
+      // To keep names apart, esbuild appends a number, or puts an underscore before the name of a class.
+      const words = new Set(source.match(identifiers));
+      return [name, name.replace(/\d+$/, ''), name.replace(/^_/, '')].find((word) => words.has(word));
+    }
+    // The engine gives no name to a function that is assigned to a property, as in `Process.prototype.send = …`.
+    const at = original(line, column);
+    const before =
+      at &&
+      source
+        .split(/\r\n|[\n\r]/)
+        [at.line - 1]!.slice(0, at.column - 1)
+        .trimEnd();
+    return before?.endsWith('=') ? before.match(identifiers)?.at(-1)?.slice(0, 100) : undefined;
+  };
+  return { original, rewrite, nameOf };
 }
+
+const identifiers = /#?[\p{ID_Continue}$]+/gu;

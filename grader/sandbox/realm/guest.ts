@@ -1,5 +1,5 @@
 /** The guest's module as the suite sees it. */
-import type { ExportKind, Guest, Position } from '../../../contract/judge-session.ts';
+import type { ExportKind, Guest } from '../../../contract/judge-session.ts';
 import { isPromising } from '../guest-module.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
@@ -81,16 +81,20 @@ export const textsOf = (
 const article = (kind: string): string =>
   kind === 'null' || kind === 'undefined' ? kind : `${/^[aeio]/.test(kind) ? 'an' : 'a'} ${kind}`;
 
+const nameUnitsMax = 100;
+
 const sourceOf = Function.prototype.toString;
 
-/** Finds where a function begins in its module, by its text. Undefined if that text occurs twice. */
-function beginningOf(made: object, module: string): Position | undefined {
+/** Finds a function's name, and by its text where it begins in its module. Undefined if that text occurs twice. */
+function beginningOf(made: object, module: string): ReturnType<Guest['locate']> {
   const text = attemptText(made);
   const at = module.indexOf(text);
   // Native functions, bound functions and proxies have no text of their own.
   if (at < 0 || text.endsWith('{ [native code] }') || module.includes(text, at + 1)) return undefined;
   const before = module.slice(0, at).split('\n');
-  return { line: before.length, column: before.at(-1)!.length + 1 };
+  const name = Reflect.getOwnPropertyDescriptor(made, 'name')?.value as unknown;
+  const within = typeof name === 'string' ? name.slice(0, nameUnitsMax) : '';
+  return { line: before.length, column: before.at(-1)!.length + 1, within };
 }
 
 function kindOf(value: unknown): string {
