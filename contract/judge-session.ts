@@ -99,8 +99,12 @@ export type LocatedRemark = Remark & { column?: number };
 
 /** A session's findings. The judge built every part of it, never the guest. */
 export type SessionResult = Tally &
-  Staged &
-  ({ kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] } | Crash);
+  Staged & {
+    /** The suite's evidence for the static checks. */
+    texts?: Record<string, string>;
+  } & (
+    { kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] } | Crash
+  );
 
 export type RunResult = Staged &
   ({ kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash);

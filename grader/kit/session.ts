@@ -20,7 +20,7 @@ import { typicalSample } from './sample.ts';
 import type { Play, Scenario } from './scenario.ts';
 import { type Scheduled, schedulesOf } from './schedules.ts';
 import { type Stage, type StageSheet, stageSheet, unstartedOf } from './stages.ts';
-import type { Crash, Subject } from './subject.ts';
+import { Crash, type Subject } from './subject.ts';
 
 export interface SessionOptions {
   scenarios: readonly Scenario[];
@@ -30,6 +30,7 @@ export interface SessionOptions {
   harms: ReadonlySet<string>;
   stages: readonly Stage[];
   unfinishedAs: 'crashed' | 'failed';
+  evidence: ((subject: Subject) => Steps<Record<string, string>>) | undefined;
   /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
   eventsMax: number;
   subject: Subject;
@@ -136,6 +137,40 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     }
   }
 
+  function* judged(): Steps<SessionResult> {
+    const staged = (yield* begun()).staging.results();
+    const tally = {
+      schedules: explored,
+      ...toldBy(log),
+      rules: sheet.results(),
+      ...(staged.length > 0 && { stages: staged }),
+    };
+    if (crashed)
+      return { kind: 'crashed', ...(yield* crashOf(shrinking, crashed.play, crashed.seed, crashed.crash)), ...tally };
+    const missing = notStartedSentence(staged);
+    if (missing !== '' && firstFailure === undefined) return { ...tally, ...unfinished(options, missing) };
+    const broken = severity.filter((id) => failures.has(id));
+    const worstFirst = [...broken.filter((id) => !bonus.has(id)), ...broken.filter((id) => bonus.has(id))];
+    const told: Told[] = [];
+    const worst = firstWith(replay?.invariant, worstFirst, effort * violationsShown);
+    for (const id of worstFirst.filter((id) => worst.includes(id) || harms.has(id)))
+      told.push(yield* violationOf(shrinking, id, failures.get(id) as Broken, bonus.has(id)));
+    const violations: LocatedViolation[] = [];
+    for (const one of told)
+      violations.push({
+        ...(yield* located(shrinking, one)),
+        ...(harms.has(one.violation.invariant) && { harm: true }),
+      });
+    if (replayed) {
+      // One schedule earns only a bonus that it put to the test.
+      const held = tally.rules.filter((rule) => rule.bonus && rule.outcome === 'held').map(({ id }) => id);
+      return { kind: 'explored', ...tally, violations, sample: endOf(first), bonus: held };
+    }
+    const typical = firstFailure === undefined ? yield* typicalSample(options) : null;
+    const kept = [...bonus].filter((id) => !failures.has(id));
+    return { kind: 'explored', ...tally, violations, sample: fitting(typical ?? first), bonus: kept };
+  }
+
   const session = {
     *exploring(count: number): Steps<Explored> {
       const { staging, scheduleAt } = yield* begun();
@@ -147,37 +182,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       return { schedules: explored, broken, finished: finished() };
     },
     *concluding(): Steps<SessionResult> {
-      const staged = (yield* begun()).staging.results();
-      const tally = {
-        schedules: explored,
-        ...toldBy(log),
-        rules: sheet.results(),
-        ...(staged.length > 0 && { stages: staged }),
-      };
-      if (crashed)
-        return { kind: 'crashed', ...(yield* crashOf(shrinking, crashed.play, crashed.seed, crashed.crash)), ...tally };
-      const missing = notStartedSentence(staged);
-      if (missing !== '' && firstFailure === undefined) return { ...tally, ...unfinished(options, missing) };
-      const broken = severity.filter((id) => failures.has(id));
-      const worstFirst = [...broken.filter((id) => !bonus.has(id)), ...broken.filter((id) => bonus.has(id))];
-      const told: Told[] = [];
-      const worst = firstWith(replay?.invariant, worstFirst, effort * violationsShown);
-      for (const id of worstFirst.filter((id) => worst.includes(id) || harms.has(id)))
-        told.push(yield* violationOf(shrinking, id, failures.get(id) as Broken, bonus.has(id)));
-      const violations: LocatedViolation[] = [];
-      for (const one of told)
-        violations.push({
-          ...(yield* located(shrinking, one)),
-          ...(harms.has(one.violation.invariant) && { harm: true }),
-        });
-      if (replayed) {
-        // One schedule earns only a bonus that it put to the test.
-        const held = tally.rules.filter((rule) => rule.bonus && rule.outcome === 'held').map(({ id }) => id);
-        return { kind: 'explored', ...tally, violations, sample: endOf(first), bonus: held };
-      }
-      const typical = firstFailure === undefined ? yield* typicalSample(options) : null;
-      const kept = [...bonus].filter((id) => !failures.has(id));
-      return { kind: 'explored', ...tally, violations, sample: fitting(typical ?? first), bonus: kept };
+      const result = yield* judged();
+      return result.kind === 'explored' ? { ...result, ...(yield* evidenceOf(options)) } : result;
     },
   };
   return {
@@ -193,6 +199,18 @@ function unfinished({ unfinishedAs, seed }: SessionOptions, message: string) {
   const standIn = violationWithoutExecution({ invariant: notStartedId, message, state: {} }, seed);
   const sample = standIn.counterexample.trace;
   return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
+}
+
+/** Gathered last of all, so that it changes nothing else. A guest that throws on the way gives none. */
+function* evidenceOf({ evidence, guest, subject, seed }: SessionOptions): Steps<Pick<SessionResult, 'texts'>> {
+  if (!evidence) return {};
+  guest.reseed(seed);
+  try {
+    return { texts: yield* evidence(subject) };
+  } catch (error) {
+    if (!(error instanceof Crash)) throw error;
+    return {};
+  }
 }
 
 /** A right program may have a fast ticker. Its sample must not cost it the pass, by exceeding the limit on output. */

@@ -124,6 +124,16 @@ test('a run says which stages are started, and is unfinished only if it has noth
   expect(run('throw new Error("no")', unwritten)).not.toHaveProperty('unfinished');
 });
 
+test('the static checks get the suite’s evidence even while a stage is not started, unless the guest throws', () => {
+  function* evidence(subject: Subject) {
+    yield* [];
+    return { six: String(ask(subject, 'twice', 3)) };
+  }
+  const more = { evidence, unfinishedAs: 'failed' } as const;
+  expect(judge('return 2 * n', unwritten, more).texts).toEqual({ six: '6' });
+  expect(judge(unwritten, unwritten, more).texts).toBeUndefined();
+});
+
 test('a scenario without a stage is an author’s mistake', () => {
   expect(() => suiteOf({ stages: [twice] })).toThrow('scenario thrice belongs to 0 stages, not to one');
 });

@@ -29,6 +29,8 @@ export interface SuiteDefinition {
   stages?: readonly Stage[];
   /** The kind of a verdict whose only fault is a stage that is not started. Default: `crashed`. */
   unfinishedAs?: 'crashed' | 'failed';
+  /** What the static checks need to know about the submission's behaviour. They get it in `texts`, beside the exports. */
+  evidence?(subject: Subject): Steps<Record<string, string>>;
   /**
    * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
    * guest. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
@@ -74,6 +76,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
         harms,
         stages,
         unfinishedAs,
+        evidence: definition.evidence,
         eventsMax: (definition.eventsPerSchedule ?? Infinity) * Math.max(1_000, options.schedules),
         subject: subjectOf(guest),
         guest,

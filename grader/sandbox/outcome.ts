@@ -30,7 +30,7 @@ export type Outcome =
 interface Observations {
   /** Added by the realm if the suite returned a result. */
   remarks?: LocatedRemark[];
-  /** The string exports, for static checks. Added by the sandbox process if a session concluded. */
+  /** For static checks: the suite's evidence, and the string exports, which the sandbox process adds if a session concluded. */
   texts?: Record<string, string>;
   /** What the submission printed. Added by the sandbox process after a run. */
   console?: string;

@@ -32,7 +32,8 @@ export async function converse(
       return { kind: 'exhausted', resource: 'output', limit: limits.answerKib };
     const outcome = asOutcome(last);
     // Only a session that concluded has a whole tally.
-    if ('traceHash' in outcome && opened.kind === 'opened') return { ...outcome, texts: opened.texts };
+    if ('traceHash' in outcome && opened.kind === 'opened')
+      return { ...outcome, texts: { ...outcome.texts, ...opened.texts } };
     if (outcome.kind === 'crashed') return { ...outcome, ...progress, ...(await output()) };
     return outcome.kind === 'ran' ? { ...outcome, ...(await output()) } : outcome;
   } catch (thrown) {
