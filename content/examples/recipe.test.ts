@@ -41,7 +41,7 @@ test.skipIf(alreadyFollowed)(
       laneNoun: 'Replica',
       concepts: kata.concepts,
       requirements: [],
-      nextStep: '/katas/logical-clocks?start=timed',
+      nextStep: '/katas/logical-clocks?start=practice',
     });
 
     follow(section('Extending the completion standard'), copy);

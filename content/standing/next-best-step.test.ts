@@ -26,27 +26,29 @@ const explained = (...katas: string[]) => katas.map((kata) => explanation(kata, 
 const clocksMet = [pass('logical-clocks'), pass('logical-clocks', 'from-memory')];
 const everySentence = explained(...allOpen.map(({ slug }) => slug));
 
-it('begins with the first kata, against the clock', () => {
+it('begins with the first kata, without a clock', () => {
   expect(next()).toEqual({
     kind: 'begin',
     kata: 'logical-clocks',
     title: 'Lamport and vector clocks',
-    text: 'Pass it in two timed attempts, one of them from memory.',
-    act: 'Open kata, 20 min',
+    text: 'Pass it in two timed attempts, one of them from memory. You can practise first, without a clock.',
+    act: 'Open kata',
+    href: '/katas/logical-clocks?start=practice',
+  });
+});
+
+it('offers the clock only after a first pass that was not given up', () => {
+  const failed = submission(attempt('logical-clocks', 'timed'), { outcome: 'failed' });
+  const givenUp = submission(attempt('logical-clocks', 'timed', { end: 'abandoned' }));
+  expect(next(failed, givenUp).href).toBe('/katas/logical-clocks?start=practice');
+  expect(next(submission(attempt('logical-clocks', 'practice')))).toMatchObject({
+    act: 'Timed, 20 min',
     href: '/katas/logical-clocks?start=timed',
   });
 });
 
 it('moves on to an untouched requirement before repeating the first kata from memory', () => {
-  expect(next(pass('logical-clocks'))).toMatchObject({ kata: 'raft-election', act: 'Open kata, 60 min' });
-});
-
-it('says so if it is the only requirement with nothing accepted or waiting', () => {
-  const step = next(...clocksMet, ...paid(), analysed('a'), ...explained('logical-clocks', 'idempotent-payments'));
-  expect(step).toMatchObject({ kata: 'raft-election' });
-  expect(step.text).toBe(
-    'Pass it once within the time limit. This is the only requirement with nothing accepted or awaiting review.',
-  );
+  expect(next(pass('logical-clocks'))).toMatchObject({ kata: 'raft-election', act: 'Open kata' });
 });
 
 it('asks for the repetition from memory once everything has been begun', () => {
@@ -63,7 +65,7 @@ it('asks for a timed attempt if the pass from memory is done', () => {
   expect(next(...begun, ...everySentence).href).toBe('/katas/logical-clocks?start=timed');
 });
 
-it('asks for a sentence about a kata as soon as its requirement is met', () => {
+it('asks for a kata’s explanation as soon as its requirement is met', () => {
   expect(next(...clocksMet)).toMatchObject({ kind: 'explain', href: '/explanations/logical-clocks' });
   expect(next(...clocksMet, explanation('logical-clocks'))).toMatchObject({ kind: 'begin', kata: 'raft-election' });
 });
@@ -96,7 +98,7 @@ it('never sends anybody to a kata that is not open yet', () => {
     kata.slug === 'logical-clocks' ? kata : { ...kata, status: 'coming' as const },
   );
   const step = standingOf([...clocksMet, ...explained('logical-clocks')], onlyClocks).next;
-  expect(step).toMatchObject({ kind: 'wait', href: '/' });
+  expect(step).toMatchObject({ kind: 'wait', href: '/spotting' });
   expect(step.title).toBe('The remaining katas aren’t open yet');
 });
 
@@ -105,25 +107,35 @@ it('leads to the record of completion once all is met', () => {
   expect(next(...all)).toMatchObject({ kind: 'complete', href: '/standing#record' });
 });
 
-it('names the sentence so that it cannot be mistaken for the kata', () => {
-  expect(next(...clocksMet).title).toBe('One sentence on Lamport and vector clocks');
+it('names the explanation so that it cannot be mistaken for the kata', () => {
+  expect(next(...clocksMet).title).toBe('Explain Lamport and vector clocks');
 });
 
-it('asks a learner without a cohort to assess their argument, but never holds back their record for it', () => {
+it('suggests assessing an argument only after all that the standard needs', () => {
   const started = attempt('idempotent-payments', 'timed');
   const own = argument(started, { review: { kind: 'waiting', for: 'writer' } });
-  expect(next(submission(started), own)).toMatchObject({ kind: 'assess', href: `/writings/${own.id}` });
-  expect(next(submission(started), { ...own, review: selfAssessed }).kind).toBe('explain');
-  const rest = [...clocksMet, pass('raft-election'), analysed('a'), analysed('b'), ...everySentence];
-  expect(next(...rest, submission(started), own).kind).toBe('complete');
+  const rest = [pass('raft-election'), analysed('a'), analysed('b'), ...everySentence, submission(started), own];
+  const steps = nextSteps(requirementsOf([...rest, pass('logical-clocks')], allOpen), allOpen);
+  expect(steps.map(({ step }) => step.href)).toEqual([
+    '/katas/logical-clocks?start=from-memory',
+    `/writings/${own.id}`,
+  ]);
+  expect(next(...rest, ...clocksMet).kind).toBe('complete');
 });
 
-it('offers one step per requirement after a pass, starting with the sentence about that kata', () => {
+it('asks for no revision that would add nothing', () => {
+  const unread = analysed('a', { kind: 'waiting', for: 'instructor' });
+  expect(next(analysed('a'), analysed('b', returned)).kind).toBe('revise');
+  expect(next(analysed('a'), analysed('a', returned)).kind).toBe('begin');
+  expect(next(unread, analysed('b'), analysed('c', returned)).kind).toBe('begin');
+});
+
+it('offers one step per requirement after a pass, starting with that kata’s explanation', () => {
   const steps = nextSteps(requirementsOf([pass('logical-clocks')], allOpen), allOpen, 'logical-clocks');
   expect(steps.map(({ standing, step }) => [standing.requirement.number, step.href])).toEqual([
     [5, '/explanations/logical-clocks'],
-    [2, '/katas/raft-election?start=timed'],
-    [3, '/katas/idempotent-payments?start=timed'],
+    [2, '/katas/raft-election?start=practice'],
+    [3, '/katas/idempotent-payments?start=practice'],
     [4, '/katas/outage-postmortem'],
     [1, '/katas/logical-clocks?start=from-memory'],
   ]);

@@ -3,6 +3,7 @@ import type { Mode } from '../../contract/attempt.ts';
 import { findExplanationTask } from '../prose/explanations.ts';
 import type { Kata } from '../kata.ts';
 import { countInWords } from './count-in-words.ts';
+import { isGivenUp } from './evidence.ts';
 import type { WritingRecord } from './standing-record.ts';
 import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
 
@@ -19,52 +20,69 @@ export const nextBestStep = (
   justPassed?: string,
 ): NextBestStep => nextSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
 
-/**
- * At most one step per requirement, best first. Nearly finished work comes first: an argument to add to a running
- * attempt, a self-assessment, a returned text, a sentence about a kata while it is fresh. Untouched requirements
- * follow, then partly met ones. Repeating a kata comes last, because from memory means little on the day of the first
- * pass.
- */
+/** At most one step per requirement, best first. Optional work follows all that the standard needs. */
 export function nextSteps(
   requirements: readonly RequirementStanding[],
   katas: readonly Kata[],
   justPassed?: string,
 ): RequirementStep[] {
+  const needed = neededSteps(requirements, katas, justPassed);
+  if (needed.length === 0) return [];
+  const all = [...needed, ...stepsOf(requirements, assessArgument)];
+  return all.filter((one) => one === all.find(({ standing }) => standing === one.standing));
+}
+
+/** The step that the standard needs for one kata: its own requirement first, then its explanation. */
+export function stepForKata(
+  requirements: readonly RequirementStanding[],
+  katas: readonly Kata[],
+  kata: string,
+): RequirementStep | null {
+  const own = neededSteps(requirements, katas).filter(({ step }) => step.kata === kata);
+  return own.find(({ standing }) => standing.requirement.demand !== 'explanations') ?? own[0] ?? null;
+}
+
+/**
+ * Every step that brings the standard closer, best first. Nearly finished work comes first: an argument to add to a
+ * running attempt, a self-assessment, a returned text, a kata's explanation while it is fresh. Untouched requirements
+ * follow, then partly met ones, because from memory means little on the day of the first pass.
+ */
+function neededSteps(
+  requirements: readonly RequirementStanding[],
+  katas: readonly Kata[],
+  justPassed?: string,
+): RequirementStep[] {
   const unmet = requirements.filter(({ state }) => state !== 'met');
-  if (unmet.length === 0) return [];
   const fresh = requirements.filter(({ state }) => state === 'met').flatMap(({ requirement }) => requirement.katas);
   const inOrder = [
     ...unmet.filter(({ state }) => state === 'open'),
     ...unmet.filter(({ state }) => state === 'partly'),
     ...unmet.filter(({ state }) => state === 'in-review'),
   ];
-  const openOnly = inOrder.filter(({ state }) => state === 'open').length === 1;
-  const all = [
+  return [
     ...stepsOf(unmet, (one) => resume(one, katas)),
     ...stepsOf(unmet, assess),
-    ...stepsOf(requirements, assessArgument),
     ...stepsOf(unmet, revise),
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => kata === justPassed)),
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => fresh.includes(kata))),
-    ...stepsOf(inOrder, (one) => begin(one, katas, openOnly && one.state === 'open')),
+    ...stepsOf(inOrder, (one) => begin(one, katas)),
   ];
-  return all.filter((one) => one === all.find(({ standing }) => standing === one.standing));
 }
 
 const stepsOf = (
   requirements: readonly RequirementStanding[],
-  stepOf: (standing: RequirementStanding) => NextBestStep | null,
-): RequirementStep[] =>
-  requirements.flatMap((standing) => {
-    const step = stepOf(standing);
-    return step === null ? [] : [{ standing, step }];
-  });
+  stepsFor: (standing: RequirementStanding) => NextBestStep[],
+): RequirementStep[] => requirements.flatMap((standing) => stepsFor(standing).map((step) => ({ standing, step })));
+
+/** Whether the requirement needs more work than already counts or awaits review. */
+export const isOwed = ({ have, need, evidence }: RequirementStanding): boolean =>
+  have + evidence.filter(({ counting }) => counting.kind === 'waits').length < need;
 
 /** The attempt has passed and is still open: only the argument is missing. */
-function resume({ evidence }: RequirementStanding, katas: readonly Kata[]): NextBestStep | null {
-  for (const one of evidence) {
-    if (one.kind !== 'attempt' || one.attempt.end !== null || one.counting.kind !== 'does-not-count') continue;
-    if (one.counting.why !== 'no-argument' && one.counting.why !== 'argument-too-short') continue;
+const resume = ({ evidence }: RequirementStanding, katas: readonly Kata[]): NextBestStep[] =>
+  evidence.flatMap((one) => {
+    if (one.kind !== 'attempt' || one.attempt.end !== null || one.counting.kind !== 'does-not-count') return [];
+    if (one.counting.why !== 'no-argument' && one.counting.why !== 'argument-too-short') return [];
     const { kata } = one.attempt;
     return {
       kind: 'resume',
@@ -74,22 +92,19 @@ function resume({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
       act: 'Continue attempt',
       href: `/katas/${kata}`,
     };
-  }
-  return null;
-}
+  });
 
-function assess({ evidence }: RequirementStanding): NextBestStep | null {
-  for (const { writing } of proseOf(evidence, 'waits'))
-    if (awaitsWriter(writing)) return assessStep(writing, 'It counts once you’ve compared it with the key.');
-  return null;
-}
+const assess = ({ evidence }: RequirementStanding): NextBestStep[] =>
+  proseOf(evidence)
+    .filter(({ counting, writing }) => counting.kind === 'waits' && awaitsWriter(writing))
+    .map(({ writing }) => assessStep(writing, 'It counts once you’ve compared it with the key.'));
 
 /** An argument counts as soon as it is submitted, but outside a cohort only its writer will ever check it. */
-function assessArgument({ evidence }: RequirementStanding): NextBestStep | null {
+function assessArgument({ evidence }: RequirementStanding): NextBestStep[] {
   const [best] = evidence;
-  if (best?.kind !== 'attempt' || best.counting.kind !== 'counts' || best.argument === null) return null;
-  if (!awaitsWriter(best.argument)) return null;
-  return assessStep(best.argument, 'It already counts. Compare it with the key to see what it misses.');
+  if (best?.kind !== 'attempt' || best.counting.kind !== 'counts' || best.argument === null) return [];
+  if (!awaitsWriter(best.argument)) return [];
+  return [assessStep(best.argument, 'Optional: it already counts. Compare it with the key to see what it misses.')];
 }
 
 const assessStep = ({ id, kind, kata }: WritingRecord, text: string): NextBestStep => ({
@@ -101,75 +116,85 @@ const assessStep = ({ id, kind, kata }: WritingRecord, text: string): NextBestSt
   href: `/writings/${id}`,
 });
 
-function revise({ evidence }: RequirementStanding): NextBestStep | null {
-  const returned = proseOf(evidence, 'does-not-count').find(
-    ({ counting }) => counting.kind === 'does-not-count' && counting.why === 'returned',
+/** Skips a revision that would add nothing, because other texts already cover the requirement or its incident. */
+function revise(standing: RequirementStanding): NextBestStep[] {
+  if (!isOwed(standing)) return [];
+  const texts = proseOf(standing.evidence);
+  const covered = texts.flatMap(
+    ({ counting, writing }) => (counting.kind !== 'does-not-count' && writing.incident) || [],
   );
-  if (!returned) return null;
-  const { writing } = returned;
-  return {
-    kind: 'revise',
-    kata: writing.kata,
-    title: `Revise your ${writing.kind}`,
-    text: 'It was returned. Read the feedback, then submit a revision.',
-    act: 'Read feedback',
-    href: hrefOf(writing),
-  };
+  return texts
+    .filter(({ counting }) => counting.kind === 'does-not-count' && counting.why === 'returned')
+    .filter(({ writing }) => !covered.some((incident) => incident === writing.incident))
+    .map(({ writing }) => ({
+      kind: 'revise',
+      kata: writing.kata,
+      title: `Revise your ${writing.kind}`,
+      text: 'It was returned. Read the feedback, then submit a revision.',
+      act: 'Read feedback',
+      href: hrefOf(writing),
+    }));
 }
 
-const proseOf = (evidence: RequirementStanding['evidence'], kind: 'waits' | 'does-not-count') =>
+const proseOf = (evidence: RequirementStanding['evidence']) =>
   evidence.flatMap((one) =>
-    one.kind !== 'attempt' && one.writing && one.counting.kind === kind
-      ? [{ counting: one.counting, writing: one.writing }]
-      : [],
+    one.kind !== 'attempt' && one.writing ? [{ counting: one.counting, writing: one.writing }] : [],
   );
 
 const hrefOf = ({ kind, id, kata }: { kind: string; id: string; kata: string }): string =>
   kind === 'explanation' ? `/explanations/${kata}` : `/writings/${id}`;
 
-function explain(
+const explain = (
   { evidence }: RequirementStanding,
   katas: readonly Kata[],
   which: (kata: string) => boolean,
-): NextBestStep | null {
-  const unwritten = evidence.find((one) => one.kind === 'explanation' && one.writing === null && which(one.kata));
-  if (unwritten?.kind !== 'explanation') return null;
-  const { kata } = unwritten;
-  return {
-    kind: 'explain',
-    kata,
-    title: `One sentence on ${titleOf(kata, katas)}`,
-    text: findExplanationTask(kata)?.question ?? 'Explain its core technique.',
-    act: 'Write the sentence',
-    href: `/explanations/${kata}`,
-  };
-}
+): NextBestStep[] =>
+  evidence.flatMap((one) => {
+    if (one.kind !== 'explanation' || one.writing !== null || !which(one.kata)) return [];
+    const { kata } = one;
+    return {
+      kind: 'explain',
+      kata,
+      title: `Explain ${titleOf(kata, katas)}`,
+      text: findExplanationTask(kata)?.question ?? 'Explain its core technique in one sentence.',
+      act: 'Write the explanation',
+      href: `/explanations/${kata}`,
+    };
+  });
 
-/** Null if all the missing work awaits review, or if the kata isn't open yet. */
-function begin(standing: RequirementStanding, katas: readonly Kata[], openOnly: boolean): NextBestStep | null {
-  const { requirement, missing, evidence } = standing;
+/** Empty if all the missing work awaits review, or if the kata isn't open yet. */
+function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestStep[] {
+  const { requirement, missing } = standing;
   const isOpen = (slug: string) => katas.some((kata) => kata.slug === slug && kata.status === 'open');
   if (requirement.demand === 'explanations') return explain(standing, katas, isOpen);
   const kata = katas.find(({ slug }) => slug === requirement.katas[0] && isOpen(slug));
-  if (!kata || missing === null) return null;
-  const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
-  if (standing.have + waiting >= standing.need) return null;
-  const text = openOnly ? `${missing} This is the only requirement with nothing accepted or awaiting review.` : missing;
-  const about = { kind: 'begin', kata: kata.slug, title: kata.title, text } as const;
-  if (kata.languages.length === 0) return { ...about, act: 'Choose an incident', href: `/katas/${kata.slug}` };
+  if (!kata || missing === null || !isOwed(standing)) return [];
+  const about = { kind: 'begin', kata: kata.slug, title: kata.title, text: missing } as const;
+  if (kata.languages.length === 0) return [{ ...about, act: 'Choose an incident', href: `/katas/${kata.slug}` }];
   const mode = modeOf(standing);
-  // The link shows the prompt and starts no clock, so its label must not say “start”.
-  const act = mode === 'from-memory' ? 'From memory' : 'Open kata';
-  const href = `/katas/${kata.slug}?start=${mode}`;
-  return { ...about, act: `${act}, ${kata.limitMinutes} min`, href };
+  const text = mode === 'practice' ? `${missing} You can practise first, without a clock.` : missing;
+  return [{ ...about, text, ...wayInto(kata, mode) }];
 }
 
-/** From memory if the requirement needs that, and the learner has passed but never from memory. */
-function modeOf({ requirement, evidence }: RequirementStanding): Exclude<Mode, 'practice'> {
-  const passes = evidence.filter(({ counting }) => counting.kind === 'counts');
-  const remembered = passes.some((one) => one.kind === 'attempt' && one.attempt.mode === 'from-memory');
-  const needsMemory = requirement.demand === 'two-passes-one-from-memory';
-  return needsMemory && passes.length > 0 && !remembered ? 'from-memory' : 'timed';
+/** A link that opens a coding kata with a mode selected. It starts no clock, so its label must not say “start”. */
+export const wayInto = ({ slug, limitMinutes }: Kata, mode: Mode): Pick<NextBestStep, 'act' | 'href'> => ({
+  act: {
+    practice: 'Open kata',
+    timed: `Timed, ${limitMinutes} min`,
+    'from-memory': `From memory, ${limitMinutes} min`,
+  }[mode],
+  href: `/katas/${slug}?start=${mode}`,
+});
+
+/** Practice until a first pass in any mode. After that, the mode in which the requirement still needs a pass. */
+function modeOf({ requirement, evidence }: RequirementStanding): Mode {
+  const passes = evidence
+    .filter((one) => one.kind === 'attempt')
+    .filter(({ attempt, submission }) => submission.outcome === 'passed' && !isGivenUp(attempt));
+  if (passes.length === 0) return 'practice';
+  const modes = passes.filter(({ counting }) => counting.kind === 'counts').map(({ attempt }) => attempt.mode);
+  const needsMemory = requirement.demand === 'two-passes-one-from-memory' && !modes.includes('from-memory');
+  return needsMemory && modes.length > 0 ? 'from-memory' : 'timed';
 }
 
 function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestStep {
@@ -183,17 +208,14 @@ function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestS
       act: 'Get your record',
       href: '/standing#record',
     };
+  const inReview = unmet.some(({ state }) => state === 'in-review');
   return {
     kind: 'wait',
     kata: null,
-    act: 'See what’s due',
-    href: '/',
-    title: unmet.some(({ state }) => state === 'in-review')
-      ? 'Your part is done'
-      : 'The remaining katas aren’t open yet',
-    text: unmet.some(({ state }) => state === 'in-review')
-      ? 'Your remaining work is awaiting review. In the meantime, repeat anything that’s due.'
-      : 'In the meantime, repeat anything that’s due.',
+    title: inReview ? 'Your part is done' : 'The remaining katas aren’t open yet',
+    text: `${inReview ? 'Your remaining work is awaiting review. ' : ''}In the meantime, spot concepts in short stories.`,
+    act: 'Try spotting',
+    href: '/spotting',
   };
 }
 

@@ -6,7 +6,6 @@ import { readDisk } from '../../_server/installation/disk.ts';
 import { selectInstallationSteps } from '../../_server/installation/first-steps.ts';
 import { Checklist } from '../../_ui/checklist.tsx';
 import { DiskNotice } from '../../_ui/disk/disk-notice.tsx';
-import { ChartLegend } from '../../_ui/standing/attempts-chart.tsx';
 import { HideSteps } from './_home/hide-steps.tsx';
 import { HomeFrame } from './_home/home-frame.tsx';
 import { listInstallationSteps, stepsCookie } from './_home/installation-steps.ts';
@@ -15,6 +14,7 @@ import { KataRow } from './_home/kata-row.tsx';
 import { loadHome } from './_home/load-home.ts';
 import { NextPanel } from './_home/next-panel.tsx';
 import { Recent } from './_home/recent.tsx';
+import { RepetitionLine } from './_home/repetition-line.tsx';
 import { ShareQuestion } from './_home/share-question.tsx';
 import { StandingPanel } from './_home/standing-panel.tsx';
 
@@ -29,10 +29,10 @@ export default async function HomePage() {
     hidden ? null : selectInstallationSteps(actor),
     actor.operator ? readDisk() : null,
   ]);
-  const { katas, summaries, standing, next, violation, recent, dates, mixed, now } = home;
-  const charts = Object.values(summaries).some(({ chart }) => chart.length > 0);
+  const { katas, summaries, standing, next, violation, recent, dates, mixed, repetition, now } = home;
   return (
     <HomeFrame
+      cohorts={home.cohorts}
       aside={
         <>
           <ShareQuestion cohort={unanswered} />
@@ -51,12 +51,18 @@ export default async function HomePage() {
       {(steps === null || recent.length > 0) && <NextPanel next={next} violation={violation} />}
       <ol>
         {katas.map((kata, index) => (
-          <KataRow key={kata.slug} kata={kata} number={index + 1} summary={summaries[kata.slug]!} now={now}>
+          <KataRow
+            key={kata.slug}
+            kata={kata}
+            number={index + 1}
+            summary={summaries[kata.slug]!}
+            needed={home.steps[kata.slug] ?? null}
+          >
             {dates[kata.slug] && <KataDate date={dates[kata.slug]!} mixed={mixed} />}
           </KataRow>
         ))}
       </ol>
-      {charts && <ChartLegend />}
+      {repetition && <RepetitionLine {...repetition} now={now} />}
     </HomeFrame>
   );
 }

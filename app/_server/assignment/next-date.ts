@@ -37,9 +37,7 @@ export function nextDateOf(dates: readonly CohortDates[], nowMs: number): NextDa
   return { kind: next.atMs <= nowMs ? 'late' : 'due', due: null, ...next };
 }
 
-/** Whether the learner still has to submit something for a requirement. Work that awaits review counts as submitted. */
-export const isOwed = ({ have, need, evidence }: RequirementStanding): boolean =>
-  have + evidence.filter(({ counting }) => counting.kind === 'waits').length < need;
+export { isOwed } from '../../../content/standing/next-best-step.ts';
 
 /** Sorts requirements by their katas' due dates. Katas without a date follow, and those that open later come last. */
 export function inOrderOfDates(

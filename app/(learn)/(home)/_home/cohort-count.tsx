@@ -1,7 +1,7 @@
 /** The cohort's count of met requirements, for a learner whose own standing counts more. */
-import { visibleText } from '../../../../content/words/visible-text.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { CohortStanding } from '../../../_server/standing/progress.ts';
+import { listedNames } from '../../../_ui/listed-names.ts';
 
 export function CohortCount({ names, standing: { met, waiting, requirements } }: CohortStanding) {
   const returned = requirements
@@ -14,7 +14,7 @@ export function CohortCount({ names, standing: { met, waiting, requirements } }:
         <b>
           {met} of {requirements.length}
         </b>{' '}
-        in {new Intl.ListFormat('en-GB').format(names.map((name) => `\u2068${visibleText(name)}\u2069`))}
+        in {listedNames(names)}
       </span>
       A cohort counts self-assessed work once an instructor accepts it.
       {waiting > 0 && ` ${counted(waiting, 'text')} ${waiting === 1 ? 'is' : 'are'} awaiting review.`}

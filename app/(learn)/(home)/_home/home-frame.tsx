@@ -1,7 +1,15 @@
 /** The home page's two columns. */
 import type { ReactNode } from 'react';
+import { listedNames } from '../../../_ui/listed-names.ts';
 
-export function HomeFrame({ aside, children }: { aside: ReactNode; children: ReactNode }) {
+interface HomeFrameProps {
+  /** The names of the learner's cohorts. */
+  cohorts: readonly string[];
+  aside: ReactNode;
+  children: ReactNode;
+}
+
+export function HomeFrame({ cohorts, aside, children }: HomeFrameProps) {
   return (
     <main
       id="main"
@@ -9,7 +17,14 @@ export function HomeFrame({ aside, children }: { aside: ReactNode; children: Rea
       className="page grid grid-cols-[minmax(0,1fr)_288px] gap-12 outline-none max-wide:grid-cols-1 max-wide:gap-8"
     >
       <div>
-        <h1>Katas</h1>
+        <div className="flex flex-wrap items-baseline justify-between gap-x-6">
+          <h1>Katas</h1>
+          {cohorts.length > 0 && (
+            <p className="min-w-0 wrap-anywhere text-ink-2">
+              Your {cohorts.length === 1 ? 'cohort' : 'cohorts'}: {listedNames(cohorts)}
+            </p>
+          )}
+        </div>
         {children}
       </div>
       <aside className="grid content-start gap-8">{aside}</aside>

@@ -30,13 +30,10 @@ it('nothing done: nothing to say, and nothing due', () => {
     attempts: 0,
     passed: 0,
     bestMs: null,
-    chart: [],
     running: null,
     waitingSince: null,
     lastAt: null,
     again: { kind: 'never' },
-    mode: 'timed',
-    otherLanguage: null,
   });
 });
 
@@ -68,32 +65,17 @@ describe('the personal best', () => {
   });
 });
 
-describe('the chart', () => {
-  it('has an attempt against the clock per mark, oldest first, and no practice', () => {
-    const [first, second] = [attempt('logical-clocks', 'timed'), attempt('logical-clocks', 'from-memory')];
-    const records = [
-      submission(second),
-      submission(first, { outcome: 'failed' }),
-      submission(attempt('logical-clocks', 'practice')),
-    ];
-    expect(summary(records).chart).toEqual([
-      { id: first.id, usedMs: 10 * minuteMs, passed: false, fromMemory: false },
-      { id: second.id, usedMs: 10 * minuteMs, passed: true, fromMemory: true },
-    ]);
-    expect(summary(records).attempts).toBe(3);
-  });
-  it('shows neither pending jobs nor internal errors', () => {
-    for (const outcome of ['queued', 'running', 'internal-error'] as const)
-      expect(summary([submission(attempt('logical-clocks', 'timed'), { outcome })]).chart).toEqual([]);
-  });
+it('counts timed attempts, and practice that has a submission', () => {
+  const records = [submission(attempt('logical-clocks', 'timed')), submission(attempt('logical-clocks', 'practice'))];
+  const empty = [attempt('logical-clocks', 'from-memory'), attempt('logical-clocks', 'practice')];
+  expect(summary(records, new Date(0), empty).attempts).toBe(3);
 });
 
 describe('when to repeat', () => {
-  it('is due some days after a pass, and from memory then', () => {
+  it('is due some days after a pass', () => {
     const started = attempt('logical-clocks', 'timed');
-    const { again, mode } = summary([submission(started)], daysAfter(started, 1));
+    const { again } = summary([submission(started)], daysAfter(started, 1));
     expect(again).toMatchObject({ kind: 'scheduled', due: false });
-    expect(mode).toBe('from-memory');
     expect(summary([submission(started)], daysAfter(started, 20)).again).toMatchObject({ due: true });
   });
   it('comes back the sooner the worse it went', () => {
@@ -126,13 +108,6 @@ it('an attempt against the clock is running until its time is over', () => {
   expect(summary([], into(practice, 1), [practice]).running).toBeNull();
 });
 
-it('suggests the other language if every pass used the same one', () => {
-  const pass = (language: 'typescript' | 'javascript') => submission(attempt('logical-clocks', 'timed'), { language });
-  expect(summary([]).otherLanguage).toBeNull();
-  expect(summary([pass('typescript'), pass('typescript')]).otherLanguage).toBe('javascript');
-  expect(summary([pass('typescript'), pass('javascript')]).otherLanguage).toBeNull();
-});
-
 it('counts accepted prose as passed and returned prose as not, and reports prose that awaits review', () => {
   const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const [one, two, three] = [started('a'), started('b'), started('c')];
@@ -143,7 +118,5 @@ it('counts accepted prose as passed and returned prose as not, and reports prose
     passed: 1,
     bestMs: 20 * minuteMs,
     waitingSince: records[2]!.at,
-    mode: 'timed',
   });
-  expect(said.chart.map(({ passed }) => passed)).toEqual([true, false]);
 });

@@ -10,8 +10,6 @@ import {
 import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
 import type { AnalysisEvidence, AttemptEvidence } from '../../../../content/standing/standing.ts';
 import { arrivedInTime } from '../../../../contract/attempt.ts';
-import type { Language } from '../../../../contract/languages.ts';
-import type { ChartAttempt } from '../../../_ui/standing/chart-layout.ts';
 
 export interface KataSummary {
   /** Counts attempts that were timed or have a submission. Like every field, it ignores given-up attempts. */
@@ -20,18 +18,12 @@ export interface KataSummary {
   passed: number;
   /** The shortest time to a first pass that counts. Null if there is none. */
   bestMs: number | null;
-  /** Timed attempts with a judged submission, oldest first. */
-  chart: readonly ChartAttempt[];
   /** The open timed attempt, if any. */
   running: AttemptRecord | null;
   /** When the prose that awaits review was submitted. */
   waitingSince: Date | null;
   lastAt: Date | null;
   again: Repetition;
-  /** The mode for repeating it: from memory, once the learner has passed it within the time limit. */
-  mode: 'timed' | 'from-memory';
-  /** The language to repeat it in, if every pass used the same other language. */
-  otherLanguage: Language | null;
 }
 
 type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
@@ -55,7 +47,6 @@ export function summariseKata(
     attempts: own.filter(({ id, mode }) => mode !== 'practice' || handedIn.has(id)).length,
     passed: evidence.filter(hasPassed).length,
     bestMs: counting.length > 0 ? Math.min(...counting.map(usedMsOf)) : null,
-    chart: evidence.filter(isJudged).filter(isAgainstClock).map(chartAttempt),
     running: own.find((attempt) => isOpen(attempt, now)) ?? null,
     waitingSince: waiting?.kind === 'analysis' ? waiting.writing.at : null,
     lastAt: Number.isFinite(lastAt) ? new Date(lastAt) : null,
@@ -63,15 +54,11 @@ export function summariseKata(
       evidence.flatMap((one) => resultOf(one, kata)),
       now.getTime(),
     ),
-    mode: counting.length > 0 && !prose ? 'from-memory' : 'timed',
-    otherLanguage: otherLanguage(kata, evidence),
   };
 }
 
 const isOpen = (attempt: AttemptRecord, now: Date): boolean =>
   attempt.mode !== 'practice' && attempt.end === null && arrivedInTime(attempt.deadlineAt, now);
-
-const isAgainstClock = ({ attempt }: AttemptOrAnalysis): boolean => attempt.mode !== 'practice';
 
 const usedMsOf = (one: AttemptOrAnalysis): number => (one.kind === 'attempt' ? one.submission.usedMs : one.usedMs);
 
@@ -83,13 +70,6 @@ function isJudged(one: AttemptOrAnalysis): boolean {
   if (one.kind === 'analysis') return ['accepted', 'returned'].includes(one.writing.review.kind);
   return !['queued', 'running', 'internal-error'].includes(one.submission.outcome);
 }
-
-const chartAttempt = (one: AttemptOrAnalysis): ChartAttempt => ({
-  id: one.attempt.id,
-  usedMs: usedMsOf(one),
-  passed: hasPassed(one),
-  fromMemory: one.attempt.mode === 'from-memory',
-});
 
 /** An attempt's input to the repetition schedule. Empty if it isn't judged yet, may still pass or was abandoned. */
 function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
@@ -104,11 +84,4 @@ function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
   const at = passed ? record.at : (attempt.endedAt ?? record.at);
   const rating = ratingOf({ passed, usedMs: usedMsOf(one), limitMs, overtime, mode: attempt.mode });
   return [{ at: at.getTime(), rating }];
-}
-
-function otherLanguage(kata: Kata, evidence: readonly AttemptOrAnalysis[]): Language | null {
-  const used = new Set(
-    evidence.flatMap((one) => (one.kind === 'attempt' && hasPassed(one) ? [one.submission.language] : [])),
-  );
-  return used.size === 1 ? (kata.languages.find((language) => !used.has(language)) ?? null) : null;
 }

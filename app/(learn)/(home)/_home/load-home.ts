@@ -1,7 +1,7 @@
 /** Computes everything on the home page from one read of the learner's records. */
 import type { Kata } from '../../../../content/kata.ts';
 import { countsLess } from '../../../../content/standing/cohort-count.ts';
-import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
+import { nextBestStep, stepForKata, type RequirementStep } from '../../../../content/standing/next-best-step.ts';
 import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../../content/standing/standing.ts';
 import { ofKata } from '../../../../content/words/lookup.ts';
@@ -13,17 +13,23 @@ import { selectOwnRecord } from '../../../_server/record/queries.ts';
 import { selectProgress, type CohortStanding } from '../../../_server/standing/progress.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata-summary.ts';
-import { nextStep, type NextStep } from './next-step.ts';
+import { nextRepetition, nextStep, type NextStep } from './next-step.ts';
 
 export interface Home {
   /** The catalogue, with this learner's own limits. */
   katas: readonly Kata[];
   /** By slug, for every kata in the catalogue. */
   summaries: Readonly<Record<string, KataSummary>>;
+  /** By slug: the step that the standard still needs for each kata, if any. */
+  steps: Readonly<Record<string, RequirementStep | null>>;
   standing: Standing;
+  /** The names of the learner's cohorts. */
+  cohorts: readonly string[];
   /** Null unless the learner's cohorts count less than `standing`. */
   cohort: CohortStanding | null;
   next: NextStep;
+  /** Null until every requirement is met. */
+  repetition: ReturnType<typeof nextRepetition>;
   /** The token of the learner's record of completion. */
   record: string | null;
   /** The worst violation in the submission that needs fixing, if it broke a rule. */
@@ -49,6 +55,9 @@ export async function loadHome(actor: Actor): Promise<Home> {
   const mend = next.kind === 'advance' ? next.mend : null;
   return {
     ...{ katas, summaries, standing, next, record, dates, mixed },
+    steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(byDate, katas, slug)])),
+    repetition: standing.next.kind === 'complete' ? nextRepetition({ katas, summaries }) : null,
+    cohorts: cohort?.names ?? [],
     cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
     violation: mend?.outcome === 'failed' ? await firstViolation(actor, mend.id) : null,
     recent: read.records.toReversed(),
@@ -60,6 +69,6 @@ async function firstViolation(actor: Actor, id: string): Promise<Violation | nul
   const submission = await selectOptionalSubmission(actor, id);
   if (submission?.state.kind !== 'done' || submission.state.verdict.kind !== 'failed') return null;
   const { kata, violations } = submission.state.verdict;
-  const [first] = violations;
+  const first = violations.find(({ harm }) => harm) ?? violations[0];
   return first ? { ...first, counterexample: ofKata(kata, first.counterexample) } : null;
 }

@@ -12,15 +12,21 @@ import {
   submission,
 } from '../../../../content/testing/standing-records.ts';
 import { summariseKata } from './kata-summary.ts';
-import { nextStep } from './next-step.ts';
+import { nextRepetition, nextStep } from './next-step.ts';
 
-function next(records: StandingRecord[], now = new Date(0), more: AttemptRecord[] = [], record: string | null = null) {
+function situation(
+  records: StandingRecord[],
+  now = new Date(0),
+  more: AttemptRecord[] = [],
+  record: string | null = null,
+) {
   const attempts = [...new Set([...records.flatMap((record) => record.attempt ?? []), ...more])];
   const summaries = Object.fromEntries(
     allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, records }, now)]),
   );
-  return nextStep({ katas: allOpen, summaries, records, step: standingOf(records, allOpen).next, record });
+  return { katas: allOpen, summaries, records, step: standingOf(records, allOpen).next, record };
 }
+const next = (...given: Parameters<typeof situation>) => nextStep(situation(...given));
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 
 test('a newcomer begins with the first kata', () => {
@@ -51,7 +57,7 @@ test('an attempt whose clock runs comes before everything else', () => {
   expect(next([judged], into(running, 5), [running])).toMatchObject({ kind: 'running', attempt: { id: running.id } });
 });
 
-test('with everything met the record comes first, and then the kata that has been due the longest', () => {
+test('with everything met the record stays the next step, and the repetition is the one that is due first', () => {
   const paid = attempt('idempotent-payments', 'timed');
   const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const all = [
@@ -66,10 +72,7 @@ test('with everything met the record comes first, and then the kata that has bee
   ].toSorted((a, b) => a.at.getTime() - b.at.getTime());
   const inTenYears = new Date('2037-01-01');
   expect(next(all, inTenYears)).toMatchObject({ kind: 'complete', record: null });
-  expect(next(all, inTenYears, [], 'token')).toMatchObject({
-    kind: 'repeat',
-    kata: { slug: 'idempotent-payments' },
-    mode: 'from-memory',
-  });
-  expect(next(all, all[0]!.at, [], 'token')).toMatchObject({ kind: 'complete', record: 'token' });
+  expect(next(all, inTenYears, [], 'token')).toMatchObject({ kind: 'complete', record: 'token' });
+  expect(nextRepetition(situation(all, inTenYears))?.kata.slug).toBe('idempotent-payments');
+  expect(nextRepetition(situation([]))).toBeNull();
 });

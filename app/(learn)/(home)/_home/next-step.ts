@@ -1,7 +1,4 @@
-/**
- * Picks a learner's next step: a running attempt or job first, then progress towards the standard, then a due
- * repetition. Pure.
- */
+/** Picks a learner's next step: a running attempt or job first, then progress towards the standard. Pure. */
 import type { Kata } from '../../../../content/kata.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../../content/standing/standing-record.ts';
 import type { NextBestStep } from '../../../../content/standing/standing.ts';
@@ -15,9 +12,7 @@ export type NextStep =
   /** The standard's next step. `mend` is the kata's newest submission, if neither it nor an earlier one passed. */
   | { kind: 'advance'; step: NextBestStep; kata: Kata | null; first: boolean; mend: SubmissionRecord | null }
   /** Every requirement is met. `record` is the token of the learner's record of completion, once they have one. */
-  | { kind: 'complete'; step: NextBestStep; record: string | null }
-  /** The learner can do nothing for the standard right now, and this kata is the most overdue. */
-  | { kind: 'repeat'; kata: Kata; mode: 'timed' | 'from-memory' };
+  | { kind: 'complete'; step: NextBestStep; record: string | null };
 
 export interface Situation {
   katas: readonly Kata[];
@@ -38,14 +33,10 @@ export function nextStep({ katas, summaries, records, step, record }: Situation)
   const newest = records.findLast((record) => record.kind === 'submission');
   const newestKata = open.find(({ slug }) => slug === newest?.kata);
   if (newest && newestKata && isBeingJudged(newest)) return { kind: 'await', kata: newestKata, submission: newest };
-  // The record comes before any repetition, until the learner has one.
-  if (step.kata === null && (step.kind !== 'complete' || record !== null)) {
-    const due = longestDue(open, summaries);
-    if (due) return { kind: 'repeat', kata: due, mode: summaries[due.slug]!.mode };
-  }
   if (step.kind === 'complete') return { kind: 'complete', step, record };
   const kata = open.find(({ slug }) => slug === step.kata) ?? null;
-  return { kind: 'advance', step, kata, first: records.length === 0, mend: kata && toMend(kata, summaries, records) };
+  const mend = kata && step.kind === 'begin' ? toMend(kata, summaries, records) : null;
+  return { kind: 'advance', step, kata, first: records.length === 0, mend };
 }
 
 const isBeingJudged = ({ outcome }: SubmissionRecord): boolean => outcome === 'queued' || outcome === 'running';
@@ -59,11 +50,14 @@ function toMend(kata: Kata, summaries: Situation['summaries'], records: Situatio
   );
 }
 
-function longestDue(katas: readonly Kata[], summaries: Situation['summaries']): Kata | null {
-  const dueAt = ({ slug }: Kata): number => {
-    const again = summaries[slug]?.again;
-    return again?.kind === 'scheduled' && again.due && summaries[slug]!.passed > 0 ? again.dueAt : Infinity;
-  };
-  const first = katas.toSorted((a, b) => dueAt(a) - dueAt(b))[0];
-  return first && dueAt(first) < Infinity ? first : null;
+/** The passed kata whose repetition is due first, and when, in ms since 1970. */
+export function nextRepetition({
+  katas,
+  summaries,
+}: Pick<Situation, 'katas' | 'summaries'>): { kata: Kata; dueAt: number } | null {
+  const scheduled = katas.flatMap((kata) => {
+    const { again, passed } = summaries[kata.slug]!;
+    return kata.status === 'open' && again.kind === 'scheduled' && passed > 0 ? [{ kata, dueAt: again.dueAt }] : [];
+  });
+  return scheduled.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? null;
 }

@@ -1,7 +1,10 @@
 /** The panel's text and buttons for each next step. */
 import type { ReactNode } from 'react';
 import { firstKata } from '../../../../content/catalogue.ts';
+import type { Kata } from '../../../../content/kata.ts';
+import { wayInto } from '../../../../content/standing/next-best-step.ts';
 import type { SubmissionRecord } from '../../../../content/standing/standing-record.ts';
+import type { NextBestStep } from '../../../../content/standing/standing.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { ButtonLook } from '../../../_ui/button.tsx';
@@ -48,18 +51,6 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
         text: 'Your submission is being judged. You can follow its progress.',
         acts: [{ href: `/submissions/${next.submission.id}`, word: 'View progress', look: 'primary' }],
       };
-    case 'repeat': {
-      const { kata, mode } = next;
-      const word = mode === 'from-memory' ? 'From memory' : 'Open kata';
-      return {
-        title: `Due: ${kata.title}`,
-        text: 'Rebuild it from scratch and it will stick.',
-        acts: [
-          { href: `/katas/${kata.slug}?start=${mode}`, word: `${word}, ${kata.limitMinutes} min`, look: 'primary' },
-          practise(kata.slug),
-        ],
-      };
-    }
     case 'complete': {
       const { step, record } = next;
       const act =
@@ -74,17 +65,14 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
 }
 
 function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, violation: Violation | null): NextWords {
-  const code = kata !== null && kata.languages.length > 0 && step.kind === 'begin';
-  // A step without a kata only links back to this page, where nothing is due.
-  const begin: Act[] = step.kata === null ? [] : [{ href: step.href, word: step.act, look: 'primary' }];
   return {
     title: titleOf({ step, first }),
     text:
       (mend && mendText(mend, violation)) ??
       (first && kata ? `${kata.summary}${step.kata === firstKata.slug ? ' This is the first kata.' : ''}` : step.text),
     acts: [
-      ...begin,
-      ...(code ? [practise(kata.slug)] : []),
+      { href: step.href, word: step.act, look: 'primary' },
+      ...(kata && kata.languages.length > 0 && step.kind === 'begin' ? [otherWay(kata, step)] : []),
       ...(mend
         ? [
             {
@@ -98,11 +86,13 @@ function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, vi
   };
 }
 
-const practise = (slug: string): Act => ({
-  href: `/katas/${slug}?start=practice`,
-  word: 'Practise untimed',
-  look: 'plain',
-});
+/** The clock if the step offers practice, and practice otherwise. */
+function otherWay(kata: Kata, step: NextBestStep): Act {
+  const [practice, timed] = [wayInto(kata, 'practice'), wayInto(kata, 'timed')];
+  return step.href === practice.href
+    ? { href: timed.href, word: timed.act, look: 'plain' }
+    : { href: practice.href, word: 'Practise untimed', look: 'plain' };
+}
 
 function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 'first'>): string {
   if (first && step.kata === firstKata.slug) return firstKata.invitation ?? `Start with ${firstKata.title}`;

@@ -77,12 +77,6 @@ function detailOf(record: SubmissionRecord): string {
   return headline && (outcome === 'crashed' || outcome === 'rejected') ? `: ${visibleText(headline)}` : '';
 }
 
-const kindWords: Record<WritingRecord['kind'], string> = {
-  analysis: 'analysis',
-  argument: 'argument',
-  explanation: 'one sentence',
-};
-
 const reviewStatus = {
   incomplete: { tone: 'none', glyph: Hourglass, word: 'Not finished in time' },
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Waiting' },
@@ -103,7 +97,7 @@ function WritingLine({ record }: { record: WritingRecord }) {
         </Status>
       }
       href={kind === 'explanation' ? `/explanations/${kata}` : `/writings/${id}`}
-      title={`${titleOf(kata)}, ${kindWords[kind]}`}
+      title={`${titleOf(kata)}, ${kind}`}
     >
       <span className="block text-12 text-ink-3">
         <span aria-hidden="true">{word}</span> {whoActs(review)}

@@ -1,16 +1,14 @@
 /** The steps that the standard still requires, best first. The first button is the page's only filled one. */
-import { nextBestStep, nextSteps } from '../../../../../../content/standing/next-best-step.ts';
+import { nextBestStep } from '../../../../../../content/standing/next-best-step.ts';
 import type { Progress } from '../../../../../_server/standing/progress.ts';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import { Link } from '../../../../../_ui/link.tsx';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
 import { RequirementGlyph, requirementWord } from '../../../../../_ui/standing/requirement-state.tsx';
-
-/** More would push the solutions off the screen, and Standing lists everything. */
-const stepsMax = 3;
+import { stepsAfterPass } from './after-pass.ts';
 
 export function NextSteps({ progress: { byDate, katas }, kata }: { progress: Progress; kata: string }) {
-  const steps = nextSteps(byDate, katas, kata).slice(0, stepsMax);
+  const steps = stepsAfterPass(byDate, katas, kata);
   return (
     <section aria-labelledby="asks" className="mt-6">
       <div className="side-head">

@@ -7,6 +7,7 @@ import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { StandingRing } from '../../../../../_ui/standing/ring.tsx';
 import { summarisePassed } from '../../../../../_ui/verdict/words.ts';
 import { argumentSentence, passedSentence } from '../../result.ts';
+import { achievement } from './after-pass.ts';
 import type { Passed } from './load-passed.ts';
 
 export function PassedHead({ kata, passed: { pass, verdict, attempts, progress } }: { kata: Kata; passed: Passed }) {
@@ -14,6 +15,7 @@ export function PassedHead({ kata, passed: { pass, verdict, attempts, progress }
   const row = attempts.find(({ id }) => id === pass.attempt.id);
   const shortfall = argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.records.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
+  const { figure, caption } = achievement(standing.requirements, kata.slug);
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
@@ -39,10 +41,8 @@ export function PassedHead({ kata, passed: { pass, verdict, attempts, progress }
       <div className="flex items-center gap-4">
         <StandingRing standing={standing} size="small" />
         <p className="text-ink-2">
-          <b className="block text-20 text-ink">
-            {standing.met} of {standing.requirements.length}
-          </b>
-          requirements met
+          <b className="block text-20 text-ink">{figure}</b>
+          {caption}
         </p>
       </div>
       {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}

@@ -1,0 +1,116 @@
+/** Whichever requirements are open, the card, the katas' rows and the page after a pass lead to the standard. */
+import { expect, test } from 'vitest';
+import { stepForKata } from '../../../../content/standing/next-best-step.ts';
+import { standingOf } from '../../../../content/standing/standard.ts';
+import type { ReviewState, StandingRecord } from '../../../../content/standing/standing-record.ts';
+import {
+  accepted,
+  allOpen,
+  analysis,
+  argument,
+  attempt,
+  explanation,
+  returned,
+  submission,
+  waiting,
+} from '../../../../content/testing/standing-records.ts';
+import type { Mode } from '../../../../contract/attempt.ts';
+import { stepsAfterPass } from '../../katas/[slug]/passed/_passed/after-pass.ts';
+import { summariseKata } from './kata-summary.ts';
+import { nextStep } from './next-step.ts';
+
+/** A learner's work on one requirement, and the link that each kata then needs. */
+type State = [records: StandingRecord[], needs: Record<string, string>];
+
+const slugs = ['logical-clocks', 'raft-election', 'idempotent-payments', 'outage-postmortem'] as const;
+const [clocks, raft, payments, postmortem] = slugs;
+const toAssess: ReviewState = { kind: 'waiting', for: 'writer' };
+
+const pass = (kata: string, mode: Mode) => submission(attempt(kata, mode));
+const start = (kata: string, mode: Mode) => ({ [kata]: `/katas/${kata}?start=${mode}` });
+const analysed = (incident: string, review: ReviewState) =>
+  analysis(attempt(postmortem, 'timed', { incident }), { review });
+const explained = (katas: readonly string[]) => katas.map((kata) => explanation(kata, { review: accepted }));
+const unexplained = (katas: readonly string[]) =>
+  Object.fromEntries(katas.map((kata) => [kata, `/explanations/${kata}`]));
+
+const paid = attempt(payments, 'timed');
+const [sentBack, unassessed] = [analysed('b', returned), analysed('b', toAssess)];
+const choose = { [postmortem]: `/katas/${postmortem}` };
+
+const statesPerRequirement: State[][] = [
+  [
+    [[], start(clocks, 'practice')],
+    [[pass(clocks, 'practice')], start(clocks, 'timed')],
+    [[pass(clocks, 'timed')], start(clocks, 'from-memory')],
+    [[pass(clocks, 'from-memory')], start(clocks, 'timed')],
+    [[pass(clocks, 'timed'), pass(clocks, 'from-memory')], {}],
+  ],
+  [
+    [[], start(raft, 'practice')],
+    [[pass(raft, 'practice')], start(raft, 'timed')],
+    [[pass(raft, 'timed')], {}],
+  ],
+  [
+    [[], start(payments, 'practice')],
+    [[pass(payments, 'timed')], start(payments, 'timed')],
+    // Assessing the argument is optional.
+    [[submission(paid), argument(paid, { review: toAssess })], {}],
+  ],
+  [
+    [[], choose],
+    [[analysed('a', accepted)], choose],
+    [[analysed('a', accepted), sentBack], { [postmortem]: `/writings/${sentBack.id}` }],
+    [[analysed('a', accepted), unassessed], { [postmortem]: `/writings/${unassessed.id}` }],
+    [[analysed('a', accepted), analysed('b', waiting), analysed('c', returned)], {}],
+    [[analysed('a', accepted), analysed('b', accepted)], {}],
+  ],
+  [
+    [[], unexplained(slugs)],
+    [explained([clocks, payments]), unexplained([raft, postmortem])],
+    [[...explained(slugs.slice(1)), explanation(clocks, { review: returned })], unexplained([clocks])],
+    [explained(slugs), {}],
+  ],
+];
+
+const combinations = statesPerRequirement.reduce<State[][]>(
+  (before, states) => before.flatMap((chosen) => states.map((state) => [...chosen, state])),
+  [[]],
+);
+
+const learners = combinations.map((states) => {
+  const records = states.flatMap(([own]) => own).toSorted((a, b) => a.at.getTime() - b.at.getTime());
+  const needs = states.map(([, links]) => links);
+  return { records, needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(records, allOpen) };
+});
+
+test('the card offers a step that the standard needs, even when every repetition is due', () => {
+  expect(learners).toHaveLength(5 * 3 * 3 * 6 * 4);
+  const inTenYears = new Date('2037-01-01');
+  for (const { records, needed, met, next: step } of learners) {
+    const read = { records, attempts: [] };
+    const summaries = Object.fromEntries(allOpen.map((kata) => [kata.slug, summariseKata(kata, read, inTenYears)]));
+    const card = nextStep({ katas: allOpen, summaries, records, step, record: null });
+    expect(card).toMatchObject({ kind: met === 5 ? 'complete' : 'advance', step });
+    if (needed.length > 0) expect(needed).toContain(step.href);
+    else expect(step.kind).toBe(met === 5 ? 'complete' : 'wait');
+  }
+});
+
+test('each row offers the step for its kata’s requirement, then its explanation, then nothing', () => {
+  for (const { requirements, needs } of learners)
+    expect(slugs.map((slug) => stepForKata(requirements, allOpen, slug)?.step.href)).toEqual(
+      slugs.map((slug) => needs.find((links) => slug in links)?.[slug]),
+    );
+});
+
+test('the page after a pass offers what that kata still needs, and optional work only at the end', () => {
+  for (const { requirements, needs, needed } of learners)
+    for (const [index, slug] of [clocks, raft, payments].entries()) {
+      const offered = stepsAfterPass(requirements, allOpen, slug).map(({ step }) => step.href);
+      const required = offered.filter((href) => needed.includes(href));
+      expect(offered.slice(0, required.length)).toEqual(required);
+      expect(required.length > 0).toBe(needed.length > 0);
+      expect(offered).toEqual(expect.arrayContaining(Object.values(needs[index]!)));
+    }
+});

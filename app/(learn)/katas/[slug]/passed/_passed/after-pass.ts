@@ -1,0 +1,30 @@
+/** What the page after a pass says about the standard. Pure. */
+import type { Kata } from '../../../../../../content/kata.ts';
+import { nextSteps, type RequirementStep } from '../../../../../../content/standing/next-best-step.ts';
+import type { RequirementStanding } from '../../../../../../content/standing/standing.ts';
+
+/** More would push the solutions off the screen, and Standing lists everything. */
+const stepsMax = 3;
+
+/** The best few steps, and always those for the kata just passed. */
+export const stepsAfterPass = (
+  requirements: readonly RequirementStanding[],
+  katas: readonly Kata[],
+  passed: string,
+): RequirementStep[] =>
+  nextSteps(requirements, katas, passed).filter(({ step }, index) => index < stepsMax || step.kata === passed);
+
+/** The words beside the ring. Until a requirement is met they say what the pass achieved, rather than "0 of 5". */
+export function achievement(
+  requirements: readonly RequirementStanding[],
+  passed: string,
+): { figure: string; caption: string } {
+  const met = requirements.filter(({ state }) => state === 'met').length;
+  if (met > 0) return { figure: `${met} of ${requirements.length}`, caption: 'requirements met' };
+  const own = requirements.find(
+    ({ requirement }) => requirement.demand !== 'explanations' && requirement.katas.includes(passed),
+  );
+  return own && own.have > 0
+    ? { figure: `${own.have} of ${own.need}`, caption: `towards requirement ${own.requirement.number}` }
+    : { figure: 'Your code works', caption: own ? 'Timed passes count towards the standard' : 'This kata is optional' };
+}

@@ -1,0 +1,5 @@
+import { visibleText } from '../../content/words/visible-text.ts';
+
+/** "A, B and C". Each name is isolated, so that right-to-left text in one cannot reorder the words around it. */
+export const listedNames = (names: readonly string[]): string =>
+  new Intl.ListFormat('en-GB').format(names.map((name) => `\u2068${visibleText(name)}\u2069`));
