@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { isOwed } from '../../../content/standing/next-best-step.ts';
 import { requirementsOf } from '../../../content/standing/standard.ts';
 import { attempt, submission } from '../../../content/testing/standing-records.ts';
-import { inOrderOfDates, isOwed, nextDateOf } from './next-date.ts';
+import { inOrderOfDates, nextDateOf } from './next-date.ts';
 import type { DateAt, NextDate } from './next-date.ts';
 
 const at = (atMs: number | null, cohort = 'Spring'): DateAt | null =>

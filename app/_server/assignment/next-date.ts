@@ -37,8 +37,6 @@ export function nextDateOf(dates: readonly CohortDates[], nowMs: number): NextDa
   return { kind: next.atMs <= nowMs ? 'late' : 'due', due: null, ...next };
 }
 
-export { isOwed } from '../../../content/standing/next-best-step.ts';
-
 /** Sorts requirements by their katas' due dates. Katas without a date follow, and those that open later come last. */
 export function inOrderOfDates(
   requirements: readonly RequirementStanding[],

@@ -1,5 +1,6 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
 import { isPasted } from '../../../content/attempt/arrival.ts';
+import { isOwed } from '../../../content/standing/next-best-step.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
@@ -8,7 +9,6 @@ import type { RequirementStanding, WhyNot } from '../../../content/standing/stan
 import { stuckOn } from '../../../content/trouble/stuck.ts';
 import { stuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
-import { isOwed } from '../assignment/next-date.ts';
 import { listDues } from '../assignment/list-dues.ts';
 import { now } from '../../../records/clock.ts';
 import { listAtWork } from './at-work.ts';

@@ -1,11 +1,11 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their cohorts' dates. */
 import type { Kata } from '../../../content/kata.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
-import { nextBestStep } from '../../../content/standing/next-best-step.ts';
+import { isOwed, nextBestStep } from '../../../content/standing/next-best-step.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { NextBestStep, RequirementStanding, Standing } from '../../../content/standing/standing.ts';
 import type { Actor } from '../account/actor.ts';
-import { inOrderOfDates, isOwed, type NextDate } from '../assignment/next-date.ts';
+import { inOrderOfDates, type NextDate } from '../assignment/next-date.ts';
 import { selectNextDates } from '../assignment/select-next-dates.ts';
 import { now } from '../../../records/clock.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';

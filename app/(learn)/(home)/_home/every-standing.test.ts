@@ -34,6 +34,7 @@ const explained = (katas: readonly string[]) => katas.map((kata) => explanation(
 const unexplained = (katas: readonly string[]) =>
   Object.fromEntries(katas.map((kata) => [kata, `/explanations/${kata}`]));
 
+const remembered = () => submission(attempt(clocks, 'from-memory'), { part: 'process' });
 const paid = attempt(payments, 'timed');
 const [sentBack, unassessed] = [analysed('b', returned), analysed('b', toAssess)];
 const choose = { [postmortem]: `/katas/${postmortem}` };
@@ -43,8 +44,8 @@ const statesPerRequirement: State[][] = [
     [[], start(clocks, 'practice')],
     [[pass(clocks, 'practice')], start(clocks, 'timed')],
     [[pass(clocks, 'timed')], start(clocks, 'from-memory')],
-    [[pass(clocks, 'from-memory')], start(clocks, 'timed')],
-    [[pass(clocks, 'timed'), pass(clocks, 'from-memory')], {}],
+    [[remembered(), remembered()], start(clocks, 'timed')],
+    [[pass(clocks, 'timed'), remembered()], {}],
   ],
   [
     [[], start(raft, 'practice')],

@@ -45,7 +45,7 @@ export function KataRow({ kata, number, summary, needed, children }: KataRowProp
         <p className="mt-0.5 text-12 text-ink-3">
           {kata.languages.length > 0 ? kata.languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
           {!requiredKatas.includes(kata.slug) && ' · Optional'}
-          {kata.languages.length > 0 && summary.passed > 0 && !summary.running && (
+          {kata.languages.length > 0 && summary.solved && !summary.running && (
             <>
               {' · '}
               <Link href={`/katas/${kata.slug}/passed#solutions`}>

@@ -29,6 +29,7 @@ it('nothing done: nothing to say, and nothing due', () => {
   expect(summary([])).toEqual({
     attempts: 0,
     passed: 0,
+    solved: false,
     bestMs: null,
     running: null,
     waitingSince: null,
@@ -69,6 +70,13 @@ it('counts timed attempts, and practice that has a submission', () => {
   const records = [submission(attempt('logical-clocks', 'timed')), submission(attempt('logical-clocks', 'practice'))];
   const empty = [attempt('logical-clocks', 'from-memory'), attempt('logical-clocks', 'practice')];
   expect(summary(records, new Date(0), empty).attempts).toBe(3);
+});
+
+it('a quick pass of a part sets no best time, opens no solutions and is repeated like an ordinary pass', () => {
+  const started = attempt('logical-clocks', 'from-memory');
+  const part = summary([submission(started, { part: 'process', usedMs: minuteMs })], started.startedAt);
+  expect(part).toMatchObject({ passed: 1, solved: false, bestMs: null });
+  expect(part.again).toEqual(summary([submission(started, { usedMs: 15 * minuteMs })], started.startedAt).again);
 });
 
 describe('when to repeat', () => {

@@ -1,5 +1,5 @@
 /** Summarises a learner's attempts of one kata: how many, how fast, and when to repeat it. Pure. */
-import { analysesOf, attemptsOf, isGivenUp } from '../../../../content/standing/evidence.ts';
+import { analysesOf, attemptsOf, isGivenUp, isWhole } from '../../../../content/standing/evidence.ts';
 import type { Kata } from '../../../../content/kata.ts';
 import {
   ratingOf,
@@ -16,7 +16,9 @@ export interface KataSummary {
   attempts: number;
   /** How many of them passed, whether or not the pass counts. For prose, how many were accepted. */
   passed: number;
-  /** The shortest time to a first pass that counts. Null if there is none. */
+  /** Whether one of them passed the whole kata, which opens the solutions. */
+  solved: boolean;
+  /** The shortest time to a whole pass that counts. Null if there is none. */
   bestMs: number | null;
   /** The open timed attempt, if any. */
   running: AttemptRecord | null;
@@ -39,13 +41,14 @@ export function summariseKata(
   const evidence: AttemptOrAnalysis[] = (
     prose ? analysesOf(records, kata.slug) : attemptsOf(records, kata.slug)
   ).toSorted((a, b) => a.attempt.number - b.attempt.number);
-  const counting = evidence.filter((one) => one.counting.kind === 'counts');
+  const counting = evidence.filter((one) => one.counting.kind === 'counts' && isWhole(one));
   const waiting = evidence.find((one) => one.counting.kind === 'waits');
   const handedIn = new Set(evidence.map(({ attempt }) => attempt.id));
   const lastAt = Math.max(...records.filter((record) => record.kata === kata.slug).map(({ at }) => at.getTime()));
   return {
     attempts: own.filter(({ id, mode }) => mode !== 'practice' || handedIn.has(id)).length,
     passed: evidence.filter(hasPassed).length,
+    solved: evidence.some((one) => hasPassed(one) && isWhole(one)),
     bestMs: counting.length > 0 ? Math.min(...counting.map(usedMsOf)) : null,
     running: own.find((attempt) => isOpen(attempt, now)) ?? null,
     waitingSince: waiting?.kind === 'analysis' ? waiting.writing.at : null,
@@ -83,5 +86,6 @@ function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
   const overtime = one.counting.kind === 'does-not-count' && one.counting.why === 'overtime';
   const at = passed ? record.at : (attempt.endedAt ?? record.at);
   const rating = ratingOf({ passed, usedMs: usedMsOf(one), limitMs, overtime, mode: attempt.mode });
-  return [{ at: at.getTime(), rating }];
+  // The limit is meant for the whole kata, so a part's time says nothing about ease.
+  return [{ at: at.getTime(), rating: rating === 'easy' && !isWhole(one) ? 'good' : rating }];
 }
