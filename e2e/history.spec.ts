@@ -38,7 +38,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(page).toHaveURL('/attempts');
     await expect(page.getByRole('heading', { name: 'Today' })).toBeVisible();
     await expect(page.getByRole('row', { name: /attempt 1/ })).toContainText('Practice, TypeScript');
-    await expect(page.getByRole('row', { name: /attempt 1/ })).toContainText('passed, pasted');
+    await expect(page.getByRole('row', { name: /attempt 1/ })).toContainText(/passed(?!, pasted)/);
     await takeScreenshots(page, 'history', expectAccessible, { thorough: true });
   });
 
@@ -49,7 +49,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(timeline.getByRole('link', { name: 'Submission 1' })).toBeVisible();
     await expect(timeline).toContainText(invariant);
     await expect(timeline).toContainText('Passed');
-    await expect(timeline).toContainText('pasted');
+    await expect(timeline).not.toContainText('pasted');
     await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first!.id);
     await takeScreenshots(page, 'attempt', expectAccessible);
   });

@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import { requireActor } from '../../_server/account/session.ts';
 import { selectAccuracy } from '../../_server/spotting/queries.ts';
 import { selectStanding } from '../../_server/standing/queries.ts';
+import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
 import { SpottingSection } from './_standing/spotting-section.tsx';
 import { StandingFrame } from './_standing/standing-frame.tsx';
@@ -20,6 +21,7 @@ export default async function StandingPage() {
         ))}
       </ol>
       <SpottingSection accuracy={accuracy} />
+      <Hashes standing={standing} />
     </StandingFrame>
   );
 }

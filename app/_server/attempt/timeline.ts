@@ -128,7 +128,9 @@ export async function selectOptionalTimeline(
     }),
     ...submissions.toReversed().map((submission, index): TimelineEvent => {
       const at = submission.createdAt;
-      return { kind: 'submission', at, number: index + 1, inTime: inTime(row, at), submission };
+      // How the code arrived is for instructors only.
+      const shown = owner === actor.id ? { ...submission, pastedPercent: null } : submission;
+      return { kind: 'submission', at, number: index + 1, inTime: inTime(row, at), submission: shown };
     }),
     ...writings.map((writing): TimelineEvent => ({ kind: 'writing', at: writing.createdAt, writing })),
     ...(deadlineAt !== null && (endedAt === null || endedAt >= deadlineAt)

@@ -68,24 +68,20 @@ it('no longer vouches for a pass whose attempt was given up afterwards', async (
   expect(await selectSharedRecord(token, 'there')).toMatchObject({ record: { holds: false } });
 });
 
-it('says how the code arrived, and still opens if it predates that field', async () => {
+it('never says how much was pasted, and an older record that stored it still holds', async () => {
   const actor = await someActor();
   await completeAlone(actor);
   await database().submission.updateMany({ where: { accountId: actor.id }, data: { pastedPercent: 94 } });
   const token = await make(actor);
-  const arrivals = async () => {
-    const shared = await selectSharedRecord(token, 'there');
-    if (shared.kind !== 'valid') throw new Error(shared.kind);
-    const entries = shared.record.requirements.flatMap((one) => one.entries.map(({ entry }) => entry));
-    const percents = entries.flatMap((entry) => (entry.kind === 'attempt' ? [entry.pastedPercent] : []));
-    return { holds: shared.record.holds, percents };
-  };
-  expect(await arrivals()).toEqual({ holds: true, percents: [94, 94, 94, 94] });
-  const { evidence } = await database().completionRecord.findUniqueOrThrow({ where: { token } });
-  const before = JSON.parse(JSON.stringify(evidence).replaceAll(',"pastedPercent":94', '')) as Prisma.InputJsonValue;
-  expect(JSON.stringify(before)).not.toContain('pastedPercent');
-  await database().completionRecord.update({ where: { token }, data: { evidence: before } });
-  expect(await arrivals()).toEqual({ holds: true, percents: [null, null, null, null] });
+  const stored = JSON.stringify((await database().completionRecord.findUniqueOrThrow({ where: { token } })).evidence);
+  expect(stored).not.toContain('pasted');
+  const older = stored.replaceAll('"traceHash":', '"pastedPercent":94,"traceHash":');
+  expect(older.match(/pastedPercent/g)).toHaveLength(4);
+  const evidence = JSON.parse(older) as Prisma.InputJsonValue;
+  await database().completionRecord.update({ where: { token }, data: { evidence } });
+  const shared = await selectSharedRecord(token, 'there');
+  expect(shared).toMatchObject({ kind: 'valid', record: { holds: true } });
+  expect(JSON.stringify(shared)).not.toContain('pasted');
 });
 
 it('is withdrawn by its owner alone, for good, and a new one has another link', async () => {

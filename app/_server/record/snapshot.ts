@@ -37,8 +37,6 @@ const entry = z.discriminatedUnion('kind', [
     part: z.string().optional(),
     suite: z.string(),
     traceHash: z.string(),
-    /** How much of the code arrived at once. Null in records that predate this field. */
-    pastedPercent: z.int().nullable().default(null),
     argument: writing.nullable(),
   }),
   z.object({
@@ -52,6 +50,7 @@ const entry = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('explanation'), kata: z.string(), writing }),
 ]);
 
+/** Older records also store `pastedPercent`. Parsing drops it, because only instructors may see it. */
 export const snapshotSchema = z.object({
   requirements: z.array(z.object({ number: z.int(), sentence: z.string(), entries: z.array(entry) })),
 });
@@ -118,7 +117,6 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
         ...(submission.part !== null && { part: submission.part }),
         suite: submission.suite,
         traceHash: submission.traceHash,
-        pastedPercent: submission.pastedPercent,
         argument: argument && writingOf(argument, hashes),
       };
     }

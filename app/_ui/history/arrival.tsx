@@ -1,4 +1,4 @@
-/** How the text of a submission arrived. Learners and instructors see the same words. */
+/** How the text of a submission arrived, for instructors. */
 import { ClipboardPaste } from 'lucide-react';
 import { arrivalWords, isPasted } from '../../../content/attempt/arrival.ts';
 import { smallIcon } from '../icon.ts';

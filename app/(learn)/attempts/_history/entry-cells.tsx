@@ -1,7 +1,6 @@
 /** The cells of a history row: outcome, name, mode and figures. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { findKata } from '../../../../content/catalogue.ts';
-import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { counted } from '../../../../contract/text/counted.ts';
@@ -37,7 +36,6 @@ function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
     modeNames[mode],
     language && languageRecords[language].name,
     state.kind === 'open' && passed && 'passed',
-    passed && arrivalWord(passed.pastedPercent),
   ];
   return (
     <>

@@ -1,7 +1,6 @@
-/** One piece of evidence: whether it counts, its kind, date and mode, the time used, and its proof. */
+/** One piece of evidence: whether it counts, its kind, date and mode, the time used, and its verdict or review. */
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { arrivalWord } from '../../../../content/attempt/arrival.ts';
 import { findKata } from '../../../../content/catalogue.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import {
@@ -19,6 +18,7 @@ import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
 import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
+import { partWords } from '../../../_ui/standing/part-words.ts';
 import { OutcomeStatus, Status } from '../../../_ui/status.tsx';
 
 export function EvidenceRow({ evidence }: { evidence: Evidence }) {
@@ -38,8 +38,8 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   const failed = !givenUp && submission.outcome === 'failed' && submission.headline;
   const details = [
     attempt.mode === 'from-memory' && 'from memory',
+    partWords(submission.kata, submission.part),
     submission.outcome === 'passed' && languageRecords[submission.language].name,
-    submission.outcome === 'passed' && arrivalWord(submission.pastedPercent),
     !failed && reasonWords(evidence),
   ].filter(Boolean);
   return (
@@ -78,24 +78,21 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
           </>
         )}
       </td>
-      <td className="num used">{attempt.mode === 'practice' ? '' : clockText(submission.usedMs)}</td>
-      <td className="proof font-mono text-12" translate="no">
-        <Link className="text-ink-3" href={`/submissions/${submission.id}`}>
-          {submission.suite ? (
-            <>
-              suite {submission.suite.slice(0, 7)} &nbsp;trace {inFours(submission.traceHash.slice(0, 8))}
-            </>
-          ) : (
-            'submission'
-          )}
-        </Link>
+      <td className="num used">{attempt.mode === 'practice' ? '' : <TimeUsed ms={submission.usedMs} />}</td>
+      <td className="more text-12">
+        <Link href={`/submissions/${submission.id}`}>Verdict</Link>
       </td>
     </tr>
   );
 }
 
-/** Groups a hash's digits so that it can be compared by eye. */
-const inFours = (hash: string): string => hash.replaceAll(/(.{4})(?=.)/g, '$1\u00A0');
+/** The unit tells it from the time of day in the same row. */
+const TimeUsed = ({ ms }: { ms: number }): ReactNode => (
+  <>
+    {clockText(ms)}
+    <span className="unit">min</span>
+  </>
+);
 
 function AnalysisRow({ evidence }: { evidence: AnalysisEvidence }) {
   const { writing, counting, usedMs, incident } = evidence;
@@ -117,10 +114,10 @@ function AnalysisRow({ evidence }: { evidence: AnalysisEvidence }) {
           <Reviewed writing={writing} />
         )}
       </td>
-      <td className="num used">{clockText(usedMs)}</td>
-      <td className="proof text-12 text-ink-3" translate="no">
-        {writing.words} words
+      <td className="num used">
+        <TimeUsed ms={usedMs} />
       </td>
+      <td className="more text-12 text-ink-3">{writing.words} words</td>
     </tr>
   );
 }
@@ -154,9 +151,7 @@ function ExplanationRow({ evidence }: { evidence: ExplanationEvidence }) {
           <span className="text-ink-3">{reasonWords(evidence)}</span>
         )}
       </td>
-      <td className="proof text-12 text-ink-3" translate="no">
-        {writing && <Reviewed writing={writing} />}
-      </td>
+      <td className="more text-12 text-ink-3">{writing && <Reviewed writing={writing} />}</td>
     </tr>
   );
 }

@@ -32,10 +32,13 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
               <col className="w-7" />
               <col className="w-[13.5rem]" />
               <col />
-              <col className="w-[4.5rem]" />
-              <col className="w-[16.5rem]" />
+              <col className="w-[5.5rem]" />
+              <col className="w-[12rem]" />
             </colgroup>
-            <LedgerHead className="sr-only" columns={['Outcome', 'Evidence', 'Details', 'Time used', 'Proof']} />
+            <LedgerHead
+              className="sr-only"
+              columns={['Outcome', 'Evidence', 'When and how', 'Time used', 'Verdict or review']}
+            />
             <tbody>
               {shown.map((one) => (
                 <EvidenceRow key={keyOf(one)} evidence={one} />

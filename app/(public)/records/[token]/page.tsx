@@ -8,6 +8,7 @@ import { addressOf } from '../../../_server/limit/address.ts';
 import { inWords } from '../../../_server/limit/in-words.ts';
 import { linkToken } from '../../../_server/link-token.ts';
 import { selectSharedRecord } from '../../../_server/record/queries.ts';
+import { publicUrl } from '../../../_server/settings.ts';
 import { StatePage } from '../../../_ui/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
 
@@ -58,6 +59,6 @@ export default async function RecordPage({ params }: Params) {
         </StatePage>
       );
     case 'valid':
-      return <RecordSheet record={shared.record} />;
+      return <RecordSheet record={shared.record} site={publicUrl()} />;
   }
 }

@@ -1,10 +1,10 @@
-/** One piece of evidence in two lines: a description, then its proof. */
-import { isPasted } from '../../../../../content/attempt/arrival.ts';
+/** One piece of evidence: its description, and its hashes for the fold at the foot of the record. */
 import { findKata } from '../../../../../content/catalogue.ts';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '../../../../_server/record/queries.ts';
 import { clockText } from '../../../../_ui/attempt/countdown.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
+import { partWords } from '../../../../_ui/standing/part-words.ts';
 import { modeWords } from './mode-words.ts';
 
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });
@@ -14,10 +14,7 @@ const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
 export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCheck }) {
   return (
     <li data-check={check}>
-      <p>{factsOf(entry)}</p>{' '}
-      <p className="proof" translate="no">
-        {proofOf(entry)}
-      </p>
+      <p>{factsOf(entry)}</p>
       {check !== 'holds' && (
         <p className="text-ochre">
           {check === 'differs'
@@ -29,26 +26,37 @@ export function EntryLine({ entry, check }: { entry: RecordEntry; check: EntryCh
   );
 }
 
+export function EntryHashes({ entry }: { entry: RecordEntry }) {
+  return (
+    <div>
+      <dt>{nameOf(entry)}</dt>
+      <dd className="font-mono" translate="no">
+        {hashesOf(entry)}
+      </dd>
+    </div>
+  );
+}
+
+function nameOf(entry: RecordEntry): string {
+  if (entry.kind === 'explanation') return `${titleOf(entry.kata)}, explanation`;
+  return `${entry.kind === 'attempt' ? titleOf(entry.kata) : incidentName(entry.incident)}, attempt ${entry.attempt.number}`;
+}
+
 function factsOf(entry: RecordEntry): string {
   switch (entry.kind) {
     case 'attempt': {
-      const { kata, attempt, at, usedMs, pastedPercent, argument } = entry;
+      const { kata, attempt, at, usedMs, part = null, argument } = entry;
       const argued = argument ? `, with an argument of ${argument.words} words${acceptedWords(argument)}` : '';
-      return `${titleOf(kata)}, attempt ${attempt.number}, ${modeWords[attempt.mode]}, passed ${dayOf(at)} in ${clockText(usedMs)}${arrivalFact(pastedPercent)}${argued}`;
+      const how = [modeWords[attempt.mode], partWords(kata, part)].filter(Boolean).join(', ');
+      return `${nameOf(entry)}, ${how}, passed ${dayOf(at)} in ${clockText(usedMs)} min${argued}`;
     }
     case 'analysis': {
-      const { incident, attempt, usedMs, writing } = entry;
-      return `${incidentName(incident)}, attempt ${attempt.number}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)}, submitted ${dayOf(writing.at)}${acceptedWords(writing)}`;
+      const { attempt, usedMs, writing } = entry;
+      return `${nameOf(entry)}, ${modeWords[attempt.mode]}, ${writing.words} words in ${clockText(usedMs)} min, submitted ${dayOf(writing.at)}${acceptedWords(writing)}`;
     }
     case 'explanation':
       return `${titleOf(entry.kata)}, ${entry.writing.words} words, submitted ${dayOf(entry.writing.at)}${acceptedWords(entry.writing)}`;
   }
-}
-
-/** Shown beside the time as a fact, without judgement. */
-function arrivalFact(pastedPercent: number | null): string {
-  if (pastedPercent === null) return '';
-  return isPasted(pastedPercent) ? `, ${pastedPercent}% of the code inserted in bulk` : ', code typed';
 }
 
 function acceptedWords({ accepted }: RecordWriting): string {
@@ -57,7 +65,7 @@ function acceptedWords({ accepted }: RecordWriting): string {
   return `, accepted ${dayOf(accepted.at)}${by}`;
 }
 
-function proofOf(entry: RecordEntry): string {
+function hashesOf(entry: RecordEntry): string {
   switch (entry.kind) {
     case 'attempt': {
       const argument = entry.argument ? ` · text ${entry.argument.hash.slice(0, 16)}` : '';

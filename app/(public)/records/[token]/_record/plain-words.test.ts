@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { standard } from '../../../../../content/standing/standard.ts';
-import { whatWasAsked, whoAssessed } from './plain-words.ts';
+import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
 
 const accepted = (by: string | null) => ({
   kind: 'explanation' as const,
@@ -11,6 +11,11 @@ const said = (...readers: (string | null)[]) => whoAssessed(readers.map(accepted
 
 test('every requirement is explained without the site’s own words', () => {
   for (const { number } of standard) expect(whatWasAsked(number)!.task).not.toMatch(/kata|schedule|suite|invariant/i);
+});
+
+test('the record names its issuer by the site’s public address', () => {
+  expect(whoIssued('https://dojo.cs.example.edu')).toBe('the Quorum Dojo site at dojo.cs.example.edu');
+  expect(whoIssued('')).toBe('this Quorum Dojo site');
 });
 
 test('the record names the reviewers of the written work, or says that there were none', () => {

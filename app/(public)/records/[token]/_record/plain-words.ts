@@ -1,12 +1,21 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
 import type { Requirement } from '../../../../../content/standing/requirement.ts';
 import { standard } from '../../../../../content/standing/standard.ts';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { RecordEntry } from '../../../../_server/record/queries.ts';
+import { listedNames } from '../../../../_ui/listed-names.ts';
 
 /** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */
 export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>
   standard.find((requirement) => requirement.number === number)?.plainWords;
+
+/**
+ * Names the installation by its host, which a reader can check and which names its institution. A cohort's name would
+ * mislead: learners create their own records, and a cohort may count less.
+ */
+export function whoIssued(publicUrl: string): string {
+  const host = URL.parse(publicUrl)?.host;
+  return host ? `the Quorum Dojo site at ${host}` : 'this Quorum Dojo site';
+}
 
 /**
  * Names the reviewers who accepted the written work. Self-assessment is never passed off as a review. An instructor may
@@ -20,7 +29,7 @@ export function whoAssessed(entries: readonly RecordEntry[]): string {
   const names = [...new Set(readers.filter((name) => name !== null))];
   if (names.length === 0)
     return 'The holder assessed their own written work against an answer key. No instructor accepted it.';
-  const listed = new Intl.ListFormat('en-GB').format(names.map((name) => `\u2068${visibleText(name)}\u2069`));
+  const listed = listedNames(names);
   const own = readers.filter((name) => name === null).length;
   const role = names.length === 1 ? 'an instructor' : 'instructors';
   if (own === 0) return `${listed}, ${role} on this site, reviewed the written work.`;

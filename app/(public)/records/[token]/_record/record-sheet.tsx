@@ -2,18 +2,21 @@
 import { CircleCheck, Info } from 'lucide-react';
 import { countInWords } from '../../../../../content/standing/count-in-words.ts';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
-import type { CheckedRecord } from '../../../../_server/record/queries.ts';
+import type { CheckedRecord, RecordEntry } from '../../../../_server/record/queries.ts';
 import { smallIcon } from '../../../../_ui/icon.ts';
 import { Brand } from '../../../../_ui/shell/brand.tsx';
 import { Seal } from '../../../../_ui/standing/seal.tsx';
-import { EntryLine } from './entry-line.tsx';
-import { whatWasAsked, whoAssessed } from './plain-words.ts';
+import { EntryHashes, EntryLine } from './entry-line.tsx';
+import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
 import { PrintButton } from '../../../../_ui/print-button.tsx';
 
 const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
 const minute = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });
 
-export function RecordSheet({ record }: { record: CheckedRecord }) {
+const keyOf = (entry: RecordEntry): string => (entry.kind === 'attempt' ? entry.submission : entry.writing.id);
+
+/** `site` is the installation's public URL. */
+export function RecordSheet({ record, site }: { record: CheckedRecord; site: string }) {
   const { name, issuedAt, checkedAt, holds, requirements } = record;
   const entries = requirements.flatMap((one) => one.entries.map(({ entry }) => entry));
   const Glyph = holds ? CircleCheck : Info;
@@ -38,9 +41,12 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
           has completed {countInWords(requirements)} exercises in distributed systems: software that must stay correct
           when computers and networks fail.
         </p>
+        <p className="mt-2 font-medium wrap-anywhere">
+          Issued on {day.format(issuedAt)} by {whoIssued(site)}.
+        </p>
         <p className="mt-2 text-ink-2">
           Each piece of code passed an automatic test of a thousand or more simulated runs. {whoAssessed(entries)} The
-          site does not check identity or supervise attempts. Issued {day.format(issuedAt)}.
+          site does not check identity or supervise attempts.
         </p>
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
           <Glyph {...smallIcon} />
@@ -62,20 +68,24 @@ export function RecordSheet({ record }: { record: CheckedRecord }) {
               <p className="task">{whatWasAsked(number)?.task}</p>
               <ul>
                 {evidence.map(({ entry, check }) => (
-                  <EntryLine
-                    key={entry.kind === 'attempt' ? entry.submission : entry.writing.id}
-                    entry={entry}
-                    check={check}
-                  />
+                  <EntryLine key={keyOf(entry)} entry={entry} check={check} />
                 ))}
               </ul>
             </li>
           ))}
         </ol>
-        <p className="mt-5 text-12 text-ink-3">
-          Anyone with the link can open this page to verify the record again. The codes are fingerprints of the tests
-          (suite), of the simulated runs (trace) and of the written work (text). Dates are UTC.
-        </p>
+        <details className="fingerprints mt-4">
+          <summary>Details</summary>
+          <p>
+            This page checks the record again each time it is opened. The codes are fingerprints of the tests (suite),
+            of the simulated runs (trace) and of the written work (text). Dates are UTC.
+          </p>
+          <dl>
+            {entries.map((entry) => (
+              <EntryHashes key={keyOf(entry)} entry={entry} />
+            ))}
+          </dl>
+        </details>
       </main>
     </>
   );
