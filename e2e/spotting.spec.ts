@@ -37,8 +37,10 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   const id = (await story.getAttribute('data-vignette'))!;
   const { concepts, why } = findVignette(id)!;
 
-  await test.step('the glossary is not linked, and the answer is not in the page', async () => {
-    await expect(page.getByRole('link', { name: 'Concepts' })).toHaveCount(0);
+  await test.step('Concepts stays in the bar, and the answer is not in the page', async () => {
+    const bar = page.getByRole('navigation', { name: 'Main' });
+    await expect(bar.getByRole('link', { name: 'Concepts' })).toBeVisible();
+    await expect(bar.getByRole('link', { name: 'Spotting' })).toHaveAttribute('aria-current', 'page');
     expect(await page.content()).not.toContain(why.slice(0, 40));
     await takeScreenshots(page, 'spotting', expectAccessible);
   });

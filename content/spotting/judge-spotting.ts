@@ -25,7 +25,7 @@ export function judgeSpotting(vignette: Vignette, picked: readonly string[]): Sp
 
 /** The author's reason if the author foresaw this pick, otherwise what the story would need to contain. */
 function whyWrong(vignette: Vignette, id: string): string {
-  if (!isConceptId(id)) return 'There is no such concept in the glossary.';
+  if (!isConceptId(id)) return 'There is no such concept.';
   const foreseen = vignette.tempting.find((tempting) => tempting.id === id);
   return foreseen?.why ?? `It applies when ${conceptOf(id).atWorkWhere}. That isn’t the main issue in this story.`;
 }

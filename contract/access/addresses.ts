@@ -49,6 +49,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/concepts': accountsPage,
   '/concepts/[id]': accountsPage,
   '/explanations/[kata]': accountsPage,
+  '/help': accountsPage,
+  '/help/[guide]': accountsPage,
   '/join': accountsPage,
   '/join/[code]': accountsPage,
   '/katas/[slug]': accountsPage,

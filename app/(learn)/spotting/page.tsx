@@ -2,7 +2,6 @@ import type { Metadata } from 'next';
 import { concepts } from '../../../content/concepts/concepts.ts';
 import { requireActor } from '../../_server/account/session.ts';
 import { selectAccuracy, selectSpotting } from '../../_server/spotting/queries.ts';
-import { Link } from '../../_ui/link.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 import { AccuracyTable } from '../../_ui/spotting/accuracy-table.tsx';
 import { Drill } from './_drill/drill.tsx';
@@ -23,7 +22,7 @@ export default async function SpottingPage({ searchParams }: SpottingPageProps) 
   const asking = spotting.kind === 'question';
   return (
     <>
-      <TopBar person={actor} without={asking ? '/concepts' : undefined} />
+      <TopBar person={actor} />
       <main
         id="main"
         tabIndex={-1}
@@ -38,11 +37,6 @@ export default async function SpottingPage({ searchParams }: SpottingPageProps) 
             Accuracy by concept
           </h2>
           <AccuracyTable accuracy={accuracy} linked={!asking} />
-          {!asking && (
-            <p className="mt-3 text-13">
-              <Link href="/concepts">Glossary</Link>
-            </p>
-          )}
         </section>
       </main>
     </>

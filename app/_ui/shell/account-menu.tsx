@@ -1,6 +1,6 @@
 'use client';
 /** The signed-in user's name and account actions. */
-import { Activity, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
+import { Activity, CircleHelp, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
 import { signOut } from '../auth-client.ts';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';
@@ -50,6 +50,9 @@ export function AccountMenu({ person }: { person: Person }) {
           </Link>
         </>
       )}
+      <Link href="/help" className={panelItem}>
+        <CircleHelp {...icon} /> Help
+      </Link>
       <button type="button" className={panelItem} onClick={() => void signOut()}>
         <LogOut {...icon} /> Sign out
       </button>

@@ -15,10 +15,11 @@ test('only an operator is offered the people', () => {
     '/standing',
     '/attempts',
     '/concepts',
+    '/spotting',
     '/katas/logical-clocks',
     '/katas/raft-election',
-    '/spotting',
     '/settings',
+    '/help',
   ]);
   expect(destinationsFor(katas, true, learns).map(({ href }) => href)).toContain('/people');
 });
@@ -40,10 +41,11 @@ test('an empty query lists everything, in order', () => {
     'Standing',
     'History',
     'Concepts',
+    'Spotting',
     'Lamport and vector clocks',
     'Raft leader election',
-    'Spotting',
     'Settings',
+    'Help',
     'Cohorts',
     'Installation',
     'People',

@@ -21,6 +21,7 @@ export const mainPages = [
   { title: 'Standing', href: '/standing', key: 'S' },
   { title: 'History', href: '/attempts', key: 'H' },
   { title: 'Concepts', href: '/concepts', key: 'C' },
+  { title: 'Spotting', href: '/spotting', key: 'P' },
 ] as const;
 
 /** The user's teaching role. `waiting` counts reviews. */
@@ -49,8 +50,8 @@ export function destinationsFor(katas: readonly Open[], operator: boolean, teach
     ...mainPages.map(({ title, href, key }) => ({ title, kind: 'Page', href, keys: ['G', key] })),
     ...katas.map(({ slug, title }) => ({ title, kind: 'Kata', href: `/katas/${slug}` })),
     ...taught.map(({ title, href }) => ({ title, kind: 'Page', href })),
-    { title: 'Spotting', kind: 'Page', href: '/spotting' },
     { title: 'Settings', kind: 'Page', href: '/settings' },
+    { title: 'Help', kind: 'Page', href: '/help' },
     ...(operator
       ? [
           ...(taught.length === 0 ? [{ title: 'Cohorts', kind: 'Page', href: '/cohorts' }] : []),

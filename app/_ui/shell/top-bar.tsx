@@ -1,6 +1,6 @@
 'use client';
 /** The bar above every page but the workbench, which has one of its own made of the same parts. */
-import { Keyboard, Menu, Search } from 'lucide-react';
+import { CircleHelp, Keyboard, Menu, Search } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { buttonClass } from '../button.tsx';
 import { icon, smallIcon } from '../icon.ts';
@@ -11,18 +11,11 @@ import { useCommands } from './commands.tsx';
 import { isWithin, mainPages, teachingPages } from './destinations.ts';
 import { Disclosure, panelItem } from './disclosure.tsx';
 
-interface TopBarProps {
-  person: Person;
-  /** A page to leave out of the bar, although it stays reachable: the glossary, while it would give an answer away. */
-  without?: string;
-}
-
-export function TopBar({ person, without }: TopBarProps) {
+export function TopBar({ person }: { person: Person }) {
   const path = usePathname();
   const commands = useCommands();
   const taught = commands ? teachingPages(commands.teaching) : [];
-  const shown = [...mainPages, ...taught].filter(({ href }) => href !== without);
-  const links = shown.map(({ href, title, ...more }) => ({
+  const links = [...mainPages, ...taught].map(({ href, title, ...more }) => ({
     href,
     title,
     count: 'count' in more ? more.count : undefined,
@@ -53,6 +46,9 @@ export function TopBar({ person, without }: TopBarProps) {
         <button type="button" className={panelItem} onClick={commands?.showKeys}>
           <Keyboard {...icon} /> Shortcuts
         </button>
+        <Link href="/help" className={panelItem}>
+          <CircleHelp {...icon} /> Help
+        </Link>
       </Disclosure>
     </header>
   );

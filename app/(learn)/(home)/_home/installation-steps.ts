@@ -29,8 +29,8 @@ export const listInstallationSteps = ({ cohort, hasInstructors, reports, isOpen,
     title: 'Open the site to the network',
     note: isOpen
       ? `The site is available at ${url}.`
-      : 'The site is only reachable from this machine. Put an HTTPS proxy in front of it, and restart it with PUBLIC_URL set to the proxy’s address. See docs/operating.md.',
-    action: null,
+      : 'The site is only reachable from this machine. Put an HTTPS proxy in front of it, and restart it with PUBLIC_URL set to the proxy’s address.',
+    action: { label: 'Read how', href: '/help/operating' },
   },
   {
     done: reports > 0,

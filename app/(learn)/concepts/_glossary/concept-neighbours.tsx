@@ -9,7 +9,7 @@ export function ConceptNeighbours({ id }: { id: ConceptId }) {
   const at = concepts.findIndex((concept) => concept.id === id);
   const [before, after] = [concepts[at - 1], concepts[at + 1]];
   return (
-    <nav className="flex flex-wrap items-center gap-x-5 gap-y-1 text-13" aria-label="Glossary">
+    <nav className="flex flex-wrap items-center gap-x-5 gap-y-1 text-13" aria-label="Concepts">
       <Link href="/concepts">All concepts</Link>
       {before && (
         <Link href={`/concepts/${before.id}`} rel="prev" className="inline-flex items-center gap-1">

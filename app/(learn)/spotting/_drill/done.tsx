@@ -21,7 +21,7 @@ export function Done({ returnAt, held }: Pick<Extract<SpottingNow, { kind: 'done
       )}
       <p className="mt-5 flex flex-wrap gap-2">
         <Link href="/concepts" className={buttonClass({ look: 'primary' })}>
-          Read the glossary
+          Read the concepts
         </Link>
         {held && (
           <Link href="/spotting?more=1" className={buttonClass()}>

@@ -1,0 +1,32 @@
+/** The pages of the manual that the site shows, and how their links map to its addresses. Pure. */
+
+/** By file name in docs. The pages for authors stay out, because they quote suites and solutions. */
+export const guides = {
+  learning: 'Learning',
+  editor: 'The editor',
+  executions: 'Executions',
+  judge: 'The judge',
+  reviewing: 'Reviewing',
+  teaching: 'Teaching',
+  accounts: 'Accounts',
+  operating: 'Operating',
+} as const;
+export type Guide = keyof typeof guides;
+
+export const isGuide = (name: string): name is Guide => Object.hasOwn(guides, name);
+
+export const addressOf = (guide: Guide): string => (guide === 'learning' ? '/help' : `/help/${guide}`);
+
+/** Where a link in the manual leads on the site. Null if the site does not show its target. */
+export function linkTarget(href: string): string | null {
+  if (/^(#|https:\/\/)/.test(href)) return href;
+  const [, name = '', anchor = ''] = /^([\w-]+)\.md(#.*)?$/.exec(href) ?? [];
+  return isGuide(name) ? addressOf(name) + anchor : null;
+}
+
+/** A heading's anchor, as the manual's links spell it. */
+export const anchorOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\w -]/g, '')
+    .replaceAll(' ', '-');

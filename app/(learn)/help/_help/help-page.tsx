@@ -1,0 +1,38 @@
+/** A page of the manual, beside a list of the others. */
+import { requireActor } from '../../../_server/account/session.ts';
+import { Link } from '../../../_ui/link.tsx';
+import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { renderGuide } from './guide-text.tsx';
+import { addressOf, guides, isGuide, type Guide } from './guides.ts';
+
+export async function HelpPage({ guide }: { guide: Guide }) {
+  const actor = await requireActor();
+  return (
+    <>
+      <TopBar person={actor} />
+      <main
+        id="main"
+        tabIndex={-1}
+        className="page grid max-w-[1040px] grid-cols-[9rem_minmax(0,1fr)] items-start gap-12 outline-none max-wide:grid-cols-1 max-wide:gap-4"
+      >
+        <nav aria-label="Help" className="flex flex-wrap gap-x-5 wide:sticky wide:top-8 wide:flex-col print:hidden">
+          {Object.keys(guides)
+            .filter(isGuide)
+            .map((one) => (
+              <Link
+                key={one}
+                href={addressOf(one)}
+                aria-current={one === guide ? 'page' : undefined}
+                className={one === guide ? 'quiet py-1 font-medium' : 'py-1'}
+              >
+                {guides[one]}
+              </Link>
+            ))}
+        </nav>
+        <article className="prose prose-close max-w-none wrap-break-word max-wide:[&_td]:wrap-anywhere">
+          {await renderGuide(guide)}
+        </article>
+      </main>
+    </>
+  );
+}
