@@ -35,6 +35,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
   test.slow();
   await test.step('chooses', async () => {
     await page.goto('/katas/outage-postmortem');
+    await expect(page.getByRole('region', { name: 'Start here' }).getByRole('rowheader')).toHaveCount(2);
     await takeScreenshots(page, 'analysis-choose', expectAccessible);
     await page.getByRole('searchbox', { name: 'Find an incident' }).fill('github 2018');
     await expect(page.getByRole('main').getByRole('rowheader')).toHaveCount(1);
@@ -51,7 +52,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await page.keyboard.type('The network is reliable, they thought. @fall');
     await expect(page.getByRole('option', { name: /Fallacies of distributed computing/ })).toBeVisible();
     await page.keyboard.press('Enter');
-    await expect(first).toHaveValue('The network is reliable, they thought. ⟦1⟧ ');
+    await expect(first).toHaveValue('The network is reliable, they thought. ⟦Fallacies of distributed computing⟧ ');
     await expect(page.locator('[data-concept=fallacies]')).toContainText('Q1');
     await page.keyboard.press('Backspace');
     await page.keyboard.press('Backspace');
@@ -79,7 +80,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
   await test.step('marks each line by the keyboard, and the record says self-assessed', async () => {
     const key = page.getByRole('region', { name: 'Key and marks', exact: true });
     await expect(key).toContainText('Awaiting self-assessment');
-    await expect(page.locator('[data-concept=failure-models]')).toHaveText(/2$/);
+    await expect(page.locator('[data-concept=failure-models]')).toHaveText('cites Failure models');
     await takeScreenshots(page, 'writing-assess', expectAccessible, { thorough: true });
     await expectMarkable(page);
     for (const mark of ['1', '1', '2', '1', '1']) await page.keyboard.press(mark);

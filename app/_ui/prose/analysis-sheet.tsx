@@ -46,7 +46,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
     <div className={`sheet ${remarks.length > 0 ? 'sheet-margin' : ''}`}>
       <h2 className="sr-only">Answers</h2>
       {questions.map(({ id: question, question: asked, guidance, words: advised }, index) => (
-        <section key={question} className="answer answer-written" id={`answer-${index + 1}`}>
+        <section key={question} className="answer" id={`answer-${index + 1}`}>
           <h3 id={`${id}-${question}`}>
             <span className="q-n">{index + 1}</span>
             {asked}
@@ -54,7 +54,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
           <div className="min-w-0">
             <details className="guidance" open={begunEmpty[index]}>
               <summary>What makes a good answer</summary>
-              <ProseText text={guidance} />
+              <ProseText text={`${guidance} ${advised.from}–${advised.to} words is usually enough.`} />
             </details>
             <AnswerField
               ref={(handle) => {
@@ -71,7 +71,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
             {index === 0 && (
               <label className="quotation-field">
                 <span className="text-12 text-ink-3">Exact quotation from the report</span>
-                <span className="answer-field quotation">
+                <span className="answer-field">
                   <PaintedText shown={analysis.quotation} markAt={null} />
                   <textarea
                     rows={1}
@@ -86,9 +86,6 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
           </div>
           <p className="answer-meta" id={`${id}-${question}-words`}>
             <span>{counted(words[index]!, 'word')}</span>
-            <span>
-              {advised.from}–{advised.to} words is usually enough
-            </span>
             {index === 0 && quotationState}
           </p>
           {remarks.length > 0 && (

@@ -17,7 +17,7 @@ export function PaintedText({ shown, markAt }: { shown: string; markAt: number |
         ) : (
           <span key={index} className="answer-chip">
             <i>⟦</i>
-            {piece.number}
+            {piece.name}
             <i>⟧</i>
           </span>
         ),

@@ -6,33 +6,33 @@ import { findConcepts } from './find-concepts.ts';
 import { askedAt, chipBefore, insertedChip, keptText, shownPieces, shownText } from './shown-citations.ts';
 
 describe('citations in a field', () => {
-  it('are shown by number and kept by name, whichever concept it is', () => {
+  it('are shown by name and kept by id, whichever concept it is', () => {
     const kept = conceptIds.map((id) => `a ${citationOf(id)} b`).join('\n');
-    expect(shownText(kept)).toContain('a ⟦15⟧ b');
+    expect(shownText(kept)).toContain('a ⟦Quorums and membership⟧ b');
     expect(keptText(shownText(kept))).toBe(kept);
   });
 
-  it('leave other brackets and unknown numbers alone', () => {
-    for (const text of ['⟦0⟧ ⟦16⟧ ⟦99⟧ [7] [[blockchain]] ⟦⟧ ⟦1', '⟦100⟧'])
+  it('leave other brackets and unknown names alone', () => {
+    for (const text of ['⟦0⟧ ⟦16⟧ ⟦99⟧ [7] [[blockchain]] ⟦⟧ ⟦1', '⟦Failure detector⟧'])
       expect([keptText(text), shownText(text)]).toEqual([text, text]);
   });
 
   it('come in pieces that make up the text again', () => {
-    const shown = 'x ⟦7⟧⟦07⟧ y ⟦16⟧\n';
-    const again = shownPieces(shown).map((piece) => (piece.kind === 'text' ? piece.text : `⟦${piece.number}⟧`));
+    const shown = 'x ⟦Failure detectors⟧⟦failure detectors⟧ y ⟦16⟧\n';
+    const again = shownPieces(shown).map((piece) => (piece.kind === 'text' ? piece.text : `⟦${piece.name}⟧`));
     expect(again.join('')).toBe(shown);
     expect(shownPieces(shown).filter(({ kind }) => kind === 'chip')).toHaveLength(1);
   });
 
   it('are deleted whole by Backspace', () => {
-    expect(chipBefore('far ⟦12⟧', 8)).toBe(4);
-    expect(chipBefore('far ⟦12⟧', 7)).toBeNull();
+    expect(chipBefore('far ⟦Timing models⟧', 19)).toBe(4);
+    expect(chipBefore('far ⟦Timing models⟧', 18)).toBeNull();
   });
 
   it('are spaced from words but not from punctuation', () => {
-    expect(insertedChip(7, 'far', 'But')).toBe(' ⟦7⟧ ');
-    expect(insertedChip(7, 'far ', '. But')).toBe('⟦7⟧');
-    expect(insertedChip(7, '', '')).toBe('⟦7⟧ ');
+    expect(insertedChip(7, 'far', 'But')).toBe(' ⟦Failure detectors⟧ ');
+    expect(insertedChip(7, 'far ', '. But')).toBe('⟦Failure detectors⟧');
+    expect(insertedChip(7, '', '')).toBe('⟦Failure detectors⟧ ');
   });
 });
 

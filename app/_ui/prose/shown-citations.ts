@@ -1,38 +1,38 @@
 /**
- * Citations in a plain-text field. `[[failure-detectors]]` is shown as `⟦7⟧`, which the field paints as a numbered
- * chip. No keyboard has those brackets. Pure; positions are in UTF-16 code units.
+ * Citations in a plain-text field. `[[failure-detectors]]` is shown as `⟦Failure detectors⟧`, which the field paints as
+ * a chip. No keyboard has those brackets. Pure; positions are in UTF-16 code units.
  */
-import { conceptIds } from '../../../content/concepts/concept-ids.ts';
-import { citationOf, conceptNumber, piecesOf } from '../../../content/katas/outage-postmortem/citations.ts';
+import { conceptOf, concepts } from '../../../content/concepts/concepts.ts';
+import { citationOf, piecesOf } from '../../../content/katas/outage-postmortem/citations.ts';
 
-const chip = /⟦(\d{1,2})⟧/g;
+const chip = /⟦([^⟦⟧]{1,60})⟧/g;
+const idsByName = new Map(concepts.map(({ id, name }) => [name, id]));
+const chipOf = (name: string): string => `⟦${name}⟧`;
 
 /** The text as the field shows it. */
 export const shownText = (text: string): string =>
   piecesOf(text)
-    .map((piece) => (piece.kind === 'text' ? piece.text : chipOf(conceptNumber(piece.concept))))
+    .map((piece) => (piece.kind === 'text' ? piece.text : chipOf(conceptOf(piece.concept).name)))
     .join('');
 
-/** The text in its stored form. A number that matches no concept is left as it is. */
+/** The text in its stored form. A name that matches no concept is left as it is. */
 export const keptText = (shown: string): string =>
-  shown.replaceAll(chip, (found, number: string) => {
-    const id = conceptIds[Number(number) - 1];
+  shown.replaceAll(chip, (found, name: string) => {
+    const id = idsByName.get(name);
     return id === undefined ? found : citationOf(id);
   });
 
-export const chipOf = (number: number): string => `⟦${number}⟧`;
-
-export type ShownPiece = { kind: 'text'; text: string } | { kind: 'chip'; number: number };
+export type ShownPiece = { kind: 'text'; text: string } | { kind: 'chip'; name: string };
 
 /** The pieces that the field paints, in order. Joined, they equal `shown`. */
 export function shownPieces(shown: string): ShownPiece[] {
   const pieces: ShownPiece[] = [];
   let from = 0;
   for (const found of shown.matchAll(chip)) {
-    const number = Number(found[1]);
-    if (number < 1 || number > conceptIds.length || found[0] !== chipOf(number)) continue;
+    const name = found[1]!;
+    if (!idsByName.has(name)) continue;
     if (found.index > from) pieces.push({ kind: 'text', text: shown.slice(from, found.index) });
-    pieces.push({ kind: 'chip', number });
+    pieces.push({ kind: 'chip', name });
     from = found.index + found[0].length;
   }
   pieces.push({ kind: 'text', text: shown.slice(from) });
@@ -41,13 +41,13 @@ export function shownPieces(shown: string): ShownPiece[] {
 
 /** The start of the chip that ends at the caret, or null if none does. */
 export function chipBefore(shown: string, caret: number): number | null {
-  const found = /⟦\d{1,2}⟧$/.exec(shown.slice(0, caret));
-  return found && found.index;
+  const found = /⟦([^⟦⟧]{1,60})⟧$/.exec(shown.slice(0, caret));
+  return found && idsByName.has(found[1]!) ? found.index : null;
 }
 
-/** The text to insert for a citation between `before` and `after`, with spaces so that it doesn't touch a word. */
+/** The text that cites concept `number` between `before` and `after`, spaced so that it doesn't touch a word. */
 export const insertedChip = (number: number, before: string, after: string): string =>
-  `${before === '' || /\s$/.test(before) ? '' : ' '}${chipOf(number)}${/^[\s.,;:!?)]/.test(after) ? '' : ' '}`;
+  `${before === '' || /\s$/.test(before) ? '' : ' '}${chipOf(concepts[number - 1]!.name)}${/^[\s.,;:!?)]/.test(after) ? '' : ' '}`;
 
 export interface Asked {
   /** The position of the `@`. */

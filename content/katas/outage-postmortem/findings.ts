@@ -128,10 +128,12 @@ export function conceptsFinding(ids: readonly string[]): Finding {
   const about = { check: 'concepts', cited: new Set(known).size } as const;
   const strangers = ids.length - known.length;
   if (strangers > 0) {
-    const message = `Not in the glossary: ${counted(strangers, 'cited concept')}.`;
+    const message = `Not among the fifteen: ${counted(strangers, 'cited concept')}.`;
     return { ...about, state: 'unknown', blocks: true, message };
   }
+  // Reviewers look for two, but a formality must not block an hour's work, so one is enough to submit.
   if (about.cited === 0)
-    return { ...about, state: 'missing', blocks: true, message: 'Name at least one of the fifteen concepts.' };
-  return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts cited.` };
+    return { ...about, state: 'missing', blocks: true, message: 'No concept cited. Question 6 asks for two or more.' };
+  const more = about.cited === 1 ? ' You can submit, but question 6 asks for two or more.' : '';
+  return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts cited.${more}` };
 }

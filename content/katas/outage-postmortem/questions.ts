@@ -54,7 +54,7 @@ one: say so, and say who decided instead.`,
   {
     id: 'prevention',
     question: 'Which of the 15 concepts would you cite in a runbook to prevent a recurrence?',
-    guidance: `One concept is enough to submit, but a good answer names two or more. For each, give the one step it adds to the runbook: who does
+    guidance: `Name two or more concepts. For each, give the one step it adds to the runbook: who does
 what, when, and how you would notice if it were skipped. Leave out any step that wouldn’t have changed this outage, however sensible it is.`,
     words: { from: 80, to: 250 },
   },

@@ -113,7 +113,11 @@ test('concepts that are named in words are enough to submit', () => {
 
 test('the same concept twice is one', () => {
   const found = checkAnalysis({ ...good, answers: naming('A quorum.'), concepts: ['quorums', 'quorums'] }).at(-1);
-  expect(found).toMatchObject({ state: 'held', cited: 1, message: '1 of 15 concepts cited.' });
+  expect(found).toMatchObject({
+    state: 'held',
+    cited: 1,
+    message: '1 of 15 concepts cited. You can submit, but question 6 asks for two or more.',
+  });
   expect(checkAnalysis({ ...good, concepts: [...conceptIds] }).at(-1)).toMatchObject({ state: 'held', cited: 15 });
 });
 
@@ -129,11 +133,7 @@ describe('hostile input', () => {
     ['the quotation', { quotation: hundredKilobytes }, 'The quotation has 100,000 characters; the limit is 1,000.'],
     ['the incident', { incident: hundredKilobytes }, 'The incident’s name has 100,000 characters; the limit is 100.'],
     ['a concept', { concepts: [hundredKilobytes] }, 'The name of a concept has 100,000 characters; the limit is 100.'],
-    [
-      'a list of concepts',
-      { concepts: Array<string>(51).fill('quorums') },
-      'You can only cite the fifteen concepts in the glossary.',
-    ],
+    ['a list of concepts', { concepts: Array<string>(51).fill('quorums') }, 'You can only cite the fifteen concepts.'],
   ])('of 100 kB in %s is refused with a clear message', (_where, overlay, message) => {
     const parsed = analysisSchema.safeParse({ ...good, ...overlay });
     expect(parsed.error?.issues.map((issue) => issue.message)).toEqual([message]);

@@ -50,7 +50,7 @@ export const analysisSchema = z.strictObject({
   /** Concept ids from the glossary. */
   concepts: z
     .array(bounded('The name of a concept', fieldLimits.concept))
-    .max(fieldLimits.concepts, { error: 'You can only cite the fifteen concepts in the glossary.' }),
+    .max(fieldLimits.concepts, { error: 'You can only cite the fifteen concepts.' }),
 });
 export type Analysis = z.infer<typeof analysisSchema>;
 

@@ -20,6 +20,8 @@ import { OpenAnalysis } from './_choose/open-analysis.tsx';
 const slug = 'outage-postmortem';
 /** The catalogue lists this many well-known incidents first. */
 const wellKnown = 8;
+/** Each report tells one story from start to end, and the two are enough for the requirement. */
+const forBeginners = ['aws-s3-2017-02-28', 'github-2018-10-21'];
 
 export const metadata: Metadata = { title: findKata(slug)?.title };
 
@@ -56,7 +58,8 @@ export default async function ChoosePage() {
           {open && <OpenAnalysis attempt={open} />}
           <IncidentList
             groups={[
-              { title: 'Well known', rows: rows.slice(0, wellKnown) },
+              { title: 'Start here', rows: rows.filter((row) => forBeginners.includes(row.slug)) },
+              { title: 'Well known', rows: rows.slice(0, wellKnown).filter((row) => !forBeginners.includes(row.slug)) },
               { title: 'Lesser known', rows: rows.slice(wellKnown) },
             ]}
           />

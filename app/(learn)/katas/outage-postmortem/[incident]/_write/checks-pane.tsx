@@ -37,9 +37,6 @@ export function ChecksPane({ bodyRef, findings, answers, onCite, said }: ChecksP
           {said}
         </p>
       </div>
-      <p className="pane-foot">
-        <span className="grow">You’ll see the key once this is accepted, or when you self-assess.</span>
-      </p>
     </Pane>
   );
 }
