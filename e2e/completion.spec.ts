@@ -77,7 +77,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
   await test.step('each technique, in one sentence', async () => {
     for (const [kata, sentence] of Object.entries(sentences)) {
       await page.goto(`/explanations/${kata}`);
-      const field = page.getByRole('textbox', { name: 'Your sentence' });
+      const field = page.getByRole('textbox', { name: 'Your explanation' });
       await expect(field).toBeEditable();
       await field.fill(sentence);
       await page.getByRole('button', { name: /Submit/ }).click();

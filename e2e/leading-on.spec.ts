@@ -29,8 +29,8 @@ async function assess(page: Page): Promise<void> {
 }
 
 async function explain(page: Page, kata: string): Promise<void> {
-  await follow(page, 'Write the sentence', new RegExp(`/explanations/${kata}$`));
-  const field = page.getByRole('textbox', { name: 'Your sentence' });
+  await follow(page, 'Write the explanation', new RegExp(`/explanations/${kata}$`));
+  const field = page.getByRole('textbox', { name: 'Your explanation' });
   await expect(field).toBeEditable();
   await field.fill(sentences[kata]!);
   await follow(page, 'Submit', /\/writings\//);
@@ -48,9 +48,9 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
     await workbench.begin('timed');
     await workbench.judge(source, 'passed');
   };
-  const end = async (met: number) => {
+  const end = async (greeting: string) => {
     await workbench.endPassed();
-    await expect(page.getByRole('main')).toContainText(`${met} of 5`);
+    await expect(page.getByRole('main')).toContainText(greeting);
   };
   const analyse = async (analysis: typeof goodGithubAnalysis) => {
     await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
@@ -64,14 +64,14 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
 
   await page.goto('/');
   await pass('logical-clocks', correct);
-  await end(0);
+  await end('1 of 2towards requirement 1');
   await explain(page, 'logical-clocks');
   await takeScreenshots(page, 'writing-leads-on', expectAccessible);
 
   await pass('raft-election', correctElection);
   await expect(workbench.verdict).toContainText('The second requirement is met.');
   await takeScreenshots(page, 'passed-requirement', expectAccessible);
-  await end(1);
+  await end('1 of 5');
   await takeScreenshots(page, 'passed-raft', expectAccessible);
   await explain(page, 'raft-election');
 
@@ -85,12 +85,13 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await dialog.getByRole('button', { name: 'Write the argument' }).click();
   await expect(workbench.editor.getByRole('textbox', { name: /Argument/ })).toBeFocused();
   await page.keyboard.insertText(argument);
-  await end(2);
+  await end('2 of 5');
   await expect(page.getByRole('main')).toContainText('Bonus missed');
   await takeScreenshots(page, 'passed-payments', expectAccessible);
   const history = await (await page.request.get('/attempts')).text();
   expect([history.includes('To assess'), history.includes('Awaiting review')]).toEqual([true, false]);
-  await follow(page, 'Assess your argument', /\/writings\//);
+  await expect(page.locator('.asks > li').last()).toContainText('Assess your argument');
+  await page.getByRole('link', { name: /Assess your argument/ }).click();
   await assess(page);
   await explain(page, 'idempotent-payments');
 
@@ -111,6 +112,7 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await page.getByRole('link', { name: 'Katas' }).click();
   await expect(page.getByRole('heading', { name: 'All five requirements are met' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Standing' })).toContainText('5 of 5');
+  await expect(page.getByText(/^To make it stick, repeat .* in \d+ days?\.$/)).toBeVisible();
   await takeScreenshots(page, 'home-complete', expectAccessible);
   await follow(page, 'Get your record', /\/standing/);
   await page.getByRole('button', { name: 'Create record' }).click();

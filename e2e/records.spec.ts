@@ -49,7 +49,10 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await expect(reader.getByRole('heading', { level: 1 })).toHaveText(account.name);
     await expect(reader.getByText(/^These entries match this site’s records as of .* UTC\.$/)).toBeVisible();
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
+    await expect(reader.getByText(`by the Quorum Dojo site at ${new URL(reader.url()).host}.`)).toBeVisible();
+    await expect(reader.getByText(/^suite \w+ · trace/).first()).toBeHidden();
     expect(await reader.content()).not.toContain(account.email);
+    expect(await reader.content()).not.toMatch(/in bulk|pastedPercent/);
     await expect(reader.locator('meta[name=robots]')).toHaveAttribute('content', /noindex/);
     await takeScreenshots(reader, 'record', expectAccessible, { thorough: true });
     mkdirSync('test-results/screenshots', { recursive: true });
@@ -75,6 +78,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     const cohort = await makeCohort(database, other, account);
     const standing = page.getByRole('region', { name: 'Standing' });
     await page.goto('/');
+    await expect(page.getByText(/^Your cohort:/)).toContainText(cohortName);
     await expect(standing).toContainText(new RegExp(`5 of 5.*3 of 5 in .${cohortName}.*6 texts are awaiting review`));
 
     const teaching = await anotherBrowser();
@@ -101,7 +105,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await expect(page.getByText('Say why two leaders are impossible.')).toBeVisible();
     await expect(page.getByText('Your self-assessment still counts')).toBeVisible();
     await takeScreenshots(page, 'sentence-returned-self-assessed');
-    const field = page.getByRole('textbox', { name: 'New sentence' });
+    const field = page.getByRole('textbox', { name: 'New explanation' });
     await expect(field).toBeEditable();
     await field.fill(sentence);
     await page.getByRole('button', { name: /Resubmit/ }).click();

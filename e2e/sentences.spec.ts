@@ -3,7 +3,7 @@ import { expect, test } from './harness/test.ts';
 
 test('the page counts sentences as the server does', async ({ signedIn: page }) => {
   await page.goto('/explanations/raft-election');
-  const field = page.getByRole('textbox', { name: 'Your sentence' });
+  const field = page.getByRole('textbox', { name: 'Your explanation' });
   await expect(field).toBeEditable();
   for (const [text, sentences] of sentenceCases) {
     await field.fill(text);

@@ -59,9 +59,9 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await expect(page.getByRole('img', { name: /^0 of 5 requirements met/ })).toBeVisible();
     await expect(first).toContainText('Not met');
     await expect(first).toContainText('Pass it in two timed attempts, one of them from memory.');
-    await expect(step.getByRole('link', { name: 'Open kata, 20 min' })).toHaveAttribute(
+    await expect(step.getByRole('link', { name: 'Open kata' })).toHaveAttribute(
       'href',
-      `/katas/${kata}?start=timed`,
+      `/katas/${kata}?start=practice`,
     );
     await takeScreenshots(page, 'standing-empty', expectAccessible);
     expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(0);
@@ -95,7 +95,11 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await page.reload();
     await expect(page.getByRole('img', { name: /^1 of 5 requirements met/ })).toBeVisible();
     const row = first.getByRole('row', { name: /Attempt 5/ });
-    await expect(row).toContainText(/from memory.*12:30.*suite 41bd07e/);
+    await expect(row).toContainText(/from memory.*12:30min/);
+    const hashes = page.getByText('suite 41bd07e9ab12').first();
+    await expect(hashes).toBeHidden();
+    await page.getByText('Details', { exact: true }).click();
+    await expect(hashes).toBeVisible();
     await expect(row.getByRole('link', { name: 'Attempt 5' })).toHaveAttribute('href', `/attempts/${attempt}`);
     await expect(first.getByRole('row').nth(1)).toContainText('Attempt 5');
     await takeScreenshots(
@@ -112,30 +116,39 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     );
   });
 
-  await test.step('home shows the best time, the attempts as a chart and the same standing, by the keyboard', async () => {
+  await test.step('home shows the best time, the kata’s next step and the same standing, by the keyboard', async () => {
     await page.keyboard.press('g');
     await page.keyboard.press('k');
     await expect(page).toHaveURL('/');
     const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
     await expect(row).toContainText(/Best12:30.*Attempts5/);
-    await expect(row.getByRole('img')).toHaveAccessibleName(
-      '4 attempts, limit 20:00: 21:00 passed, 15:48 passed, 19:12 not passed, 12:30 passed from memory.',
-    );
-    await expect(row.getByRole('link', { name: 'Repeat in JavaScript' })).toBeVisible();
+    await expect(row.getByRole('link', { name: /^Write the explanation/ })).toBeVisible();
     await expect(page.getByRole('region', { name: 'Standing' })).toContainText('1 of 5');
     await takeScreenshots(page, 'home-standing', expectAccessible);
     await page.keyboard.press('g');
     await page.keyboard.press('s');
     await expect(page).toHaveURL('/standing');
   });
+
+  await test.step('Help, in the account menu, opens the manual', async () => {
+    await page.getByRole('button', { name: /account menu/ }).click();
+    await page.getByRole('link', { name: 'Help' }).click();
+    await expect(page.getByRole('heading', { name: 'The completion standard' })).toBeVisible();
+    await takeScreenshots(page, 'help', expectAccessible);
+  });
 });
 
-test('a kata that is due says so, and is repeated from memory', async ({ signedIn: page, account, database }) => {
+test('after one timed pass, the kata’s row offers the pass from memory', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
   await storeAttempt(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passed });
   await page.goto('/');
   const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
-  await expect(row).toContainText(/Due \d+ days ago/);
-  await expect(row.getByRole('link', { name: /^From memory ?: Lamport/ })).toHaveAttribute(
+  await expect(row).toContainText('Pass it once more, from memory.');
+  await expect(page.getByText('To make it stick')).toHaveCount(0);
+  await expect(row.getByRole('link', { name: /^From memory, 20 min ?: Lamport/ })).toHaveAttribute(
     'href',
     `/katas/${kata}?start=from-memory`,
   );

@@ -14,7 +14,7 @@ export function WhatJoiningMeans() {
         <p>{neverSeen}</p>
         <p>
           Instructors review your written work, so you no longer assess it yourself. You’ll see the key once they accept
-          it. Analyses and sentences that you’ve already assessed count in the cohort once they accept those too.
+          it. Analyses and explanations that you’ve already assessed count in the cohort once they accept those too.
         </p>
         <p>You can leave the cohort in Settings. {reachOfSharing.afterwards}</p>
       </div>

@@ -32,7 +32,7 @@ interface SentenceFormProps {
 /** Counting a megabyte on every keystroke would stall the page, and the server refuses that much anyway. */
 const countedLimit = 20_000;
 
-const shape = textShape('sentence', 'Your sentence');
+const shape = textShape('sentence', 'Your explanation');
 
 export function SentenceForm({ account, kata, text, draft: server }: SentenceFormProps) {
   const id = useId();
@@ -62,7 +62,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
       >
         <LeisureNotes work={work} to={again ? `/writings/${text.writing}` : `/explanations/${kata}`} />
         <label htmlFor={id} className="field-label">
-          {again ? 'New sentence' : 'Your sentence'}
+          {again ? 'New explanation' : 'Your explanation'}
         </label>
         <textarea
           id={id}
@@ -98,7 +98,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
           <OfflineBar kept={draft.kept} />
         </div>
       </form>
-      <ProseDiverged draft={draft} what="sentence" shape={shape} />
+      <ProseDiverged draft={draft} what="explanation" shape={shape} />
     </>
   );
 }
