@@ -53,7 +53,8 @@ interface Recorded extends DrivenEvent {
   keptMessage?: Keepsake;
 }
 
-function drive(schedule: Schedule, subject: Subject, log: Log): Driven {
+/** Plays a schedule on the submission's processes, and records what they return. Throws only `Crash`. */
+export function drive(schedule: Schedule, subject: Subject, log: Log): Driven {
   const { processes } = schedule;
   const made: DrivenProcess[] = [];
   const starts: Stamp[] = [];

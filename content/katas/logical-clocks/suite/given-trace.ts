@@ -40,7 +40,7 @@ export function givenBy(schedule: Schedule): Given {
 }
 
 /** A deep copy to give to the guest, which shares no array or object with anything else. */
-export const linesOf = ({ history, stamps }: Given): GivenLine[] =>
+export const linesOf = ({ history, stamps }: Pick<Given, 'history' | 'stamps'>): GivenLine[] =>
   history.map(({ process, kind, message }, index) => {
     const { lamport, vector } = plain(stamps[index]!);
     return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };

@@ -1,16 +1,14 @@
 /** Lamport and vector clocks: what a submission goes through, and the rules it must keep. Hidden from learners. */
 import { defineSuite } from '../../../../grader/kit/suite.ts';
 import * as answer from './answer-invariants.ts';
-import { concurrency, verification } from './asked-traces.ts';
-import * as clock from './clock-invariants.ts';
-import { drivenProcesses } from './driven-processes.ts';
 import { forgetExecution } from './execution.ts';
-import { manyRuns } from './many-runs.ts';
+import { concurrentPairsStage, simulateStage, verifyStage } from './function-stages.ts';
 import * as runs from './many-runs-invariants.ts';
-import * as process from './process-invariants.ts';
+import { processRules, processStage } from './process-stage.ts';
 import * as simulate from './simulate-invariants.ts';
-import { simulatedRuns } from './simulated-runs.ts';
 import { visible } from './visible.ts';
+
+const stages = [processStage, simulateStage, concurrentPairsStage, verifyStage];
 
 export default defineSuite({
   exports: { Process: 'class', simulate: 'function', concurrentPairs: 'function', verify: 'function' },
@@ -19,22 +17,11 @@ export default defineSuite({
 
   reset: forgetExecution,
 
-  scenarios: [drivenProcesses, simulatedRuns, manyRuns, concurrency, verification],
+  stages,
+  scenarios: stages.flatMap(({ scenarios }) => scenarios),
 
   invariants: [
-    process.clocksStartAtZero,
-    process.stampsWellFormed,
-    process.messageNamesBothEnds,
-    process.stampsNeverChange,
-    process.messageLeftAsReceived,
-    process.stampIsClockAfterEvent,
-
-    clock.onlyOwnEntryMoves,
-    clock.ownEntryCountsEvents,
-    clock.mergeTakesMaximum,
-    clock.lamportAdvancesByOne,
-    clock.lamportExceedsBoth,
-    clock.vectorOrderIsCausality,
+    ...processRules,
 
     simulate.traceWellFormed,
     simulate.oneEventPerTick,

@@ -219,7 +219,7 @@ describe('Run', () => {
     expect(run(solution)).toEqual(report);
   });
 
-  test('shows the trace of a learner who has not written concurrentPairs yet', () => {
+  test('shows the trace even if concurrentPairs throws', () => {
     const report = run(
       withExport('concurrentPairs', 'export function concurrentPairs() { throw new Error("later"); }'),
     );
@@ -242,6 +242,7 @@ describe('Run', () => {
   });
 
   test('is a crash if simulate throws', () => {
-    expect(run(sourceOf('starter.ts'))).toMatchObject({ kind: 'crashed', error: 'Error: simulate is not written yet' });
+    const report = run(withExport('simulate', 'export function simulate() { throw new Error("boom"); }'));
+    expect(report).toMatchObject({ kind: 'crashed', error: 'Error: boom' });
   });
 });

@@ -2,17 +2,38 @@
 import type { RunResult } from '../../../../contract/judge-session.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import { readPairs } from './answer.ts';
+import { concurrentPairsStage, simulateStage } from './function-stages.ts';
+import { linesOf } from './given-trace.ts';
+import { processStage } from './process-stage.ts';
 import { sequence } from './sequences.ts';
 import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts';
+import { driveVisibly, processes, showDriven, ticks } from './visible-process.ts';
 
-const processes = 3;
-const ticks = 50;
+type Ran = Extract<RunResult, { kind: 'ran' }>;
 
-/**
- * Runs the scenario. An unreadable entry becomes a complaint, and the trace is cut off there. A `Crash` in `simulate`
- * propagates.
- */
-export function visible(subject: Subject, seed: number): RunResult {
+/** An execution to draw, and its events for `concurrentPairs`: null if some could not be read. */
+interface Shown {
+  ran: Ran;
+  lines: readonly Line[] | null;
+}
+
+/** Shows as much as the learner has written. A `Crash` in `simulate` or `Process` propagates. */
+export function visible(subject: Subject, seed: number, started: (stage: string) => boolean): RunResult | null {
+  if (!started(simulateStage.id) && !started(processStage.id)) return null;
+  const { ran, lines } = started(simulateStage.id) ? simulated(subject, seed) : driven(subject, seed);
+  if (lines === null || !started(concurrentPairsStage.id)) return ran;
+  return { ...ran, ...pairsOf(subject, lines, ran.complaints) };
+}
+
+function driven(subject: Subject, seed: number): Shown {
+  const execution = driveVisibly(subject, seed);
+  const ran = showDriven(execution);
+  const stamps = execution.events.map(({ stamp }) => stamp);
+  return { ran, lines: ran.complaints.length > 0 ? null : linesOf({ history: execution.events, stamps }) };
+}
+
+/** An unreadable entry becomes a complaint, and the trace is cut off there. */
+function simulated(subject: Subject, seed: number): Shown {
   const simulate = loadFunction(subject, 'simulate');
   const read = callSimulate(subject, simulate, { processes, ticks, fraction: sequence('seeded', seed) });
   const trace = drawLines(processes, read.lines);
@@ -22,14 +43,10 @@ export function visible(subject: Subject, seed: number): RunResult {
   else if (read.malformed !== null) complaints.push(`Event ${read.lines.length} cannot be read: ${read.malformed}.`);
   if (read.length !== null && read.length !== ticks)
     complaints.push(`The trace has ${read.length} events, but ${ticks} ticks were requested.`);
-  if (read.malformed !== null) return { kind: 'ran', trace, complaints };
-  return { kind: 'ran', trace, ...pairsOf(subject, read.lines, complaints), complaints };
+  return { ran: { kind: 'ran', trace, complaints }, lines: read.malformed === null ? read.lines : null };
 }
 
-/**
- * An error here is a complaint, not a crash, so a learner who has not written `concurrentPairs` yet still sees the
- * trace.
- */
+/** An error here is a complaint, not a crash, so the learner still sees the trace. */
 function pairsOf(subject: Subject, lines: readonly Line[], complaints: string[]): { pairs?: [number, number][] } {
   try {
     const concurrentPairs = loadFunction(subject, 'concurrentPairs') as (trace: unknown) => unknown;

@@ -1,0 +1,42 @@
+/** The first stage, `Process`. It is also all that an attempt from memory asks for. */
+import { readParts } from '../../../../grader/kit/reading.ts';
+import type { Stage } from '../../../../grader/kit/stages.ts';
+import type { Subject } from '../../../../grader/kit/subject.ts';
+import * as clock from './clock-invariants.ts';
+import { drivenProcesses } from './driven-processes.ts';
+import * as process from './process-invariants.ts';
+import { isUnwritten } from './unwritten.ts';
+
+export const processStage = {
+  id: 'process',
+  title: '`Process`',
+  scenarios: [drivenProcesses],
+  started: hasWrittenMethod,
+} satisfies Stage;
+
+/** Worst first. */
+export const processRules = [
+  process.clocksStartAtZero,
+  process.stampsWellFormed,
+  process.messageNamesBothEnds,
+  process.stampsNeverChange,
+  process.messageLeftAsReceived,
+  process.stampIsClockAfterEvent,
+
+  clock.onlyOwnEntryMoves,
+  clock.ownEntryCountsEvents,
+  clock.mergeTakesMaximum,
+  clock.lamportAdvancesByOne,
+  clock.lamportExceedsBoth,
+  clock.vectorOrderIsCausality,
+];
+
+function hasWrittenMethod(subject: Subject): boolean {
+  const { Process } = readParts(subject, 'the module', subject.load(), ['Process']);
+  const made = subject.touch(() => new (Process as new (...all: number[]) => Record<string, unknown>)(0, 2));
+  const message = subject.handOver({ from: 1, to: 0, lamport: 1, vector: [0, 1] });
+  return Object.entries({ localEvent: [], send: [1], receive: [message] }).some(([name, args]) => {
+    const method = subject.touch(() => made[name]);
+    return !isUnwritten(subject, name, method, () => Reflect.apply(method as () => unknown, made, args));
+  });
+}

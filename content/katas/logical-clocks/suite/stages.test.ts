@@ -1,0 +1,135 @@
+/** Tests the four stages in the real sandbox, whose wording of an error decides what counts as not started. */
+import { readFileSync } from 'node:fs';
+import { afterAll, describe, expect, test } from 'vitest';
+import { createJudge } from '../../../../grader/judge.ts';
+import { suiteFiles } from '../../../kata-files/suite-files.ts';
+import { applied, type Edit } from '../../../testing/mutants.ts';
+
+const kata = 'logical-clocks';
+const judge = createJudge({ katas: suiteFiles().filter(({ slug }) => slug === kata), children: 1 });
+afterAll(() => judge.close());
+
+const starterIn = (ending: string) => readFileSync(new URL(`../starter.${ending}`, import.meta.url), 'utf8');
+const placeholder = (name: string) => `throw new Error('${name} is not written yet');`;
+const written = (name: string, code: string): Edit => [placeholder(name), code];
+
+const process = [
+  written('localEvent', 'this.vector[this.id]++; return { lamport: ++this.lamport, vector: [...this.vector] };'),
+  written('send', 'return { ...this.localEvent(), from: this.id, to: receiver };'),
+  written(
+    'receive',
+    `this.lamport = Math.max(this.lamport, message.lamport);
+     this.vector = this.vector.map((own, id) => Math.max(own, message.vector[id]));
+     return this.localEvent();`,
+  ),
+];
+const simulate = written(
+  'simulate',
+  `if (kind === 'local') trace.push({ process, kind, ...nodes[process].localEvent() });
+   else if (kind === 'send') {
+     const sent = nodes[process].send(take(others));
+     queues[sent.to].push({ message: tick, sent });
+     trace.push({ process, kind, message: tick, ...sent });
+   } else {
+     const { message, sent } = take(queues[process]);
+     trace.push({ process, kind, message, ...nodes[process].receive(sent) });
+   }`,
+);
+const concurrentPairs = written('concurrentPairs', 'return !less(trace[i], trace[j]) && !less(trace[j], trace[i]);');
+const verify: Edit[] = [
+  [
+    '// First work out which events happened before which.',
+    `const past = [];
+     trace.forEach(({ process, kind, message }, b) => {
+       const causes = trace.slice(0, b).flatMap((event, a) =>
+         event.process === process || (kind === 'receive' && event.message === message) ? [a, ...past[a]] : []);
+       past.push(new Set(causes));
+     });`,
+  ],
+  written('verify', 'return past[b].has(a) && !(trace[a].lamport < trace[b].lamport && less(trace[a], trace[b]));'),
+];
+const less = `const less = ({ vector: a }, { vector: b }) => a.every((x, i) => x <= b[i]) && a.some((x, i) => x < b[i]);`;
+const starterWith = (...edits: Edit[]) => `${applied(edits, starterIn('js'))}\n${less}`;
+
+/** The shape of the released starters and signatures: each body is one throw. */
+const released = (error: (name: string) => string) =>
+  `export class Process { ${['localEvent', 'send', 'receive'].map((name) => `${name}() { ${error(name)} }`).join('\n')} }
+   ${['simulate', 'concurrentPairs', 'verify'].map((name) => `export function ${name}(given) { ${error(name)} }`).join('\n')}`;
+
+const request = (source: string) => ({ kata, language: 'typescript', source, seed: 1 }) as const;
+const outcomesOf = (result: object) =>
+  (result as { stages?: { outcome: string }[] }).stages?.map(({ outcome }) => outcome).join(' ');
+const grade = (source: string) => judge.grade({ ...request(source), schedules: 150 });
+
+describe('Submit', { timeout: 60_000 }, () => {
+  test.each([
+    ['the TypeScript starter', starterIn('ts')],
+    ['the JavaScript starter', starterIn('js')],
+    ['a released starter', released(placeholder)],
+    ['the released signatures', released(() => 'throw new Error();')],
+  ])('finds nothing started in %s', async (_, source) => {
+    const verdict = await grade(source);
+    expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true });
+    expect(outcomesOf(verdict)).toBe('not-started not-started not-started not-started');
+  });
+
+  test('gives credit for a correct Process and nothing else', async () => {
+    const verdict = await grade(starterWith(...process));
+    expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true });
+    expect(outcomesOf(verdict)).toBe('held not-started not-started not-started');
+  });
+
+  test('passes the starter once its placeholders are filled in', async () => {
+    const verdict = await grade(starterWith(...process, simulate, concurrentPairs, ...verify));
+    expect([verdict.kind, outcomesOf(verdict)]).toEqual(['passed', 'held held held held']);
+  });
+
+  test('blames only the stage that broke a rule which two stages share', async () => {
+    const verdict = await grade(
+      starterWith(...process, concurrentPairs, ['return pairsWhere(trace.length, (a', 'return 7; ((a']),
+    );
+    expect([verdict.kind, outcomesOf(verdict)]).toEqual(['failed', 'held not-started held broken']);
+  });
+
+  test.each([
+    ['a TypeError', 'return trace[99].lamport;'],
+    ['an error without a message', 'throw new Error();'],
+    ['the placeholder of another function', 'return concurrentPairs(trace).length > 0;'],
+  ])('reports a function that throws %s as a crash', async (_, code) => {
+    const verdict = await grade(starterWith(...process, written('verify', code)));
+    expect(verdict).not.toHaveProperty('unfinished');
+    expect([verdict.kind, outcomesOf(verdict)]).toEqual(['crashed', 'held not-started not-started broken']);
+  });
+});
+
+describe('Run', { timeout: 60_000 }, () => {
+  const run = (...edits: Edit[]) => judge.run(request(starterWith(...edits)));
+
+  test('has nothing to show of the starter', async () => {
+    expect(await run()).toMatchObject({ kind: 'crashed', unfinished: true });
+  });
+
+  test('drives a Process itself until simulate is written', async () => {
+    const report = await run(...process);
+    if (report.kind !== 'ran') throw new Error(report.kind);
+    expect([report.complaints, report.pairs]).toEqual([[], undefined]);
+    expect(outcomesOf(report)).toBe('started not-started not-started not-started');
+    expect(report.trace.events).toHaveLength(50);
+    expect(new Set(report.trace.events.map(({ kind }) => kind))).toEqual(new Set(['local', 'send', 'receive']));
+  });
+
+  test('finds the concurrent pairs of that execution too', async () => {
+    const report = await run(...process, concurrentPairs);
+    expect(report.kind === 'ran' && report.pairs?.length).toBeGreaterThan(100);
+  });
+
+  test('shows wrong clocks without judging them, and says if it cannot read them', async () => {
+    const [localEvent, send] = process;
+    const wrong = await run(localEvent!, send!, written('receive', 'return this.localEvent();'));
+    expect(wrong.kind === 'ran' && wrong.trace.events.filter(({ ledger }) => ledger)).toEqual([]);
+    expect(await run(localEvent!, send!, written('receive', 'return;'))).toMatchObject({
+      kind: 'ran',
+      complaints: [expect.stringMatching(/^After receive\(\) on process \d at tick \d+, its answer is undefined/)],
+    });
+  });
+});

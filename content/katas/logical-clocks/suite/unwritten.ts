@@ -1,0 +1,26 @@
+/** Recognises a function that the learner has not written yet. */
+import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
+
+/**
+ * Whether `call`, which gives the guest's function valid arguments, ends in that function's own placeholder. The
+ * placeholder of another function that it calls does not count.
+ */
+export function isUnwritten(subject: Subject, name: string, guest: unknown, call: () => unknown): boolean {
+  const error = errorOf(subject, call);
+  if (error === `Error: ${name} is not written yet`) return true;
+  // A signature from memory throws an error without a message, and so might a real bug. But real code reads `this` or
+  // an argument first, and fails differently without them.
+  return error === bare && errorOf(subject, () => Reflect.apply(guest as () => unknown, undefined, [])) === bare;
+}
+
+const bare = 'Error';
+
+function errorOf(subject: Subject, call: () => unknown): string | null {
+  try {
+    subject.touch(call);
+    return null;
+  } catch (error) {
+    if (!(error instanceof Crash)) throw error;
+    return error.message.replace(/: $/, '');
+  }
+}
