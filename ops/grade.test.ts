@@ -61,12 +61,12 @@ describe('the grade command', () => {
     expect(stdout).toMatch(/^○ Failed.*\n\nYour code uses promises\./);
   });
 
-  test('names the invariant that a wrong solution breaks and the line that broke it, and shows its events', async () => {
+  test('names the rule that a wrong solution breaks and the function that broke it, and shows its events', async () => {
     const mutant = await mutantOf('logical-clocks', 'receive-does-not-tick');
     const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^○ Failed: \d rules? broken\.\n\nown-entry-counts-events at line \d+\n {2}\S.*\n\n {2} +at {2}node {2}event/,
+      /^○ Failed: \d rules? broken\.\n[^]*\(own-entry-counts-events\) in `receive`\n {2}\S.*\n\n {2} +at {2}node {2}event/,
     );
   });
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Verdict } from '../../contract/verdict.ts';
+import { failedWith, passedWith, ruleThat } from '../../contract/testing/verdicts.ts';
+import type { StageResult, Verdict } from '../../contract/verdict.ts';
 import { verdictText } from './verdict-text.ts';
 
 const provenance = {
@@ -24,7 +25,7 @@ const failed: Verdict = {
       line: 12,
       counterexample: {
         seed: 7,
-        schedule: [],
+        schedule: [{ kind: 'send' }],
         violatedAt: 1,
         causes: [0, 1],
         shrunkFrom: 20,
@@ -62,6 +63,59 @@ clock-goes-up at line 12
   );
 });
 
+const linesOf = (verdict: Verdict): string[] => verdictText(verdict, { colours: false }).split('\n').filter(Boolean);
+
+test('the harm comes first, and then the rule at which the mistake starts, each under its title', () => {
+  const ids = ['cause', 'other', 'harm'];
+  const verdict = failedWith(
+    ids.map((id) => ruleThat('broken', id)),
+    ids,
+  );
+  Object.assign(verdict.violations[0]!, { within: 'receive' });
+  Object.assign(verdict.violations[2]!, { harm: true });
+  expect(linesOf(verdict).filter((line) => /^(Title|Where)/.test(line))).toEqual([
+    'Title of harm (harm)',
+    'Where the mistake starts:',
+    'Title of cause (cause) in `receive`',
+    'Title of other (other)',
+  ]);
+  verdict.violations.reverse();
+  expect(linesOf(verdict)).not.toContain('Where the mistake starts:');
+});
+
+const stages = (first: StageResult['outcome']): StageResult[] => [
+  { id: 'handler', title: 'Handler', outcome: first },
+  { id: 'table', title: 'Table', outcome: 'not-started' },
+];
+
+test.each([
+  { ...failedWith([ruleThat('not-reached', 'a')], ['not-started']), unfinished: true },
+  { ...provenance, kind: 'crashed', error: 'Table is not started.', unfinished: true },
+] as const)('an unfinished verdict that is $kind shows its stages, and nothing in red', (unfinished) => {
+  const verdict = { ...unfinished, stages: stages('held') };
+  expect(linesOf(verdict).slice(0, -1)).toEqual([
+    '◌ Unfinished: Table is not started.',
+    '  ● Handler  held',
+    '  ◌ Table    not started',
+  ]);
+  expect(verdictText(verdict, { colours: true })).not.toContain('\u001b[31m');
+});
+
+test('a real failure stays the headline while a stage is not started', () => {
+  const verdict = { ...failedWith([ruleThat('broken', 'a')], ['a']), stages: stages('broken') };
+  expect(linesOf(verdict).slice(0, 4)).toEqual([
+    '○ Failed: 1 rule broken.',
+    '  ○ Handler  broken',
+    '  ◌ Table    not started',
+    'Title of a (a)',
+  ]);
+});
+
+test('a pass of one part says so', () => {
+  const verdict = { ...passedWith([ruleThat('held', 'a')]), part: 'process' };
+  expect(linesOf(verdict)[0]).toBe('● Passed: 1 rule held. Only the part "process" was judged.');
+});
+
 test('colours are used only where they are wanted', () => {
   expect(verdictText(failed, { colours: true })).toContain('\u001b[31m○ Failed\u001b[39m');
 });
@@ -70,6 +124,10 @@ test.each([
   [
     { kind: 'exhausted', resource: 'time', limit: 5_000 },
     '○ Stopped: more than 5000 ms of CPU time. Check for an infinite loop.',
+  ],
+  [
+    { kind: 'exhausted', resource: 'time', limit: 15_000 },
+    '○ Stopped: more than 15000 ms of CPU time. Together, the executions took too long. Do less work in each, or poll less often.',
   ],
   [{ kind: 'crashed', error: 'TypeError: no', line: 3 }, '○ Crashed at line 3: TypeError: no'],
   [{ kind: 'rejected', reason: 'syntax', message: 'No.', line: 1, column: 2 }, '○ Not judged at line 1, column 2: No.'],

@@ -1,9 +1,17 @@
 /** A verdict as a person reads it in a terminal. */
-import { styleText } from 'node:util';
+import { isUnfinished, notStartedSentence } from '../../contract/stages.ts';
 import { counted } from '../../contract/text/counted.ts';
-import type { Trace, TraceEvent } from '../../contract/trace.ts';
-import type { Counterexample, Verdict, Violation } from '../../contract/verdict.ts';
-import { printable } from '../../contract/text/sanitise.ts';
+import {
+  harmFirst,
+  rulesOf,
+  type StageResult,
+  type Verdict,
+  type Violation,
+  violationsOf,
+} from '../../contract/verdict.ts';
+import { defaultLimits } from '../../grader/sandbox/limits.ts';
+import { markedSentence, tableOf } from './counterexample-text.ts';
+import { type Paint, painter, shown } from './paint.ts';
 import { bonusLines, countOf, ruleLines } from './rules-text.ts';
 
 interface TextOptions {
@@ -11,24 +19,40 @@ interface TextOptions {
   /** The judge played one given schedule, so a pass says little. */
   replayed?: boolean;
 }
-type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow';
-type Paint = (style: Style, text: string) => string;
-
-/** Longer tables show only the rows around the violation. */
-const rowsMax = 30;
 
 /** The whole verdict, without a newline at its end. */
 export function verdictText(verdict: Verdict, { colours, replayed = false }: TextOptions): string {
-  const paint: Paint = (style, text) => (colours ? styleText(style, text, { validateStream: false }) : text);
-  const lines = replayed ? replayBody(verdict, paint) : [...body(verdict, paint), ...ruleLines(verdict)];
+  const paint = painter(colours);
+  const lines = replayed ? replayBody(verdict, paint) : wholeBody(verdict, paint);
   return [...lines, '', paint('dim', provenance(verdict))].join('\n');
 }
 
+function wholeBody(verdict: Verdict, paint: Paint): string[] {
+  const stages = ('stages' in verdict && verdict.stages) || [];
+  if (isUnfinished(verdict)) return [`◌ Unfinished: ${notStartedSentence(stages)}`, ...stageLines(stages, paint)];
+  const [headline, ...rest] = body(verdict, paint);
+  // A pass needs no list to say that every stage held.
+  const staged = verdict.kind === 'passed' ? [] : stageLines(stages, paint);
+  return [headline!, ...staged, ...rest, ...ruleLines(verdict)];
+}
+
+const stageSigns = { held: '●', broken: '○', 'not-reached': '◌', started: '◌', 'not-started': '◌' };
+
+function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
+  const width = Math.max(...stages.map(({ title }) => title.length));
+  const lines = stages.map(({ title, outcome }) => {
+    const style = outcome === 'held' ? 'green' : outcome === 'broken' ? 'red' : 'dim';
+    return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${outcome.replace('-', ' ')}`;
+  });
+  return lines.length > 0 ? ['', ...lines] : [];
+}
+
 function replayBody(verdict: Verdict, paint: Paint): string[] {
+  if (isUnfinished(verdict)) return wholeBody(verdict, paint);
   if (verdict.kind !== 'passed') return body(verdict, paint);
   return [
     `${paint('green', '● Replayed')}: this schedule breaks no required rule. Leave out --replay for a full verdict.`,
-    ...verdict.bonusViolations.flatMap((violation) => ['', ...violationLines(violation, paint)]),
+    ...violationsLines(verdict, paint),
   ];
 }
 
@@ -39,9 +63,9 @@ function body(verdict: Verdict, paint: Paint): string[] {
       const bonuses = bonusLines(verdict);
       const all = held > 1 && held === verdict.invariants ? 'all ' : '';
       return [
-        `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.`,
+        `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.${verdict.part ? ` Only the part "${shown(verdict.part)}" was judged.` : ''}`,
         ...bonuses,
-        ...verdict.bonusViolations.flatMap((violation) => ['', ...violationLines(violation, paint)]),
+        ...violationsLines(verdict, paint),
       ];
     }
     case 'failed':
@@ -51,7 +75,7 @@ function body(verdict: Verdict, paint: Paint): string[] {
           '',
           `${shown(message)}${line ? ` See line ${line}.` : ''}`,
         ]),
-        ...verdict.violations.flatMap((violation) => ['', ...violationLines(violation, paint)]),
+        ...violationsLines(verdict, paint),
       ];
     case 'crashed':
       return [
@@ -60,7 +84,7 @@ function body(verdict: Verdict, paint: Paint): string[] {
       ];
     case 'exhausted':
       return [
-        `${paint('yellow', '○ Stopped')}: ${exhaustion(verdict.resource, verdict.limit)}${verdict.resource === 'time' ? endlessText(verdict.endless) : ''}`,
+        `${paint('yellow', '○ Stopped')}: ${exhaustion(verdict.resource, verdict.limit)}${verdict.resource === 'time' ? timeAdvice(verdict) : ''}`,
       ];
     case 'rejected': {
       const position = verdict.line
@@ -80,71 +104,36 @@ const exhaustion = (resource: 'time' | 'memory' | 'output', limit: number): stri
     output: `more than ${limit} KiB of output, messages and state.`,
   })[resource];
 
-function endlessText(endless: Extract<Verdict, { kind: 'exhausted' }>['endless']): string {
+function timeAdvice({ limit, endless }: Extract<Verdict, { kind: 'exhausted' }>): string {
+  // Only the limit for the whole verdict is higher.
+  if (limit > defaultLimits.cpuMs && !endless)
+    return ' Together, the executions took too long. Do less work in each, or poll less often.';
   if (!endless) return ' Check for an infinite loop.';
   const { name, line, schedule } = endless;
   return ` ${name ? `${shown(name)}()` : 'A function'}, which starts at line ${line}, never returned in schedule ${schedule}.`;
 }
 
-function violationLines(violation: Violation, paint: Paint): string[] {
-  const name = `${violation.invariant}${violation.bonus ? ' (bonus)' : ''}`;
-  const place = violation.line ? ` at line ${violation.line}` : '';
-  return [
-    paint('bold', name) + place,
-    `  ${shown(violation.message)}`,
+/** The harm comes first. The verdict lists causes first, so if it begins with another rule, the mistake starts there. */
+function violationsLines(verdict: Verdict, paint: Paint): string[] {
+  const listed = violationsOf(verdict);
+  return harmFirst(listed).flatMap((violation, index) => [
     '',
-    ...tableOf(violation.counterexample, paint),
-  ];
+    ...(index > 0 && violation === listed[0] ? ['Where the mistake starts:'] : []),
+    ...violationLines(violation, rulesOf(verdict)?.find(({ id }) => id === violation.invariant)?.title, paint),
+  ]);
 }
 
-/** The counterexample's events. Those that the message cites carry their number in it. */
-function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): string[] {
-  const from = Math.max(0, Math.min(violatedAt - rowsMax + 5, trace.events.length - rowsMax));
-  const rows = trace.events.slice(from, from + rowsMax).map((event, index) => row(event, from + index, causes));
-  const header = ['', 'at', 'node', 'event', 'state'];
-  const widths = header.map((title, column) => Math.max(title.length, ...rows.map((cells) => cells[column]!.length)));
-  const line = (cells: readonly string[]): string =>
-    `  ${cells
-      .map((cell, column) => (column === 1 ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!)))
-      .join('  ')
-      .trimEnd()}`;
-  return [
-    paint('dim', line(header)),
-    ...rows.map((cells, index) => (from + index === violatedAt ? paint('red', line(cells)) : line(cells))),
-    ...(trace.events.length > rows.length
-      ? [paint('dim', `  ${trace.events.length - rows.length} more events are not shown.`)]
-      : []),
-  ];
-}
-
-function row(event: Trace['events'][number], index: number, causes: readonly number[]): string[] {
-  const cited = causes.indexOf(index);
-  const facts = [
-    ...Object.entries(event.state),
-    ...Object.entries(event.ledger ?? {}).map(([key, value]) => [`judge's ${key}`, value] as const),
-  ];
-  const state = facts.map(([key, value]) => `${key} ${JSON.stringify(value)}`).join(', ');
-  return [
-    cited < 0 ? '' : String(cited + 1),
-    String(event.at),
-    String(event.node),
-    eventText(event),
-    cut(shown(state), 120),
-  ];
-}
-
-function eventText({ kind, message }: TraceEvent): string {
-  if (!message) return kind;
-  const name = message.type ? shown(message.type) : `m${message.id}`;
-  return kind === 'send' ? `send ${name} to ${message.to}` : `${kind} ${name} from ${message.from}`;
+function violationLines(violation: Violation, title: string | undefined, paint: Paint): string[] {
+  const { invariant, bonus, message, line, within, counterexample } = violation;
+  const id = `${invariant}${bonus ? ', bonus' : ''}`;
+  const name = title === undefined ? paint('bold', id) : `${paint('bold', title)} (${id})`;
+  const place = line ? ` at line ${line}` : within ? ` in \`${shown(within)}\`` : '';
+  // A static rule has no schedule, and so no events to show.
+  const table = counterexample.schedule.length === 0 ? [] : ['', ...tableOf(counterexample, paint)];
+  return [name + place, `  ${markedSentence(message, counterexample)}`, ...table];
 }
 
 function provenance(verdict: Verdict): string {
   const work = `${counted(verdict.schedules, 'schedule')}, ${counted(verdict.events, 'event')}, ${Math.round(verdict.elapsedMs)} ms`;
   return `${work} · seed ${verdict.seed} · suite ${verdict.suite || 'unknown'}`;
 }
-
-const cut = (text: string, units: number): string => (text.length > units ? `${text.slice(0, units - 1)}…` : text);
-
-/** What a learner wrote must not drive the terminal. */
-const shown = (text: string): string => printable(text, 2_000).replaceAll('\n', ' ');

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { Trace, TraceEvent } from '../../contract/trace.ts';
+import type { Counterexample } from '../../contract/verdict.ts';
+import { markedSentence, tableOf } from './counterexample-text.ts';
+import { painter } from './paint.ts';
+
+const citing = (trace: Trace, causes: number[], cited?: number[]): Counterexample => ({
+  seed: 1,
+  schedule: [],
+  violatedAt: Math.max(...causes),
+  causes,
+  cited,
+  shrunkFrom: 1,
+  trace,
+});
+const table = (trace: Trace, causes: number[]) => tableOf(citing(trace, causes), painter(false));
+
+test('a sentence numbers its events in its own order, and an event cited twice keeps its number', () => {
+  const counterexample = citing({ nodes: 1, events: [] }, [5, 2, 5], [1, 4, 7]);
+  expect(markedSentence('A, B, A.', counterexample)).toBe('A [1], B [2], A [1].');
+});
+
+test('a table names nodes by id, and shows what each event sent, with terms and votes', () => {
+  const ask = (id: number, to: number) => ({ id, from: 0, to, type: 'RequestVote', body: { term: 2, candidateId: 7 } });
+  const reply = { id: 2, from: 1, to: 0, type: 'RequestVoteReply', body: { term: 2, voteGranted: true } };
+  const events: TraceEvent[] = [
+    { at: 150, node: 0, kind: 'timer', sent: [ask(0, 1), { ...ask(1, 2), arrives: [] }], state: { term: 2 } },
+    { at: 160, node: 0, kind: 'receive', message: reply, state: {} },
+  ];
+  expect(table({ nodes: 3, ids: [7, 8, 9], events }, [1]).slice(1)).toEqual([
+    expect.stringMatching(/^ {5}150 {2}7 +timer +term 2$/),
+    expect.stringMatching(/^ +send RequestVote \(term 2\) to 8, 9 \(lost\)$/),
+    '  1  160  7     receive RequestVoteReply (term 2, voteGranted true) from 8',
+  ]);
+});
+
+test('a long table keeps every cited event, and says where it leaves others out', () => {
+  const events = Array.from({ length: 100 }, (_, at): TraceEvent => ({ at, node: 0, kind: 'local', state: {} }));
+  const lines = table({ nodes: 1, lanes: ['Request A'], events }, [3, 99]);
+  expect(lines.slice(1, 4)).toEqual(['  … 3 events not shown', '  1   3  Request A  local', '  … 66 events not shown']);
+  expect(lines.at(-1)).toBe('  2  99  Request A  local');
+});

@@ -1,0 +1,92 @@
+/** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
+import { counted } from '../../contract/text/counted.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
+import type { Counterexample } from '../../contract/verdict.ts';
+import { type Paint, shown } from './paint.ts';
+
+/** Longer tables show only this many rows around the violation, and the cited ones. */
+const rowsMax = 30;
+const stateUnitsMax = 120;
+/** The judge's own record is the evidence, so it gets more room. */
+const ledgerUnitsMax = 300;
+
+/** An event's number, from 1, as on the site. An event that is cited twice has one number. 0 if it is not cited. */
+const numberOf = (causes: readonly number[], event: number): number => [...new Set(causes)].indexOf(event) + 1;
+
+/** The message, with each cited event's number after its words: "at 196.9 ms [1]". */
+export function markedSentence(message: string, { causes, cited = [] }: Counterexample): string {
+  if (cited.length !== causes.length) return shown(message);
+  const parts = cited.map(
+    (end, index) => `${message.slice(cited[index - 1], end)} [${numberOf(causes, causes[index]!)}]`,
+  );
+  return shown(parts.join('') + message.slice(cited.at(-1)));
+}
+
+/** One row per event, and under it a line for what the event sent. */
+export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): string[] {
+  const from = Math.max(0, Math.min(violatedAt - rowsMax + 5, trace.events.length - rowsMax));
+  const rows = trace.events.flatMap((event, index) => {
+    const number = numberOf(causes, index);
+    if (number === 0 && (index < from || index >= from + rowsMax)) return [];
+    const cells = [String(number || ''), String(event.at), laneOf(trace, event.node), eventText(trace, event)];
+    return [{ index, cells: [...cells, stateText(event)], sent: sentLines(trace, event.sent ?? []) }];
+  });
+  const header = ['', 'at', 'node', 'event', 'state'];
+  const widths = header.map((title, column) =>
+    Math.max(title.length, ...rows.map(({ cells }) => cells[column]!.length)),
+  );
+  const line = (cells: readonly string[]): string =>
+    `  ${cells
+      .map((cell, column) => (column === 1 ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!)))
+      .join('  ')
+      .trimEnd()}`;
+  const gap = (events: number): string[] =>
+    events > 0 ? [paint('dim', `  … ${counted(events, 'event')} not shown`)] : [];
+  return [
+    paint('dim', line(header)),
+    ...rows.flatMap(({ index, cells, sent }, row) => [
+      ...gap(index - (rows[row - 1]?.index ?? -1) - 1),
+      ...[cells, ...sent.map((text) => ['', '', '', `  ${text}`])]
+        .map(line)
+        .map((text) => (index === violatedAt ? paint('red', text) : text)),
+    ]),
+    ...gap(trace.events.length - (rows.at(-1)?.index ?? -1) - 1),
+  ];
+}
+
+/** A node as the sentences name it: by its id, which need not be its index. */
+const laneOf = ({ lanes, ids }: Trace, node: number): string => shown(lanes?.[node] ?? String(ids?.[node] ?? node));
+
+function eventText(trace: Trace, { kind, message }: TraceEvent): string {
+  if (!message) return kind;
+  return kind === 'send'
+    ? `send ${messageText(message)} to ${laneOf(trace, message.to)}`
+    : `${kind} ${messageText(message)} from ${laneOf(trace, message.from)}`;
+}
+
+/** A broadcast takes one line. */
+const sentLines = (trace: Trace, sent: readonly TraceMessage[]): string[] =>
+  [...Map.groupBy(sent, messageText)].map(([text, alike]) => {
+    const receivers = alike.map(({ to, arrives }) => `${laneOf(trace, to)}${arrives?.length === 0 ? ' (lost)' : ''}`);
+    return cut(`send ${text} to ${receivers.join(', ')}`, stateUnitsMax);
+  });
+
+/** Its type, with the fields that decide what its receiver does: the term, and every yes or no. */
+function messageText({ id, type, body }: TraceMessage): string {
+  const fields = typeof body === 'object' && body !== null ? Object.entries(body) : [];
+  const deciding = fields.filter(([key, value]) => key === 'term' || typeof value === 'boolean');
+  const name = type ? shown(type) : `m${id}`;
+  return deciding.length === 0 ? name : `${name} (${factsText(deciding, stateUnitsMax)})`;
+}
+
+function stateText({ state, ledger = {} }: TraceEvent): string {
+  const judges = Object.entries(ledger).map(([key, value]) => [`judge's ${key}`, value] as const);
+  return [factsText(Object.entries(state), stateUnitsMax), factsText(judges, ledgerUnitsMax)]
+    .filter(Boolean)
+    .join(', ');
+}
+
+const factsText = (facts: readonly (readonly [string, unknown])[], units: number): string =>
+  cut(shown(facts.map(([key, value]) => `${key} ${JSON.stringify(value)}`).join(', ')), units);
+
+const cut = (text: string, units: number): string => (text.length > units ? `${text.slice(0, units - 1)}…` : text);
