@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { languageSchema } from './languages.ts';
 import type { JudgingJob } from './queue.ts';
+import type { ShownOutcome } from './shown-outcome.ts';
 import type { Verdict } from './verdict.ts';
 
 /** Where a job is posted. Its event stream is at `ID/events` below that. */
@@ -29,6 +30,13 @@ const submissionRowSchema = z.object({
   outcome: z.custom<Verdict['kind']>((kind) => typeof kind === 'string').nullable(),
   /** The first broken invariant, or the error; null if there is none. */
   headline: z.string().nullable(),
+  /** What pages call the outcome. */
+  shown: z.custom<ShownOutcome>((kind) => typeof kind === 'string').nullable(),
+  /**
+   * What the verdict opens with, if those are our words: a rule's title, the stages that are not started, or the part
+   * that passed. Code is in backticks.
+   */
+  summary: z.string().nullable(),
   /** Schedules explored. */
   schedules: z.number(),
   attempt: z.uuid(),

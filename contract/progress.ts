@@ -27,10 +27,19 @@ const ruleNotesSchema = z.discriminatedUnion('kind', [
 ]);
 export type RuleNotes = z.infer<typeof ruleNotesSchema>;
 
+/** Today's words for the rules that a verdict shows as broken, by id. `why` says why the rule matters. */
+const explainedSchema = z.record(z.string(), z.object({ title: z.string(), why: z.string() }));
+export type Explained = z.infer<typeof explainedSchema>;
+
 export const submissionStateSchema = z.discriminatedUnion('kind', [
   queued,
   running,
-  z.object({ kind: z.literal('done'), verdict: verdictSchema, ruleNotes: ruleNotesSchema.optional() }),
+  z.object({
+    kind: z.literal('done'),
+    verdict: verdictSchema,
+    ruleNotes: ruleNotesSchema.optional(),
+    explained: explainedSchema.optional(),
+  }),
 ]);
 export type SubmissionState = z.infer<typeof submissionStateSchema>;
 

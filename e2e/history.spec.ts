@@ -47,7 +47,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     const timeline = page.getByRole('list', { name: 'Timeline' });
     await expect(timeline.getByRole('listitem').first()).toContainText('Started');
     await expect(timeline.getByRole('link', { name: 'Submission 1' })).toBeVisible();
-    await expect(timeline).toContainText(invariant);
+    await expect(timeline).toContainText('Failed: Returned stamps and messages never change');
     await expect(timeline).toContainText('Passed');
     await expect(timeline).not.toContainText('pasted');
     await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first!.id);
@@ -117,8 +117,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(page.locator('.facts')).toContainText('Hints used0');
     await takeScreenshots(page, 'submission', expectAccessible);
     await page.goto(`/submissions/${second!.id}`);
-    await expect(page.locator('.facts')).toContainText(/Pasted: \d+% of the code was inserted in bulk/);
-    await takeScreenshots(page, 'submission-pasted', expectAccessible);
+    await expect(page.locator('.facts'), 'Paste figures are for instructors').not.toContainText('Pasted');
     await page.getByRole('link', { name: 'Compare with previous' }).click();
     await expect(page).toHaveURL(`/submissions/${first!.id}/compare/${second!.id}`);
     await page.locator('[data-diff=ready]').waitFor();

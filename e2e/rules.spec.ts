@@ -40,7 +40,8 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
   });
   const code = { language: 'typescript', source: Buffer.from('const mine = 1;') };
   const verdict = { kind: 'failed', violations: [violation] };
-  await database.submission.create({ data: { ...theirs, ...code, attemptId: attempt.id, state: 'done', verdict } });
+  const sent = { attemptId: attempt.id, pastedPercent: 94 };
+  const { id } = await database.submission.create({ data: { ...theirs, ...code, ...sent, state: 'done', verdict } });
 
   const rule = `/cohorts/${cohort}/rules/logical-clocks/own-entry-counts-events`;
   await page.goto(rule);
@@ -74,6 +75,23 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
   await page.goto(`${rule}/class`);
   await page.keyboard.press('End');
   await takeScreenshots(page, 'rule-class', expectAccessible);
+
+  await test.step('a diagram that has to scroll keeps its names, its violation and its legend in view', async () => {
+    await page.setViewportSize({ width: 1280, height: 420 });
+    await expect.poll(() => stage.locator('.stage-scroller').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+    for (const part of ['.st-heads text', '.badge-broken', '[data-sign]'])
+      await expect(stage.locator(part).last()).toBeInViewport({ ratio: 0.9 });
+  });
+
+  await test.step('a printed submission names its learner and gives the whole date', async () => {
+    await page.goto(`/submissions/${id}`);
+    await page.emulateMedia({ media: 'print' });
+    const facts = page.locator('.facts');
+    await expect(facts.getByText(other.name)).toBeVisible();
+    await expect(facts).toContainText('Pasted: 94%');
+    const printed = facts.locator('[data-whole]').evaluate((time) => getComputedStyle(time, '::after').content);
+    expect(await printed).toMatch(/^"\d+ \w+ \d{4}, \d\d:\d\d"$/);
+  });
 });
 
 test('an instructor sees which concepts a cohort misses', async ({ signedIn: page, account, other, database }) => {

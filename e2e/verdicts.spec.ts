@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findRule } from '../content/kata-files/read-rules.ts';
 import { sample } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/sources.ts';
@@ -84,19 +85,17 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
   workbench,
 }) => {
   const { source, invariant } = mutant('receive-does-not-tick.ts');
+  const { title, explanation } = (await findRule('logical-clocks', invariant))!;
   const seedOfVerdict = async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(invariant);
-    return verdict
-      .locator('div', { has: workbench.page.locator('dt', { hasText: 'Seed' }) })
-      .last()
-      .textContent();
+    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(title);
+    await expect(verdict.getByRole('article')).toContainText(`Why it matters. ${explanation.replaceAll('`', '')}`);
+    const seed = verdict.locator('div', { has: workbench.page.locator('dt', { hasText: 'Seed' }) }).last();
+    await expect(seed).toBeHidden();
+    return seed.textContent();
   };
   const seed = await seedOfVerdict();
   expect(seed).toMatch(/^Seed\d+$/);
-  const broken = workbench.verdict.getByRole('list', { name: 'Broken', exact: true });
-  const title = 'A process’s own entry counts its events';
-  await expect(broken).toContainText(title);
   await expectNextPasses(workbench);
   await expect(workbench.verdict.getByRole('list', { name: 'Broken before, held now' })).toContainText(title);
   expect(await seedOfVerdict()).toBe(seed);
@@ -106,6 +105,7 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
     const { page } = workbench;
     await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
+    await expect(workbench.verdict.getByRole('listitem').first()).toContainText(title);
     await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
     await expect(page).toHaveTitle(/^Failed: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
@@ -115,6 +115,34 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
     await expect(page.getByRole('link', { name: /Download|Compare|Step through/ })).toHaveCount(0);
     await page.emulateMedia({ media: null });
   });
+});
+
+test('a right Process and nothing else is good news, in a run, in a verdict, in the tab and in the list', async ({
+  workbench,
+}) => {
+  const { page } = workbench;
+  const unwritten = ['simulate', 'concurrentPairs', 'verify'];
+  const source = unwritten.reduce(
+    (text, name) =>
+      `${text.replace(`export function ${name}(`, `function old${name}(`)}
+export function ${name}() { throw new Error('${name} is not written yet'); }`,
+    correct,
+  );
+  const rest = unwritten.map((name) => `${name} not started`);
+  const stages = workbench.verdict.getByRole('list', { name: 'Stages' }).getByRole('listitem');
+  await workbench.paste(source);
+  await page.keyboard.press("Control+'");
+  await workbench.expectRun('ran');
+  await expect(stages).toHaveText(['Process started', ...rest]);
+
+  await workbench.submit();
+  const verdict = await workbench.expectVerdict('crashed');
+  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Right so far');
+  await expect(stages).toHaveText(['Process held', ...rest]);
+  await expect(page).toHaveTitle(/^Right so far · /);
+  await takeScreenshots(page, 'workbench-unfinished', expectAccessible);
+  await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
+  await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^Right so far.*verify are not started/);
 });
 
 test('what a solution throws is shown as text, with the line in its own source, and leads there', async ({

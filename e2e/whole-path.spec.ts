@@ -68,6 +68,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await expect(verdict.getByRole('heading', { name: 'Passed' })).toBeVisible();
     await expect(verdict).toContainText(/\d\d rules held in 1,000 schedules, \d\d,\d{3} events\./);
     await expect(verdict).toContainText(/in \d\.\d\d s at /);
+    await verdict.getByText('Details', { exact: true }).click();
     await expect(verdict.getByRole('term').filter({ hasText: 'Seed' })).toBeVisible();
     await takeScreenshots(page, 'workbench-passed', expectAccessible);
   });
@@ -76,7 +77,7 @@ test('an operator who starts an installation makes the first account, solves kat
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
-    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(invariant);
+    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/^Returned stamps and messages never/);
     await expect(verdict).toContainText('stamps and messages must not change once returned');
     await expect(verdict.getByRole('img').first()).toBeVisible();
   });

@@ -3,6 +3,7 @@
  * A short, unambiguous time in the reader's zone. The server cannot know that zone, so the space stays empty until
  * hydration.
  */
+import { DatedOnPaper } from './dated-on-paper.tsx';
 import { momentLabel, utcLabel } from './moment-label.ts';
 import { useAwake } from './use-awake.ts';
 
@@ -11,7 +12,7 @@ export function Moment({ ms }: { ms: number }) {
   const at = new Date(ms);
   return (
     <time dateTime={at.toISOString()} className="whitespace-nowrap" data-utc={awake ? undefined : utcLabel(at)}>
-      {awake ? momentLabel(at, new Date()) : '\u2007'.repeat(8)}
+      {awake ? <DatedOnPaper at={at}>{momentLabel(at, new Date())}</DatedOnPaper> : '\u2007'.repeat(8)}
     </time>
   );
 }

@@ -2,7 +2,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { Check, CircleCheck, CircleDashed, Hourglass, Info, Server, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Verdict } from '../../contract/verdict.ts';
+import type { ShownOutcome } from '../../contract/shown-outcome.ts';
 import { DiamondX } from './diamond-x.ts';
 import { icon, smallIcon } from './icon.ts';
 
@@ -40,12 +40,14 @@ export function Status({ tone, glyph: Glyph, children, wordHidden, small, classN
   );
 }
 
-/** A submission's verdict kind, or its state before a verdict. */
-export type Outcome = Verdict['kind'] | 'queued' | 'running';
+/** What a submission's verdict is called, or its state before a verdict. */
+export type Outcome = ShownOutcome | 'queued' | 'running';
 
 /** Glyph, tone and word of each outcome, the same on every page. */
 export const outcomes: Record<Outcome, { tone: Tone; glyph: LucideIcon; word: string }> = {
   passed: { tone: 'held', glyph: CircleCheck, word: 'Passed' },
+  'right-so-far': { tone: 'met', glyph: Check, word: 'Right so far' },
+  'not-started': { tone: 'none', glyph: CircleDashed, word: 'Not started' },
   failed: { tone: 'broken', glyph: DiamondX, word: 'Failed' },
   crashed: { tone: 'broken', glyph: X, word: 'Your code threw' },
   exhausted: { tone: 'broken', glyph: Hourglass, word: 'Over a limit' },

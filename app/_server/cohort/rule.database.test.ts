@@ -10,7 +10,7 @@ import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listMissedConcepts } from './concepts.ts';
 import { listSharing } from './managed.ts';
-import { selectOptionalRule, selectOptionalShortest, selectRuleBoard } from './rule.ts';
+import { selectOptionalClearest, selectOptionalRule, selectRuleBoard } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
@@ -84,7 +84,7 @@ it('lists who broke the rule, how often and whether they fixed it, and omits uns
   const counts = Object.fromEntries(breakers.map((one) => [one.learner.id, [one.tries, one.judged, one.mended]]));
   expect(counts).toEqual({ [mended]: [2, 3, true], [still]: [1, 3, false] });
   expect({ judged, submitted }).toEqual({ judged: 8, submitted: 3 });
-  expect((await selectOptionalShortest(found, learners))!.message).toBe('4 events break it.');
+  expect((await selectOptionalClearest(found, learners))!.message).toBe('4 events break it.');
 });
 
 it('counts as the submissions do, one by one', async () => {
@@ -128,17 +128,24 @@ it('agrees with the cohort’s page that a rule is not fixed if a verdict had no
   expect(rules.find((one) => one.rule === 'one-event-per-tick')).toMatchObject({ learners: 1, still: 1 });
 });
 
+it('shows a class a short story rather than a single dot', async () => {
+  const tries = [1, 1, 1, 40, 3].map((events) => failed(violation('stamps-never-change', events)));
+  await learns(tries);
+  const found = (await asked(instructor, 'stamps-never-change'))!;
+  expect((await selectOptionalClearest(found, await listSharing(found.cohort)))!.message).toBe('3 events break it.');
+});
+
 it('shows no code if a rule is about the code itself', async () => {
   await learns([failed(violation('stamps-well-formed', 1, []))]);
   const found = (await asked(instructor, 'stamps-well-formed'))!;
-  expect(await selectOptionalShortest(found, await listSharing(found.cohort))).toBeNull();
+  expect(await selectOptionalClearest(found, await listSharing(found.cohort))).toBeNull();
 });
 
 it('has a page for a rule that nobody broke, and none for an unknown rule', async () => {
   const found = (await asked(instructor, 'delivered-once'))!;
   const learners = await listSharing(found.cohort);
   expect((await selectRuleBoard(found, learners)).breakers).toEqual([]);
-  expect(await selectOptionalShortest(found, learners)).toBeNull();
+  expect(await selectOptionalClearest(found, learners)).toBeNull();
   expect(await asked(instructor, 'single-leader-per-term')).toBeNull();
 });
 

@@ -1,8 +1,9 @@
 /**
- * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the shortest execution that breaks
+ * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the clearest execution that breaks
  * it.
  */
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
+import { clearestOf } from '../../../content/trouble/clearest.ts';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
 import { findRule, type RuleWords } from '../../../content/kata-files/read-rules.ts';
@@ -68,23 +69,33 @@ export async function selectRuleBoard(
   return { breakers, judged, learners: rows.length };
 }
 
+/** Each candidate is a verdict to unpack. Equally long ones are often the same mistake, so few of each length count. */
+const candidatesMax = 16;
+const candidatesPerLength = 2;
+
 /**
- * The shortest execution in which one of these learners broke the rule, or null if there is none. Ties go to the
+ * The clearest of the short executions in which these learners broke the rule, or null if there is none. Ties go to the
  * oldest. A rule about the source itself has no execution: its verdict shows a learner's code, which a class should not
  * see.
  */
-export async function selectOptionalShortest(
+export async function selectOptionalClearest(
   { kata, rule }: CohortRule,
   learners: readonly SharingLearner[],
 ): Promise<Violation | null> {
-  const [row] = await database().$queryRaw<{ violation: unknown }[]>`
+  const rows = await database().$queryRaw<{ violation: unknown }[]>`
     select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
-    from "Submission" where id = (
-      select id from "Submission"
-      cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
-      where "accountId" = any(${learners.map(({ id }) => id)}::uuid[]) and kata = ${kata.slug} and broken.rule = ${rule.id}
-      order by broken.events::int, "createdAt", id
-      limit 1)`;
-  const violation = violationSchema.safeParse(row?.violation).data;
-  return violation !== undefined && violation.counterexample.schedule.length > 0 ? violation : null;
+    from (
+      select id, events, place from (
+        select id, broken.events::int as events,
+          row_number() over (partition by broken.events order by "createdAt", id) as place
+        from "Submission"
+        cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
+        where "accountId" = any(${learners.map(({ id }) => id)}::uuid[]) and kata = ${kata.slug} and broken.rule = ${rule.id}) as tries
+      where place <= ${candidatesPerLength}
+      order by events, place
+      limit ${candidatesMax}) as candidates
+    join "Submission" using (id)
+    order by events, place`;
+  const violations = rows.flatMap(({ violation }) => violationSchema.safeParse(violation).data ?? []);
+  return clearestOf(violations.filter(({ counterexample }) => counterexample.schedule.length > 0));
 }

@@ -1,16 +1,17 @@
 /** The details that identify a submission in a page's title. */
-import type { Verdict } from '../../../contract/verdict.ts';
+import { type ShownOutcome, shownOutcome } from '../../../contract/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
 import { sightOfSubmission } from '../attempt/history-sight.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import type { Gist } from './summary.ts';
 
 export interface SubmissionName {
   kata: string;
   /** The attempt's number, and the submission's within it, from 1. */
   attempt: number;
   number: number;
-  outcome: Verdict['kind'] | null;
+  outcome: ShownOutcome | null;
   /** The learner's name; null for the reader's own work. */
   learner: string | null;
 }
@@ -20,13 +21,17 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
   const sight = await sightOfSubmission(actor, id);
   if (sight.kind !== 'shown') return null;
   const [[row], learner] = await Promise.all([
-    database().$queryRaw<Omit<SubmissionName, 'learner'>[]>`
-      select s.kata, a.number as attempt, s.verdict->>'kind' as outcome,
+    database().$queryRaw<(Omit<SubmissionName, 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
+      select s.kata, a.number as attempt, s.outcome, v.unfinished, v.stages,
         (select count(*)::int from "Submission" as other
          where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
+      left join lateral jsonb_to_record(s.verdict) as v(unfinished boolean, stages jsonb) on true
       where s.id = ${id}::uuid`,
     selectWorkOwner(actor, sight.owner),
   ]);
-  return row ? { ...row, learner: learner?.name ?? null } : null;
+  if (!row) return null;
+  const { outcome: kind, unfinished, stages, ...place } = row;
+  const outcome = kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined });
+  return { ...place, outcome, learner: learner?.name ?? null };
 }

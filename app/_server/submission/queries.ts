@@ -1,5 +1,6 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
+import { readRules } from '../../../content/kata-files/read-rules.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import type { SubmissionRow } from '../../../contract/hand-in.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
@@ -15,6 +16,7 @@ import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { maySee } from './policy.ts';
 import { shownState } from './shown-state.ts';
+import { type Gist, summaryOf } from './summary.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -76,24 +78,37 @@ export async function listSubmissions(
 ): Promise<SubmissionRow[]> {
   if (attempt !== undefined && !idSchema.safeParse(attempt).success) return [];
   if (!(await isSeen(actor, owner))) return [];
-  // Each mention of `verdict` unpacks it again, traces and all, so the derived `outcome` spares what it can.
-  return database().$queryRaw<SubmissionRow[]>`
+  // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
+  const rows = await database().$queryRaw<(Omit<SubmissionRow, 'shown' | 'summary'> & Gist)[]>`
     select id, kata, language, "createdAt", state::text as state, outcome,
-      case when outcome <> 'passed' then
-        coalesce(verdict#>>'{violations,0,invariant}', verdict->>'error', verdict->>'message', verdict->>'resource')
-      end as headline,
-      coalesce((verdict->>'schedules')::int, "schedulesExplored") as schedules,
+      coalesce(v.violations#>>'{0,invariant}', v.error, v.message, v.resource) as headline,
+      coalesce(v.schedules, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
-      exists (select from "Regrade" where "submissionId" = "Submission".id and "addedAt" is not null) as regraded
-    from "Submission"
-    where "accountId" = ${owner}::uuid and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
-      and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
-      and not exists (
-        select from "Attempt" as hiding
-        where hiding."accountId" = ${actor.id}::uuid and hiding.mode = 'from-memory' and hiding."endedAt" is null
-          and hiding.kata = "Submission".kata and hiding.id <> "attemptId")
-    order by "createdAt" desc, id desc
-    limit ${limit}`;
+      exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,
+      v.part, v.unfinished, v.stages, opening.rule,
+      jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', opening.rule))#>>'{}' as title
+    from (
+      select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
+      from "Submission"
+      where "accountId" = ${owner}::uuid and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
+        and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
+        and not exists (
+          select from "Attempt" as hiding
+          where hiding."accountId" = ${actor.id}::uuid and hiding.mode = 'from-memory' and hiding."endedAt" is null
+            and hiding.kata = "Submission".kata and hiding.id <> "attemptId")
+      order by "createdAt" desc, id desc
+      limit ${limit}) as listed
+    left join lateral jsonb_to_record(verdict) as v(
+      violations jsonb, rules jsonb, stages jsonb, unfinished boolean, part text,
+      error text, message text, resource text, schedules int) on true
+    cross join lateral (
+      select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
+    order by "createdAt" desc, id desc`;
+  const today = rows.some(({ rule, title, unfinished }) => rule && !title && !unfinished) ? await readRules() : {};
+  return rows.map(({ part, unfinished, stages, rule, title, ...row }) => ({
+    ...row,
+    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, rule, title }, today[row.kata]),
+  }));
 }
 
 const isSeen = async (actor: Actor, accountId: string): Promise<boolean> =>

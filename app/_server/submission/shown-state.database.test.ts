@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { findRule } from '../../../content/kata-files/read-rules.ts';
 import { failedWith, passedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Attempt } from '../../../prisma/generated/client.ts';
@@ -8,7 +9,7 @@ import { database } from '../database.ts';
 import { jobEvents } from '../event-stream/job-events.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalSubmissionName } from './name.ts';
-import { selectOptionalSubmission } from './queries.ts';
+import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 
 withServerDatabase();
 
@@ -64,6 +65,41 @@ it('sends neither unshown rules nor earlier work to a page or a stream until a f
 
   await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
   expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: { length: 4 } } });
+});
+
+it('says why a rule matters only if the verdict shows it broken, and not during an attempt from memory', async () => {
+  const actor = await someActor();
+  const deadlineAt = new Date(Date.now() + 1_200_000);
+  const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', limitSeconds: 1200, deadlineAt });
+  const [shown, unshown] = ['merge-takes-maximum', 'clocks-start-at-zero'];
+  const rules = [shown, unshown, 'since-removed'].map((id) => ruleThat('broken', id));
+  const id = await judged(memory, failedWith(rules, [shown, 'since-removed']));
+  expect(await stateOf(actor, id)).not.toHaveProperty('explained');
+
+  await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
+  const { title, explanation } = (await findRule(memory.kata, shown))!;
+  expect(await stateOf(actor, id)).toHaveProperty('explained', { [shown]: { title, why: explanation } });
+});
+
+it('lists and names each submission in the words that its verdict opens with', async () => {
+  const actor = await someActor();
+  const attempt = await someAttempt(database(), actor.id);
+  const harmed = failedWith([ruleThat('broken', 'cause'), ruleThat('broken', 'harm')], ['cause', 'harm']);
+  harmed.violations[1]!.harm = true;
+  const stages = (['held', 'not-started'] as const).map((outcome) => ({ id: outcome, title: '`verify`', outcome }));
+  await judged(attempt, harmed);
+  await judged(attempt, { ...failedWith([], ['clocks-start-at-zero']), rules: undefined });
+  await judged(attempt, { ...failedWith([], ['since-removed']), rules: undefined });
+  await judged(attempt, { ...allHeld, part: 'process' });
+  const unfinished = await judged(attempt, { ...failedWith([], ['not-started']), unfinished: true, stages });
+  expect((await listSubmissions(actor, { limit: 9 })).toReversed()).toMatchObject([
+    { shown: 'failed', summary: 'Title of harm', headline: 'cause' },
+    { shown: 'failed', summary: 'Both clocks start at zero' },
+    { shown: 'failed', summary: 'Since removed' },
+    { shown: 'passed', summary: 'Covers the clock rules only' },
+    { shown: 'right-so-far', summary: '`verify` is not started.', outcome: 'failed' },
+  ]);
+  expect(await selectOptionalSubmissionName(actor, unfinished)).toMatchObject({ outcome: 'right-so-far' });
 });
 
 it('numbers a submission within its attempt, for its owner alone', async () => {

@@ -2,7 +2,8 @@
  * A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never
  * leaves the server.
  */
-import type { SubmissionState } from '../../../contract/progress.ts';
+import { readRules } from '../../../content/kata-files/read-rules.ts';
+import type { Explained, SubmissionState } from '../../../contract/progress.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import type { Submission } from '../../../prisma/generated/client.ts';
 import type { Hiding } from '../attempt/policy.ts';
@@ -24,12 +25,21 @@ export async function shownState(
   if (state.kind !== 'done') return state;
   const { verdict } = state;
   const rules = rulesOf(verdict);
-  if (!rules) return state;
-  if (hidings.some(({ kata }) => kata === row.kata)) return withheld(verdict, rules);
-  if (verdict.kind !== 'passed') return state;
+  // A rule's explanation restates the prompt, so an attempt from memory gets none.
+  if (hidings.some(({ kata }) => kata === row.kata)) return rules ? withheld(verdict, rules) : state;
+  const told = { ...state, explained: await explain(row.kata, verdict) };
+  if (!rules || verdict.kind !== 'passed') return told;
   const broken = await selectBrokenSinceLastPass(row);
   const ids = rules.filter(({ id, outcome }) => outcome === 'held' && broken.has(id)).map(({ id }) => id);
-  return { ...state, ruleNotes: { kind: 'mended', ids } };
+  return { ...told, ruleNotes: { kind: 'mended', ids } };
+}
+
+/** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
+async function explain(kata: string, verdict: Verdict): Promise<Explained | undefined> {
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  if (shown.size === 0) return undefined;
+  const rules = (await readRules())[kata]?.filter(({ id }) => shown.has(id)) ?? [];
+  return Object.fromEntries(rules.map(({ id, title, explanation }) => [id, { title, why: explanation }]));
 }
 
 /**

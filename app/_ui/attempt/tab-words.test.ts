@@ -17,6 +17,8 @@ test('a tab names a verdict only once it is in, and only in the attempt that got
   const followed = (state: object) => ({ subject, state: state as SubmissionState, connection: 'live' as const });
   const failed = followed({ kind: 'done', verdict: { kind: 'failed' } });
   expect(tabVerdict(failed, 500)).toBe('Failed');
+  const unfinished = { kind: 'crashed', unfinished: true, stages: [{ outcome: 'held' }] };
+  expect(tabVerdict(followed({ kind: 'done', verdict: unfinished }), 500)).toBe('Right so far');
   expect(tabVerdict(failed, 2000)).toBeNull();
   expect(tabVerdict(followed({ kind: 'queued' }), 500)).toBeNull();
 });

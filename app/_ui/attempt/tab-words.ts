@@ -1,5 +1,6 @@
 /** The text that a running attempt puts before the tab's title. Pure. */
 import type { SubmissionState } from '../../../contract/progress.ts';
+import { shownOutcome } from '../../../contract/shown-outcome.ts';
 import { outcomes } from '../status.tsx';
 import type { Followed } from '../verdict/job.ts';
 import { minutesLeft, type Countdown } from './countdown.ts';
@@ -14,5 +15,5 @@ export const tabClock = (countdown: Countdown): string =>
  */
 export function tabVerdict(followed: Followed<SubmissionState> | null, startedAt: number): string | null {
   if (followed?.state.kind !== 'done' || followed.subject.createdAt < startedAt) return null;
-  return outcomes[followed.state.verdict.kind].word;
+  return outcomes[shownOutcome(followed.state.verdict)].word;
 }

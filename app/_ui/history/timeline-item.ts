@@ -15,8 +15,6 @@ export interface TimelineItem {
   aside: string;
   /** Empty if the title says it all. */
   detail: string;
-  /** The detail is the id of an invariant. */
-  invariant: boolean;
   /** Right-aligned figures. */
   figures: string;
   /** A link to the full item, or null if there is no more to see. */

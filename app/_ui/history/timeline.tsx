@@ -151,21 +151,15 @@ function Row({ item, gap, since, marked, onMark }: RowProps) {
   );
 }
 
-function Detail({ item: { glyph, detail, invariant } }: { item: TimelineItem }) {
+function Detail({ item: { glyph, detail } }: { item: TimelineItem }) {
   const word = glyph.kind === 'submission' ? outcomes[glyph.outcome].word : null;
   const tone = glyph.kind === 'submission' ? toneClass[outcomes[glyph.outcome].tone] : '';
   if (word === null && detail === '') return null;
   return (
     <span className="timeline-detail">
       {word && <span className={`font-medium ${tone}`}>{word}</span>}
-      {word && detail && (invariant ? ', ' : ': ')}
-      {invariant ? (
-        <span className="invariant" translate="no">
-          {detail}
-        </span>
-      ) : (
-        visibleText(detail)
-      )}
+      {word && detail && ': '}
+      {visibleText(detail)}
     </span>
   );
 }

@@ -1,10 +1,22 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import type { Trace, TraceEvent } from '../../../contract/trace.ts';
 import { PointedAt } from './pointed-at.tsx';
+import { SpaceTime } from './space-time.tsx';
 
-it('asks a finger to tap, and only a mouse to point', () => {
-  const markup = renderToStaticMarkup(
-    <PointedAt trace={{ nodes: 1, events: [] }} pointed={null} relations={undefined} />,
+const event: TraceEvent = { at: 0, node: 0, kind: 'local', state: {} };
+const [one, two]: [Trace, Trace] = [
+  { nodes: 1, events: [event] },
+  { nodes: 1, events: [event, { ...event, at: 1 }] },
+];
+
+it('puts no small print under a diagram until the reader points at an event', () => {
+  expect(renderToStaticMarkup(<SpaceTime trace={two} title="Two events" list={false} />)).not.toContain('<p ');
+});
+
+it('counts the events around the one under the pointer, unless it is the only one', () => {
+  expect(renderToStaticMarkup(<PointedAt trace={two} pointed={1} relations={['past', 'self']} />)).toContain(
+    '1 before it',
   );
-  expect(markup).toMatch(/pointer-coarse:hidden">Point at<.*pointer-coarse:inline">Tap</);
+  expect(renderToStaticMarkup(<PointedAt trace={one} pointed={0} relations={['self']} />)).not.toContain('before it');
 });

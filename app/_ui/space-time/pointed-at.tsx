@@ -1,4 +1,7 @@
-/** A fixed-height caption below the diagram: the event under the pointer, and how the others relate to it. */
+/**
+ * A caption for the event under the pointer, and how the others relate to it. It lies over whatever follows the
+ * diagram, so that nothing moves and no room stays empty.
+ */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
@@ -7,34 +10,25 @@ import type { Relation } from './happened-before.ts';
 
 interface PointedAtProps {
   trace: Trace;
-  pointed: number | null;
-  relations: readonly (Relation | null)[] | undefined;
+  pointed: number;
+  relations: readonly (Relation | null)[];
 }
 
 export function PointedAt({ trace, pointed, relations }: PointedAtProps) {
-  const known = relations && pointed !== null && trace.events[pointed] !== undefined;
-  const inTwoLines = wordsOf(trace).diagram.hasLongOutcomes;
+  if (trace.events[pointed] === undefined) return null;
   return (
-    <div className={`mt-2 text-12 text-ink-2 ${inTwoLines ? 'min-h-[3.75rem]' : 'min-h-[3.25rem]'}`} aria-hidden="true">
-      {known ? (
-        <>
-          {inTwoLines ? (
-            <>
-              <p className="truncate text-ink">{`${describeEvent(trace, pointed)}, ${momentOf(trace, pointed)}`}</p>
-              <p className="truncate">{outcomeOf(trace, pointed)}</p>
-            </>
-          ) : (
-            <p className="truncate text-ink">{spokenEvent(trace, pointed)}</p>
-          )}
-          <RelationCounts relations={relations} />
-        </>
-      ) : (
-        <p className="text-ink-3 print:hidden">
-          <span className="pointer-coarse:hidden">Point at</span>
-          <span className="hidden pointer-coarse:inline">Tap</span> an event to see what happened before it, after it
-          and concurrently.
-        </p>
-      )}
+    <div className="relative" aria-hidden="true">
+      <div className="st-caption">
+        {wordsOf(trace).diagram.hasLongOutcomes ? (
+          <>
+            <p className="truncate text-ink">{`${describeEvent(trace, pointed)}, ${momentOf(trace, pointed)}`}</p>
+            <p className="truncate">{outcomeOf(trace, pointed)}</p>
+          </>
+        ) : (
+          <p className="truncate text-ink">{spokenEvent(trace, pointed)}</p>
+        )}
+        {trace.events.length > 1 && <RelationCounts relations={relations} />}
+      </div>
     </div>
   );
 }

@@ -3,13 +3,14 @@
  * An interactive space-time diagram. Pointing at an event, or reaching it with the arrow keys, shows what happened
  * before it, after it and concurrently. A list below tells the same story.
  */
-import { type KeyboardEvent, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { Trace } from '../../../contract/trace.ts';
 import { describeTrace, spokenEvent } from './describe.ts';
 import { Drawing } from './drawing.tsx';
 import { EventList } from './event-list.tsx';
 import { causality, relationsTo } from './happened-before.ts';
 import { layoutSpaceTime } from './layout.ts';
+import { PinnedHeads } from './pinned-heads.tsx';
 import { PointedAt } from './pointed-at.tsx';
 import { useWidth } from './use-width.ts';
 
@@ -36,7 +37,12 @@ export interface SpaceTimeProps {
   onActive?: (index: number | null) => void;
   /** `false` if the page tells the story in its own way, such as a table. */
   list?: boolean;
+  /** Whether a diagram that is taller than the screen scrolls by itself, starting at the violation. */
+  fits?: boolean;
 }
+
+/** Pixels that stay in view below the violation, for its label and the messages that it sent. */
+const belowViolation = 56;
 
 export function SpaceTime({
   trace,
@@ -50,6 +56,7 @@ export function SpaceTime({
   held,
   onActive,
   list = true,
+  fits = false,
 }: SpaceTimeProps) {
   const id = useId();
   const [box, width] = useWidth<HTMLDivElement>(size === 'mini' ? 376 : 760);
@@ -67,46 +74,57 @@ export function SpaceTime({
     onActive?.(index);
   };
   const stop = own ?? violatedAt ?? layout.events[0]?.index;
+  const scroller = useRef<HTMLDivElement>(null);
+  const violationY = layout.rule?.y;
+  useEffect(() => {
+    const element = scroller.current;
+    if (element && violationY !== undefined) element.scrollTop = violationY + belowViolation - element.clientHeight;
+  }, [violationY]);
   return (
-    <div ref={box} className="min-w-0">
-      <svg
-        className={`st st-${size}`}
-        viewBox={`0 0 ${layout.width} ${layout.height}`}
-        width={layout.width}
-        height={layout.height}
-        role="group"
-        aria-labelledby={`${id}-title`}
-        aria-describedby={`${id}-desc`}
-        onKeyDown={(event) =>
-          step(
-            event,
-            layout.events.map((mark) => mark.index),
-          )
-        }
-        onPointerLeave={() => point(null)}
-      >
-        <title id={`${id}-title`}>{title}</title>
-        <desc id={`${id}-desc`}>{describeTrace(trace, violatedAt)} Arrow keys move from event to event.</desc>
-        <Drawing layout={layout} id={id} relations={relations} />
-        {layout.events.map(({ index, x, y }) => (
-          <circle
-            key={index}
-            className="target"
-            data-event={index}
-            data-other={index === here && here !== pointed ? '' : undefined}
-            cx={x}
-            cy={y}
-            r="12"
-            role="img"
-            aria-label={spokenEvent(trace, index)}
-            tabIndex={index === stop ? 0 : -1}
-            onPointerEnter={() => point(index)}
-            onFocus={() => point(index)}
-            onBlur={() => point(null)}
-          />
-        ))}
-      </svg>
-      {held === undefined && <PointedAt trace={trace} pointed={pointed} relations={relations} />}
+    <div className="min-w-0">
+      <div ref={scroller} className={fits ? 'st-window' : undefined}>
+        <div ref={box} className="st-sheet">
+          <svg
+            className={`st st-${size}`}
+            viewBox={`0 0 ${layout.width} ${layout.height}`}
+            width={layout.width}
+            height={layout.height}
+            role="group"
+            aria-labelledby={`${id}-title`}
+            aria-describedby={`${id}-desc`}
+            onKeyDown={(event) =>
+              step(
+                event,
+                layout.events.map((mark) => mark.index),
+              )
+            }
+            onPointerLeave={() => point(null)}
+          >
+            <title id={`${id}-title`}>{title}</title>
+            <desc id={`${id}-desc`}>{describeTrace(trace, violatedAt)} Arrow keys move from event to event.</desc>
+            <Drawing layout={layout} id={id} relations={relations} heads={!fits} />
+            {layout.events.map(({ index, x, y }) => (
+              <circle
+                key={index}
+                className="target"
+                data-event={index}
+                data-other={index === here && here !== pointed ? '' : undefined}
+                cx={x}
+                cy={y}
+                r="12"
+                role="img"
+                aria-label={spokenEvent(trace, index)}
+                tabIndex={index === stop ? 0 : -1}
+                onPointerEnter={() => point(index)}
+                onFocus={() => point(index)}
+                onBlur={() => point(null)}
+              />
+            ))}
+          </svg>
+          {fits && <PinnedHeads layout={layout} />}
+        </div>
+      </div>
+      {held === undefined && pointed !== null && relations && <PointedAt {...{ trace, pointed, relations }} />}
       {list && (
         <details className="mt-1 text-13">
           <summary className="w-fit text-ink-2 hover:text-ink">Show as a list</summary>

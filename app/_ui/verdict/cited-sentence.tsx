@@ -36,7 +36,7 @@ export function CitedSentence({ message, told, onActive, onPick }: CitedSentence
 }
 
 /** Text between two backticks is code. A single backtick is one of the learner's characters. */
-const withCode = (text: string) =>
+export const withCode = (text: string) =>
   text.split(/(`[^`]+`)/).map((part, index) =>
     index % 2 === 1 ? (
       <code key={index} translate="no">

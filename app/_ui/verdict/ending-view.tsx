@@ -1,4 +1,5 @@
 /** Explains why an execution ended before any rule was judged. Verdicts and runs share it. */
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { type Ending, explainEnding, lineOf } from './words.ts';
 
 export interface LineLinks {
@@ -30,8 +31,21 @@ export function EndingView({ ending, lineNow, onReveal }: { ending: Ending } & L
   );
 }
 
-/** A link that reveals the line in the source. */
-export function Place({ line, column, lineNow, onReveal }: { line: number; column?: number } & LineLinks) {
+interface PlaceProps extends LineLinks {
+  line?: number;
+  column?: number;
+  /** The learner's function, if the judge knows no line. */
+  within?: string;
+}
+
+/** A link that reveals the line in the source, or else the function's name. Nothing if neither is known. */
+export function Place({ line, column, within, lineNow, onReveal }: PlaceProps) {
+  if (line === undefined)
+    return within ? (
+      <p className="mt-2 text-13 wrap-anywhere text-ink-2">
+        In <code translate="no">{visibleText(within)}</code>.
+      </p>
+    ) : null;
   const now = lineNow(line);
   if (now === null) return <p className="mt-2 text-13 text-ink-2">On line {line}, which has been edited since.</p>;
   return (

@@ -15,6 +15,8 @@ interface EventTableProps {
   caption: string;
   causes?: readonly number[];
   violatedAt?: number;
+  /** The broken rule's id. */
+  rule?: string;
   /** The rows to highlight, by event index. */
   marked?: ReadonlySet<number>;
   onPoint?: (index: number | null) => void;
@@ -38,11 +40,11 @@ const cellClasses: Record<NonNullable<TableColumn['kind']>, string | undefined> 
   relation: 'relation',
 };
 
-export function EventTable({ trace, caption, causes, violatedAt, marked, onPoint, relations }: EventTableProps) {
+export function EventTable({ trace, caption, causes, violatedAt, rule, marked, onPoint, relations }: EventTableProps) {
   const relates = relations !== undefined;
   const { layout, columns, rows } = useMemo(
-    () => wordsOf(trace).table(sceneOf(trace, { causes }), relates),
-    [trace, causes, relates],
+    () => wordsOf(trace).table(sceneOf(trace, { causes, rule }), relates),
+    [trace, causes, rule, relates],
   );
   return (
     <table className={layoutClasses[layout]} onPointerLeave={() => onPoint?.(null)}>

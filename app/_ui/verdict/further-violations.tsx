@@ -2,56 +2,42 @@
 /** The other violations, folded. Each execution is drawn only when the reader opens it. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
-import { ofKata } from '../../../content/words/lookup.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import type { Violation } from '../../../contract/verdict.ts';
 import { smallIcon } from '../icon.ts';
-import type { LineLinks } from './ending-view.tsx';
-import { upToTheBreak } from './up-to.ts';
-import { ViolationView } from './violation-view.tsx';
+import { WithCode } from '../prose/with-code.tsx';
+import type { Finding } from './findings.ts';
+import { type ViolationLinks, ViolationView } from './violation-view.tsx';
 
-interface Links extends LineLinks {
-  /** The submission's id. */
-  submission: string;
-  /** The kata's slug. */
-  kata: string;
-}
-
-export function FurtherViolations({ violations, ...links }: { violations: readonly Violation[] } & Links) {
-  if (violations.length === 0) return null;
+export function FurtherViolations({ findings, ...links }: { findings: readonly Finding[] } & ViolationLinks) {
+  if (findings.length === 0) return null;
   return (
-    <ul className="further-violations">
-      {violations.map((violation) => (
-        <Folded key={violation.invariant} violation={violation} {...links} />
-      ))}
-    </ul>
+    <>
+      <h3 className="quiet-h">Other counterexamples</h3>
+      <ul className="border-t border-line">
+        {findings.map((finding) => (
+          <Folded key={finding.violation.invariant} finding={finding} {...links} />
+        ))}
+      </ul>
+    </>
   );
 }
 
-function Folded({ violation, ...links }: { violation: Violation } & Links) {
+function Folded({ finding: { violation, title, why }, ...links }: { finding: Finding } & ViolationLinks) {
   const [open, setOpen] = useState(false);
   return (
-    <li className="border-b border-line py-2 text-13">
+    <li className="verdict-further border-b border-line text-13">
       <button
         type="button"
-        className="flex w-full items-center gap-2 text-left"
+        className="verdict-fold-head w-full py-1.5 text-left"
         aria-expanded={open}
         onClick={() => setOpen(!open)}
       >
         <ChevronRight {...smallIcon} className={`flex-none transition-transform ${open ? 'rotate-90' : ''}`} />
-        <span className="invariant grow" translate="no">
-          {violation.invariant}
+        <span className="grow">
+          <WithCode>{title}</WithCode>
         </span>
         {violation.bonus && <span className="tag">missed bonus</span>}
-        <span className="num text-ink-3">
-          {counted(upToTheBreak(ofKata(links.kata, violation.counterexample)).trace.events.length, 'event')}
-        </span>
       </button>
-      {open && (
-        <div className="mt-3">
-          <ViolationView violation={violation} {...links} />
-        </div>
-      )}
+      {open && <ViolationView {...{ violation, why }} {...links} />}
     </li>
   );
 }

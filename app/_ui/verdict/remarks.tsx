@@ -10,7 +10,7 @@ export function Remarks({ remarks, ...links }: { remarks: readonly Remark[] | un
       {remarks.map(({ message, line }, index) => (
         <li key={index}>
           <p>{visibleText(message)}</p>
-          {line !== undefined && <Place line={line} {...links} />}
+          <Place line={line} {...links} />
         </li>
       ))}
     </ul>

@@ -1,6 +1,6 @@
 /** Groups a verdict's rules for reading. Rules that need attention, or have changed, come first. */
 import type { RuleNotes } from '../../../contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict } from '../../../contract/verdict.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 
 type Outcome = RuleResult['outcome'];
 
@@ -36,10 +36,16 @@ export function ruleGroups(verdict: Verdict, notes: RuleNotes | undefined): Rule
     const rules = required.filter((rule) => rule.outcome === outcome && !isMended(rule));
     return { heading, outcome, rules, count: rules.length + withheldOf(notes, outcome), open };
   };
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
   const passed = verdict.kind === 'passed';
   const groups: RuleGroup[] = [
     { heading: 'Broken before, held now', outcome: 'held', rules: mended, count: mended.length, open: true },
-    group('broken', 'Broken', true),
+    // The verdict has named every rule with a counterexample already.
+    group(
+      'broken',
+      'Broken',
+      required.some(({ id, outcome }) => outcome === 'broken' && !shown.has(id)),
+    ),
     group('not-reached', 'Not reached', passed),
     group('held', !passed ? 'Held so far' : mended.length > 0 ? 'Also held' : 'Held', false),
   ];

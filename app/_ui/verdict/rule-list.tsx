@@ -1,12 +1,14 @@
 /** Every rule of the suite by its title: broken, not reached or held. */
-import { Check, ChevronRight, CircleDashed, type LucideIcon } from 'lucide-react';
+import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
 import type { RuleNotes } from '../../../contract/progress.ts';
+import { isUnfinished } from '../../../contract/stages.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { smallIcon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { type Tone, toneClass } from '../status.tsx';
+import { Fold } from './fold.tsx';
 import { bonusesOf, type RuleGroup, ruleGroups } from './rule-groups.ts';
 
 type Outcome = RuleResult['outcome'];
@@ -45,25 +47,17 @@ export function RuleList({ verdict, notes }: { verdict: Verdict; notes: RuleNote
 /** `shown`: ids of the rules that have a counterexample. */
 function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> }) {
   const { heading, outcome, rules, count, open } = group;
-  const head = (
-    <>
-      <span className="grow">{heading}</span>
-      <span className="num font-normal text-ink-3">{counted(count, 'rule')}</span>
-    </>
-  );
+  const aside = counted(count, 'rule');
   if (rules.length === 0)
     return (
       <p className="verdict-fold verdict-fold-head">
         <Sign outcome={outcome} />
-        {head}
+        <span className="grow">{heading}</span>
+        <span className="num font-normal text-ink-3">{aside}</span>
       </p>
     );
   return (
-    <details className="verdict-fold" open={open}>
-      <summary className="verdict-fold-head">
-        <ChevronRight {...smallIcon} />
-        {head}
-      </summary>
+    <Fold title={heading} {...{ aside, open }}>
       <ul aria-label={heading}>
         {rules.map(({ id, title }) => (
           <li key={id} className="rule-line">
@@ -82,7 +76,7 @@ function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> 
           </li>
         ))}
       </ul>
-    </details>
+    </Fold>
   );
 }
 
@@ -92,7 +86,10 @@ function remarksOn(verdict: Verdict, groups: readonly RuleGroup[], notes: RuleNo
     verdict.kind === 'crashed' ? 'The judge stopped at the error' : 'The judge stops early after a failure';
   return [
     has('not-reached') && 'A rule is not reached if no schedule put it to the test.',
-    has('held') && verdict.kind !== 'passed' && `${stopped}, so a rule that held so far may still break.`,
+    has('held') &&
+      verdict.kind !== 'passed' &&
+      !isUnfinished(verdict) &&
+      `${stopped}, so a rule that held so far may still break.`,
     notes?.kind === 'withheld' &&
       'The full list would give the prompt away, so it’s hidden until your from-memory attempt ends.',
   ].filter((remark) => remark !== false);

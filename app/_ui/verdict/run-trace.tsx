@@ -52,9 +52,11 @@ export function RunTrace({ trace, pairs, heading }: RunTraceProps) {
         if (stroke.key === 'Escape') setHeld([]);
       }}
     >
-      <div className="run-relations" role="status">
-        <RelationsTold held={held.length > 0} {...{ trace, direct, relations, event, other }} />
-      </div>
+      {trace.events.length > 1 && (
+        <div className="run-relations" role="status">
+          <RelationsTold held={held.length > 0} {...{ trace, direct, relations, event, other }} />
+        </div>
+      )}
       <SpaceTime
         trace={trace}
         title="Your run"

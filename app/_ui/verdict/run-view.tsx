@@ -5,7 +5,10 @@ import { useMemo } from 'react';
 import { ofKata, wordsOf } from '../../../content/words/lookup.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { RunReport } from '../../../contract/run-report.ts';
+import { shownOutcome } from '../../../contract/shown-outcome.ts';
+import { isUnfinished } from '../../../contract/stages.ts';
 import { counted } from '../../../contract/text/counted.ts';
+import { WithCode } from '../prose/with-code.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { sceneOf } from '../story/scene.ts';
 import { ConsoleOutput } from './console-output.tsx';
@@ -13,8 +16,9 @@ import { EndingView, type LineLinks } from './ending-view.tsx';
 import { LocalTime } from './local-time.tsx';
 import { Remarks } from './remarks.tsx';
 import { RunTrace } from './run-trace.tsx';
+import { StageRow } from './stage-row.tsx';
 import { withoutIdleTimers } from './up-to.ts';
-import { headingOf, seconds } from './words.ts';
+import { headingOf, seconds, stagesOf, summariseUnfinished } from './words.ts';
 
 export interface RunViewProps extends LineLinks {
   report: RunReport;
@@ -23,7 +27,8 @@ export interface RunViewProps extends LineLinks {
 }
 
 export function RunView({ report, createdAt, edited, ...links }: RunViewProps) {
-  const { tone, glyph } = report.kind === 'ran' ? ({ tone: 'met', glyph: Play } as const) : outcomes[report.kind];
+  const shown = shownOutcome(report);
+  const { tone, glyph } = shown === 'ran' ? ({ tone: 'met', glyph: Play } as const) : outcomes[shown];
   return (
     <div data-run={report.kind}>
       <div className="verdict-head">
@@ -37,7 +42,16 @@ export function RunView({ report, createdAt, edited, ...links }: RunViewProps) {
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
       </div>
-      {report.kind === 'ran' ? <Ran report={report} {...links} /> : <EndingView ending={report} {...links} />}
+      <StageRow stages={stagesOf(report)} />
+      {report.kind === 'ran' ? (
+        <Ran report={report} {...links} />
+      ) : isUnfinished(report) ? (
+        <p className="explain mt-3">
+          There is nothing to run yet. <WithCode>{summariseUnfinished(report)}</WithCode>
+        </p>
+      ) : (
+        <EndingView ending={report} {...links} />
+      )}
       <ConsoleOutput output={report.console} />
     </div>
   );

@@ -2,38 +2,47 @@
 /** Shows a verdict of any kind: its heading, its findings and their evidence. */
 import { useMemo, useState } from 'react';
 import { type KataTrace, wordsOf } from '../../../content/words/lookup.ts';
-import type { RuleNotes } from '../../../contract/progress.ts';
+import type { Explained, RuleNotes } from '../../../contract/progress.ts';
+import { shownOutcome } from '../../../contract/shown-outcome.ts';
+import { isUnfinished } from '../../../contract/stages.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Counterexample, Verdict } from '../../../contract/verdict.ts';
+import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { crashName, sampleName } from '../viewer/execution.ts';
 import { StepThrough } from '../viewer/step-through.tsx';
+import { CauseView } from './cause-view.tsx';
+import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
-import { Coverage, Figures } from './figures.tsx';
+import { Execution, useTelling } from './execution.tsx';
+import { findingsOf } from './findings.ts';
 import { FurtherViolations } from './further-violations.tsx';
 import { LocalTime } from './local-time.tsx';
 import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
 import { Bonuses, RuleList } from './rule-list.tsx';
-import { Execution, useTelling, ViolationView } from './violation-view.tsx';
-import { headingOf, seconds, summarisePassed } from './words.ts';
+import { StageRow } from './stage-row.tsx';
+import { ViolationView } from './violation-view.tsx';
+import { headingOf, seconds, stagesOf, summarisePassed, summariseUnfinished } from './words.ts';
 
 export interface VerdictViewProps extends LineLinks {
   /** The submission's id, for the links to its executions. */
   submission: string;
   verdict: Verdict;
   ruleNotes?: RuleNotes;
+  explained?: Explained;
   /** When it was submitted, in milliseconds since the epoch. */
   createdAt: number;
   /** Lines of the source edited since. */
   edited: number;
 }
 
-export function VerdictView({ verdict, ruleNotes, createdAt, edited, ...links }: VerdictViewProps) {
-  const { tone, glyph } = outcomes[verdict.kind];
+export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, ...links }: VerdictViewProps) {
+  const { tone, glyph } = outcomes[shownOutcome(verdict)];
+  const { further } = findingsOf(verdict, explained);
   return (
-    <div data-verdict={verdict.kind}>
+    <div key={links.submission} data-verdict={verdict.kind}>
       <div className="verdict-head">
         <h2>
           <Status tone={tone} glyph={glyph}>
@@ -45,36 +54,34 @@ export function VerdictView({ verdict, ruleNotes, createdAt, edited, ...links }:
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
       </div>
-      <Body verdict={verdict} ruleNotes={ruleNotes} {...links} />
-      <RuleList key={links.submission} verdict={verdict} notes={ruleNotes} />
-      <Coverage kata={verdict.kata} coverage={verdict.coverage} />
+      <StageRow stages={stagesOf(verdict)} />
+      <Body {...{ verdict, ruleNotes, explained }} {...links} />
+      <FurtherViolations findings={further} kata={verdict.kata} {...links} />
+      <RuleList verdict={verdict} notes={ruleNotes} />
+      <Details verdict={verdict} notes={ruleNotes} />
     </div>
   );
 }
 
-type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes'> &
+type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes' | 'explained'> &
   LineLinks & { verdict: Extract<Verdict, { kind: Kind }> };
 
-function Body({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
+function Body({ verdict, ruleNotes, explained, ...links }: BodyProps<Verdict['kind']>) {
+  if (isUnfinished(verdict))
+    return (
+      <p className="explain mt-3">
+        <WithCode>{summariseUnfinished(verdict)}</WithCode>
+      </p>
+    );
   switch (verdict.kind) {
     case 'passed':
       return <Passed verdict={verdict} ruleNotes={ruleNotes} {...links} />;
-    case 'failed': {
-      const [worst, ...further] = verdict.violations;
-      return (
-        <>
-          <Figures verdict={verdict} notes={ruleNotes} />
-          <Remarks remarks={verdict.remarks} lineNow={links.lineNow} onReveal={links.onReveal} />
-          {worst && <ViolationView violation={worst} kata={verdict.kata} first {...links} />}
-          <FurtherViolations violations={further} kata={verdict.kata} {...links} />
-        </>
-      );
-    }
+    case 'failed':
+      return <Failed verdict={verdict} explained={explained} {...links} />;
     case 'crashed':
       return (
         <>
           <EndingView ending={verdict} {...links} />
-          <Figures verdict={verdict} />
           {verdict.counterexample && (
             <UpToTheThrow kata={verdict.kata} counterexample={verdict.counterexample} submission={links.submission} />
           )}
@@ -83,23 +90,40 @@ function Body({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
     case 'exhausted':
     case 'rejected':
     case 'internal-error':
-      return (
-        <>
-          <EndingView ending={verdict} {...links} />
-          <Figures verdict={verdict} />
-        </>
-      );
+      return <EndingView ending={verdict} {...links} />;
   }
 }
 
-function Passed({ verdict, ruleNotes, ...links }: BodyProps<'passed'>) {
+function Failed({ verdict, explained, submission, lineNow, onReveal }: BodyProps<'failed'>) {
+  const { lead, cause } = findingsOf(verdict, explained);
+  const links = { lineNow, onReveal };
   return (
     <>
-      <p className="explain mt-2">{summarisePassed(verdict, countRules(verdict, ruleNotes, 'held'))}</p>
+      <Remarks remarks={verdict.remarks} {...links} />
+      {lead && (
+        <article>
+          <h3 className="verdict-headline">
+            <WithCode>{lead.title}</WithCode>
+          </h3>
+          <ViolationView
+            violation={lead.violation}
+            why={lead.why}
+            cause={cause && <CauseView finding={cause} {...links} />}
+            first
+            {...{ submission, kata: verdict.kata, ...links }}
+          />
+        </article>
+      )}
+    </>
+  );
+}
+
+function Passed({ verdict, ruleNotes, submission }: BodyProps<'passed'>) {
+  return (
+    <>
+      <p className="explain mt-3">{summarisePassed(verdict, countRules(verdict, ruleNotes, 'held'))}</p>
       <Bonuses verdict={verdict} />
-      <Figures verdict={verdict} notes={ruleNotes} />
-      <FurtherViolations violations={verdict.bonusViolations} kata={verdict.kata} {...links} />
-      {verdict.sample.events.length > 0 && <Sample verdict={verdict} submission={links.submission} />}
+      {verdict.sample.events.length > 0 && <Sample verdict={verdict} submission={submission} />}
     </>
   );
 }
@@ -133,9 +157,8 @@ function UpToTheThrow({ kata, counterexample, submission }: UpToTheThrowProps) {
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
   return (
-    <>
+    <Execution name="Execution up to the error" fits {...{ counterexample, telling, active, setActive }}>
       <StepThrough submission={submission} name={crashName} first />
-      <Execution name="Execution up to the error" {...{ counterexample, telling, active, setActive }} />
-    </>
+    </Execution>
   );
 }

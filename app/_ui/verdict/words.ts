@@ -2,11 +2,15 @@
  * The heading and summary of each kind of verdict. Numbers have units, and nothing reveals how the suite finds bugs.
  */
 import { wordsOfKata } from '../../../content/words/lookup.ts';
+import { partOnly } from '../../../content/words/part.ts';
 import { textIn } from '../../../content/words/reading.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { RunReport } from '../../../contract/run-report.ts';
+import { shownOutcome } from '../../../contract/shown-outcome.ts';
+import { notStartedSentence } from '../../../contract/stages.ts';
 import { counted } from '../../../contract/text/counted.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
+import type { StageResult, Verdict } from '../../../contract/verdict.ts';
+import { outcomes } from '../status.tsx';
 
 const number = new Intl.NumberFormat('en-GB');
 /** "1,204" */
@@ -33,22 +37,9 @@ export const exhaustedHeadings: Record<Extract<Verdict, { kind: 'exhausted' }>['
 
 /** The heading for each kind of outcome. */
 export function headingOf(outcome: Verdict | RunReport): string {
-  switch (outcome.kind) {
-    case 'passed':
-      return 'Passed';
-    case 'failed':
-      return 'Failed';
-    case 'ran':
-      return 'Ran';
-    case 'crashed':
-      return 'Your code threw';
-    case 'exhausted':
-      return exhaustedHeadings[outcome.resource];
-    case 'rejected':
-      return 'Not accepted';
-    case 'internal-error':
-      return 'Internal error';
-  }
+  if (outcome.kind === 'exhausted') return exhaustedHeadings[outcome.resource];
+  const shown = shownOutcome(outcome);
+  return shown === 'ran' ? 'Ran' : outcomes[shown].word;
 }
 
 /** One or two sentences that explain why an execution ended early. */
@@ -73,10 +64,15 @@ function explainEndless(
   return `${who} never returned in schedule ${count(schedule)} and used all ${count(limit)} ms of CPU time.`;
 }
 
+/** The limit on one execution. A longer one is the limit on all of them together, each of which returned. */
+const executionLimitMs = 5000;
+const endless = 'Check for an infinite loop or recursion.';
+const tooSlow = 'Check for work that it repeats too often, such as polling.';
+
 function explainExhausted(resource: keyof typeof exhaustedHeadings, limit: number): string {
   switch (resource) {
     case 'time':
-      return `Your code used all ${count(limit)} ms of CPU time. Check for an infinite loop or recursion.`;
+      return `Your code used all ${count(limit)} ms of CPU time. ${limit > executionLimitMs ? tooSlow : endless}`;
     case 'memory':
       return `Your code used more than ${count(limit)} MiB of memory. Check for a list that keeps growing.`;
     case 'output':
@@ -96,9 +92,19 @@ export function lineOf(outcome: Verdict | RunReport): { line: number; column?: n
  * reached.
  */
 export function summarisePassed(verdict: Extract<Verdict, { kind: 'passed' }>, held = verdict.invariants): string {
-  const { schedules, events, bonus, bonusViolations } = verdict;
+  const { schedules, events, bonus, bonusViolations, part } = verdict;
   const rule = bonus.length + bonusViolations.length > 0 ? 'required rule' : 'rule';
-  return `${counted(held, rule)} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
+  const covers = part === undefined ? '' : `This pass covers ${partOnly(part)}. `;
+  return `${covers}${counted(held, rule)} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
+}
+
+export const stagesOf = (outcome: Verdict | RunReport): readonly StageResult[] =>
+  ('stages' in outcome && outcome.stages) || [];
+
+/** The sentences under the heading of an unfinished verdict or run. Code is in backticks. */
+export function summariseUnfinished(outcome: Verdict | RunReport): string {
+  const news = shownOutcome(outcome) === 'right-so-far' ? 'What you have written breaks no rule. ' : '';
+  return news + notStartedSentence(stagesOf(outcome));
 }
 
 /** The label for a coverage key. Keys are stored in verdicts and cannot change, but most read well as they are. */

@@ -28,7 +28,9 @@ const submission = (over: object, inTime = true): TimelineEvent => ({
     createdAt: minute(5),
     state: 'done',
     outcome: 'failed',
+    shown: 'failed',
     headline: 'stamps-never-change',
+    summary: 'Stamps never change',
     schedules: 1000,
     attempt: 'a',
     by: 'learner',
@@ -57,13 +59,12 @@ describe('a draft', () => {
 
 describe('a submission', () => {
   it('names the rule that it broke', () => {
-    expect(describeIt(submission({}))).toMatchObject({ detail: 'stamps-never-change', invariant: true, aside: '' });
+    expect(describeIt(submission({}))).toMatchObject({ detail: 'Stamps never change', aside: '' });
   });
 
   it('that threw has its error as words and not as a rule', () => {
-    expect(describeIt(submission({ outcome: 'crashed', headline: 'TypeError' }))).toMatchObject({
+    expect(describeIt(submission({ shown: 'crashed', headline: 'TypeError', summary: null }))).toMatchObject({
       detail: 'TypeError',
-      invariant: false,
     });
   });
 
@@ -73,7 +74,7 @@ describe('a submission', () => {
   });
 
   it('that passed says how its text arrived', () => {
-    const passed = { outcome: 'passed', headline: null };
+    const passed = { shown: 'passed', headline: null, summary: null };
     expect(describeIt(submission(passed)).aside).toBe('typed');
     expect(describeIt(submission({ ...passed, pastedPercent: 94 }, false)).aside).toBe('in overtime, pasted');
     expect(describeIt(submission({ ...passed, pastedPercent: null })).aside).toBe('');
@@ -81,7 +82,7 @@ describe('a submission', () => {
   });
 
   it('that is not judged yet shows how far the judge is', () => {
-    expect(describeIt(submission({ outcome: null, headline: null, state: 'queued' })).glyph).toEqual({
+    expect(describeIt(submission({ shown: null, headline: null, summary: null, state: 'queued' })).glyph).toEqual({
       kind: 'submission',
       outcome: 'queued',
     });

@@ -8,7 +8,7 @@ import type { TimelineItem } from '../../../_ui/history/timeline-item.ts';
 
 type Of = Pick<Timeline, 'id' | 'kata' | 'deadlineAt'>;
 
-const plain = { aside: '', detail: '', invariant: false, figures: '', href: null, comparable: false } as const;
+const plain = { aside: '', detail: '', figures: '', href: null, comparable: false } as const;
 
 /** `now`: ms since 1970. */
 export function describeEvent(event: TimelineEvent, timeline: Of, now: number): TimelineItem {
@@ -72,7 +72,7 @@ const severalLanguages = (slug: string): boolean => (findKata(slug)?.languages.l
 function submissionLines({
   number,
   inTime,
-  submission: { id, outcome, state, headline, schedules, by, pastedPercent, regraded },
+  submission: { id, shown: outcome, state, headline, summary, schedules, by, pastedPercent, regraded },
 }: Extract<TimelineEvent, { kind: 'submission' }>): Omit<TimelineItem, 'at' | 'overtime' | 'ahead'> {
   const said = headline !== null && outcome !== 'exhausted';
   const way = by === 'deadline' ? 'auto-submitted at the deadline' : !inTime && 'in overtime';
@@ -81,8 +81,7 @@ function submissionLines({
     glyph: { kind: 'submission', outcome: outcome ?? (state === 'running' ? 'running' : 'queued') },
     title: `Submission ${number}`,
     aside: [way, outcome === 'passed' && arrivalWord(pastedPercent), regraded && 'rejudged'].filter(Boolean).join(', '),
-    detail: said ? headline : '',
-    invariant: said && outcome === 'failed',
+    detail: summary?.replaceAll('`', '') ?? (said ? headline : ''),
     figures: schedules > 0 ? counted(schedules, 'schedule') : '',
     href: `/submissions/${id}`,
     comparable: true,

@@ -4,6 +4,7 @@ import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/prose/argument.ts';
 import type { Prose } from '../../../../contract/draft.ts';
 import type { SubmissionState } from '../../../../contract/progress.ts';
+import { isUnfinished } from '../../../../contract/stages.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Link } from '../../../_ui/link.tsx';
@@ -30,8 +31,8 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
   const check = kata.prose === 'argument' ? checkArgument({ argument: argumentOf(prose) }) : null;
   const open = row.state.kind === 'open';
   const met = onward?.states.filter((state) => state === 'met').length;
-  const verdict = below?.state.kind === 'done' ? below.state.verdict.kind : null;
-  const failed = verdict !== null && verdict !== 'passed' && verdict !== 'internal-error';
+  const verdict = below?.state.kind === 'done' ? below.state.verdict : null;
+  const failed = verdict !== null && verdict.kind !== 'passed' && verdict.kind !== 'internal-error';
   return (
     <div
       className={`note mb-4 items-center ${failed ? '' : row.passed.inTime ? 'note-held' : 'note-ochre'}`}
@@ -49,7 +50,9 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
       )}
       <p>
         {failed ? (
-          <b className="block">The submission below didn’t pass, but your pass stands. </b>
+          <b className="block">
+            The submission below {isUnfinished(verdict) ? 'is unfinished' : 'didn’t pass'}, but your pass stands.{' '}
+          </b>
         ) : (
           onward?.achieved && <b className="block">{onward.achieved} </b>
         )}

@@ -3,10 +3,10 @@
 import { z } from 'zod';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
-import { counted } from '../../../../contract/text/counted.ts';
 import { resources } from '../../../../contract/verdict.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import { Link } from '../../../_ui/link.tsx';
+import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import { outcomes, Status } from '../../../_ui/status.tsx';
 import { LocalTime } from '../../../_ui/verdict/local-time.tsx';
 import { exhaustedHeadings } from '../../../_ui/verdict/words.ts';
@@ -28,7 +28,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
     );
   return (
     <ol className="lines">
-      {submissions.map(({ id, kata, language, createdAt, state, outcome, headline, schedules }) => (
+      {submissions.map(({ id, kata, language, createdAt, state, shown: outcome, headline, summary }) => (
         <li key={id}>
           <div className="min-w-0 grow">
             <Link
@@ -38,22 +38,22 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
               scroll={false}
               onClick={onOpen}
             >
-              <Outcome {...{ outcome, state, headline }} />
+              <Outcome shown={outcome} {...{ state, headline }} />
               <span className="text-12 text-ink-3">
                 <LocalTime ms={createdAt.getTime()} />
               </span>
             </Link>
             <p className="flex justify-between gap-3 text-12 text-ink-3">
-              <span
-                className={`truncate ${outcome === 'failed' ? 'invariant' : ''}`}
-                translate={outcome === 'failed' ? 'no' : undefined}
-              >
-                {headline && outcome !== 'exhausted' ? visibleText(headline) : languageRecords[language].name}
+              <span className="truncate">
+                {summary ? (
+                  <WithCode>{summary}</WithCode>
+                ) : headline && outcome !== 'exhausted' ? (
+                  visibleText(headline)
+                ) : (
+                  languageRecords[language].name
+                )}
               </span>
-              <span className="num">
-                {schedules > 0 && `${counted(schedules, 'schedule')}, `}
-                <Link href={`/submissions/${id}`}>view</Link>
-              </span>
+              <Link href={`/submissions/${id}`}>view</Link>
             </p>
           </div>
         </li>
@@ -63,7 +63,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
 }
 
 /** Uses the verdict's own heading, which names the limit that was exceeded. */
-function Outcome({ outcome, state, headline }: Pick<SubmissionRow, 'outcome' | 'state' | 'headline'>) {
+function Outcome({ shown: outcome, state, headline }: Pick<SubmissionRow, 'shown' | 'state' | 'headline'>) {
   const { tone, glyph, word } = outcomes[outcome ?? (state === 'running' ? 'running' : 'queued')];
   const resource = resourceSchema.safeParse(outcome === 'exhausted' ? headline : null);
   return (

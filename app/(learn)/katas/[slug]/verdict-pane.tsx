@@ -51,6 +51,7 @@ export function VerdictPane(props: VerdictPaneProps) {
             submission={subject.id}
             verdict={state.verdict}
             ruleNotes={state.ruleNotes}
+            explained={state.explained}
             createdAt={subject.createdAt}
             {...links}
           />

@@ -2,6 +2,7 @@
 /** The desk for coding katas: prompt, editor and verdict. */
 import { useRef, useState, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
+import { shownOutcome } from '../../../../contract/shown-outcome.ts';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
@@ -62,7 +63,7 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
 
 function tabsOf({ active, jobs }: BenchState): PaneTab<PaneName>[] {
   const state = jobs.submission.followed?.state;
-  const outcome = state?.kind === 'done' ? state.verdict.kind : state?.kind;
+  const outcome = state?.kind === 'done' ? shownOutcome(state.verdict) : state?.kind;
   return [
     { name: 'prompt', label: 'Prompt' },
     { name: 'code', label: active ? 'Code' : 'Start' },

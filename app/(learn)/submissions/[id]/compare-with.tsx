@@ -9,7 +9,7 @@ import { Button } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { outcomes } from '../../../_ui/status.tsx';
 
-type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'outcome'>;
+type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown'>;
 
 /** `others`: newest first. */
 export function CompareWith({ id, others }: { id: string; others: readonly Other[] }) {
@@ -34,7 +34,7 @@ export function CompareWith({ id, others }: { id: string; others: readonly Other
             {others.map((other) => (
               <option key={other.id} value={other.id}>
                 {awake ? momentLabel(new Date(other.createdAt), new Date()) : other.id.slice(-4)}
-                {other.outcome && `, ${outcomes[other.outcome].word}`}
+                {other.shown && `, ${outcomes[other.shown].word}`}
               </option>
             ))}
           </select>

@@ -3,6 +3,7 @@ import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../_server/attempt/history-sight.ts';
+import { selectRuleGuide } from '../../../_server/attempt/rule-guide.ts';
 import { selectWorkOwner } from '../../../_server/cohort/sharing.ts';
 import { selectSurroundings } from '../../../_server/submission/history.ts';
 import { selectOptionalSubmissionName } from '../../../_server/submission/name.ts';
@@ -10,6 +11,7 @@ import { selectOptionalSubmission } from '../../../_server/submission/queries.ts
 import { buttonClass } from '../../../_ui/button.tsx';
 import { shownSource } from '../../../_ui/history/shown-source.ts';
 import { Link } from '../../../_ui/link.tsx';
+import { RuleGuideProvider } from '../../../_ui/prompt/rule-links.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
 import { submissionTitle } from '../titles.ts';
@@ -28,9 +30,10 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
   if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
   const submission = await selectOptionalSubmission(actor, id);
   if (submission === null) notFound();
-  const [surroundings, learner] = await Promise.all([
+  const [surroundings, learner, guide] = await Promise.all([
     selectSurroundings(actor, submission),
     selectWorkOwner(actor, submission.owner),
+    selectRuleGuide(actor, submission.kata),
   ]);
   const { kata: slug, attempt, language, createdAt, state } = submission;
   const title = findKata(slug)?.title ?? slug;
@@ -45,7 +48,7 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
       ]}
     >
       <h1 className="mt-3">{title}</h1>
-      <SubmissionFacts submission={submission} surroundings={surroundings} />
+      <SubmissionFacts submission={submission} surroundings={surroundings} learner={learner?.name ?? null} />
       <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
         {surroundings.previous && (
           <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
@@ -57,12 +60,14 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
           Download source
         </a>
       </div>
-      <SubmissionView
-        key={id}
-        subject={{ id, language, source: text, createdAt: createdAt.getTime() }}
-        state={state}
-        leftOut={leftOut}
-      />
+      <RuleGuideProvider guide={guide}>
+        <SubmissionView
+          key={id}
+          subject={{ id, language, source: text, createdAt: createdAt.getTime() }}
+          state={state}
+          leftOut={leftOut}
+        />
+      </RuleGuideProvider>
     </HistoryPageFrame>
   );
 }

@@ -14,13 +14,20 @@ import { outcomes } from '../../../_ui/status.tsx';
 interface SubmissionFactsProps {
   submission: SubmissionDetail;
   surroundings: Surroundings;
+  /** The learner's name; null for the reader's own work. */
+  learner: string | null;
 }
 
-export function SubmissionFacts({ submission, surroundings }: SubmissionFactsProps) {
+export function SubmissionFacts({ submission, surroundings, learner }: SubmissionFactsProps) {
   const { attempt, language, createdAt, by, pastedPercent } = submission;
   const { limitMs, hintsBefore, regraded } = surroundings;
   return (
     <dl className="facts mt-4">
+      {learner !== null && (
+        <Fact name="Learner">
+          <bdi>{visibleText(learner)}</bdi>
+        </Fact>
+      )}
       <Fact name={by === 'deadline' ? 'Auto-submitted at the deadline' : 'Submitted'}>
         <Moment ms={createdAt.getTime()} />
       </Fact>
@@ -35,7 +42,7 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
         {!attempt.inTime && <span className="tag tag-ochre ml-2">overtime, not counted</span>}
       </Fact>
       <Fact name="Hints used">{hintsBefore}</Fact>
-      {pastedPercent !== null && (
+      {learner !== null && pastedPercent !== null && (
         <Fact name="Source">
           <Arrival pastedPercent={pastedPercent} />
         </Fact>

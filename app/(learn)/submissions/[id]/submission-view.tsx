@@ -33,6 +33,7 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
             submission={id}
             verdict={followed.state.verdict}
             ruleNotes={followed.state.ruleNotes}
+            explained={followed.state.explained}
             createdAt={createdAt}
             edited={0}
             lineNow={(line) => line}

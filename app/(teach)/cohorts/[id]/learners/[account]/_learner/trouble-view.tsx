@@ -23,6 +23,11 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
     <>
       {shown.kind === 'ending' && <p className="explain wrap-anywhere">{visibleText(shown.text)}</p>}
       {line !== null && <Excerpt line={line} lines={excerptOf(source, line)} broke={rule !== null} />}
+      {line === null && shown.kind === 'violation' && shown.violation.within && (
+        <p className="mt-3 text-13 wrap-anywhere text-ink-2">
+          The code broke the rule in <code translate="no">{visibleText(shown.violation.within)}</code>.
+        </p>
+      )}
       <p className="mt-3 print:hidden">
         <Link className={buttonClass()} href={`/submissions/${submission}`}>
           View code and verdict

@@ -1,5 +1,5 @@
 /**
- * One rule in one cohort: its text, who breaks it, who fixed it after how many tries, and the shortest execution that
+ * One rule in one cohort: its text, who breaks it, who fixed it after how many tries, and the clearest execution that
  * breaks it.
  */
 import type { Metadata } from 'next';
@@ -7,16 +7,16 @@ import { notFound } from 'next/navigation';
 import { medianOf } from '../../../../../../../content/trouble/broken-rules.ts';
 import { counted } from '../../../../../../../contract/text/counted.ts';
 import { listSharing } from '../../../../../../_server/cohort/managed.ts';
-import { selectOptionalRule, selectOptionalShortest, selectRuleBoard } from '../../../../../../_server/cohort/rule.ts';
+import { selectOptionalRule, selectOptionalClearest, selectRuleBoard } from '../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../_server/review/teaching.ts';
 import { notFoundTitle, titled } from '../../../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
 import { Breakers } from './_rule/breakers.tsx';
 import { ClassLink } from './_rule/class-link.tsx';
+import { Example } from './_rule/example.tsx';
 import { NobodyBrokeIt } from './_rule/nobody-broke-it.tsx';
 import { RuleFigures } from './_rule/rule-figures.tsx';
 import { RuleHead } from './_rule/rule-head.tsx';
-import { Shortest } from './_rule/shortest.tsx';
 import { TriesChart } from './_rule/tries-chart.tsx';
 
 interface RulePageProps {
@@ -34,9 +34,9 @@ export default async function RulePage({ params }: RulePageProps) {
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
   const sharing = await listSharing(cohort);
-  const [{ breakers, judged, learners }, shortest] = await Promise.all([
+  const [{ breakers, judged, learners }, example] = await Promise.all([
     selectRuleBoard(asked, sharing),
-    selectOptionalShortest(asked, sharing),
+    selectOptionalClearest(asked, sharing),
   ]);
   const mended = breakers.filter((one) => one.mended);
   const median = medianOf(mended.map(({ tries }) => tries));
@@ -54,12 +54,12 @@ export default async function RulePage({ params }: RulePageProps) {
             <RuleFigures broke={breakers.length} of={learners} mended={mended.length} median={median} />
             <section>
               <div className="side-head">
-                <h2>Shortest counterexample</h2>
+                <h2>Clearest counterexample</h2>
                 <span className="text-13 text-ink-3">out of {counted(judged, 'submission')}</span>
               </div>
-              <div className="rule-shortest">
-                {shortest ? (
-                  <Shortest kata={kata.slug} violation={shortest} />
+              <div className="rule-example">
+                {example ? (
+                  <Example kata={kata.slug} violation={example} />
                 ) : (
                   <p className="text-ink-2">This rule checks the source code, so there’s no execution to show.</p>
                 )}

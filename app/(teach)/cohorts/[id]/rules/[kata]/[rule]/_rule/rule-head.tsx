@@ -14,19 +14,16 @@ export function RuleHead({ cohort, kata, rule, children }: CohortRule & { childr
         </Link>
         , {kata.title}
       </p>
-      <h1 className="invariant" translate="no">
-        {rule.id}
+      <h1>
+        <WithCode>{rule.title}</WithCode>
       </h1>
       <div className="prose">
-        <p className="rule-title">
-          <WithCode>{rule.title}</WithCode>.
-        </p>
         <p>
           <WithCode>{rule.explanation}</WithCode>
         </p>
       </div>
       <p className="mt-2 text-13 text-ink-3">
-        Source: <WithCode>{rule.source}</WithCode>
+        <code translate="no">{rule.id}</code> · Source: <WithCode>{rule.source}</WithCode>
       </p>
       <p className="rule-class">
         {children} <span className="text-13 text-ink-3">No names or code are shown.</span>

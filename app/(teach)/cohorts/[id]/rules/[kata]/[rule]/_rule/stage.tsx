@@ -53,7 +53,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
   return (
     <main id="main" tabIndex={-1} className="stage outline-none" style={{ '--zoom': zooms[zoom] } as CSSProperties}>
       <header className="stage-head">
-        <p className="invariant grow" translate="no">
+        <p className="grow font-mono text-ink-3" translate="no">
           {rule.id}
         </p>
         <p className="text-ink-3 max-wide:hidden">{kata.title}</p>

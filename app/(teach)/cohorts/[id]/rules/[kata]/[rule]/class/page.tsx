@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { listSharing } from '../../../../../../../_server/cohort/managed.ts';
-import { selectOptionalRule, selectOptionalShortest } from '../../../../../../../_server/cohort/rule.ts';
+import { selectOptionalRule, selectOptionalClearest } from '../../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../../_server/review/teaching.ts';
 import { notFoundTitle, titled } from '../../../../../../../_ui/shell/titled.ts';
 import { Stage } from '../_rule/stage.tsx';
@@ -21,7 +21,7 @@ export default async function ClassPage({ params }: ClassPageProps) {
   const asked = await selectOptionalRule(actor, await params);
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
-  const violation = await selectOptionalShortest(asked, await listSharing(cohort));
+  const violation = await selectOptionalClearest(asked, await listSharing(cohort));
   const back = `/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}`;
   return <Stage rule={rule} kata={{ slug: kata.slug, title: kata.title }} violation={violation} back={back} />;
 }

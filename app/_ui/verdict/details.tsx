@@ -1,33 +1,48 @@
-/** The row of numbers under a verdict's heading, and the table of what its schedules reached. */
+/** What few readers need, under one fold: the counts, the inputs that reproduce a verdict, and what it covered. */
 import type { ReactNode } from 'react';
 import type { RuleNotes } from '../../../contract/progress.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
+import { type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import { violationsShown } from '../../../contract/violations-shown.ts';
+import { Fold } from './fold.tsx';
 import { countRules } from './rule-groups.ts';
 import { count, coverageLabel } from './words.ts';
 
-interface FiguresProps {
+interface DetailsProps {
   verdict: Verdict;
   notes?: RuleNotes;
 }
 
-export function Figures({ verdict, notes }: FiguresProps) {
-  if (verdict.schedules === 0) return null;
+export function Details({ verdict, notes }: DetailsProps) {
+  const { schedules, events, seed, suite, traceHash } = verdict;
+  if (schedules === 0 && suite === '') return null;
+  const ids = { Seed: String(seed), Suite: suite, Trace: traceHash };
   return (
-    <dl className="verdict-figures">
-      <Figure name="Schedules">{count(verdict.schedules)}</Figure>
-      <Figure name="Events">{count(verdict.events)}</Figure>
-      <Rules verdict={verdict} notes={notes} />
-      <Figure name="Seed">
-        <span className="font-mono" translate="no">
-          {verdict.seed}
-        </span>
-      </Figure>
-    </dl>
+    <div className="verdict-folds">
+      <Fold title="Details">
+        <dl className="verdict-figures">
+          {schedules > 0 && (
+            <>
+              <Figure name="Schedules">{count(schedules)}</Figure>
+              <Figure name="Events">{count(events)}</Figure>
+              <Rules verdict={verdict} notes={notes} />
+            </>
+          )}
+          {Object.entries(ids).map(
+            ([name, id]) =>
+              id !== '' && (
+                <Figure key={name} name={name}>
+                  <code translate="no">{id}</code>
+                </Figure>
+              ),
+          )}
+        </dl>
+        <Coverage kata={verdict.kata} coverage={verdict.coverage} />
+      </Fold>
+    </div>
   );
 }
 
-function Rules({ verdict, notes }: FiguresProps) {
+function Rules({ verdict, notes }: DetailsProps) {
   if (verdict.kind !== 'failed' && verdict.kind !== 'passed') return null;
   const rules =
     verdict.kind === 'failed'
@@ -41,8 +56,8 @@ function Rules({ verdict, notes }: FiguresProps) {
 }
 
 /** An older verdict knows only the violations that it had room for. */
-function brokenAtLeast({ violations }: Extract<Verdict, { kind: 'failed' }>): string {
-  const shown = violations.filter(({ bonus }) => !bonus).length;
+function brokenAtLeast(verdict: Verdict): string {
+  const shown = violationsOf(verdict).filter(({ bonus }) => !bonus).length;
   return shown >= violationsShown ? `${shown}+` : String(shown);
 }
 
@@ -55,7 +70,7 @@ function Figure({ name, children }: { name: string; children: ReactNode }) {
   );
 }
 
-export function Coverage({ kata, coverage }: Pick<Verdict, 'kata' | 'coverage'>) {
+function Coverage({ kata, coverage }: Pick<Verdict, 'kata' | 'coverage'>) {
   const rows = Object.entries(coverage);
   if (rows.length === 0) return null;
   return (

@@ -1,11 +1,11 @@
 'use client';
-/** The shortest execution that breaks a rule, as its learner saw it, but without their name or code. */
+/** An execution that breaks a rule, as its learner saw it, but without their name or code. */
 import { useState } from 'react';
 import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { CitedSentence } from '../../../../../../../_ui/verdict/cited-sentence.tsx';
-import { Execution, useTelling } from '../../../../../../../_ui/verdict/violation-view.tsx';
+import { Execution, useTelling } from '../../../../../../../_ui/verdict/execution.tsx';
 
-export function Shortest({ kata, violation }: { kata: string; violation: Violation }) {
+export function Example({ kata, violation }: { kata: string; violation: Violation }) {
   const { invariant, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
@@ -14,7 +14,11 @@ export function Shortest({ kata, violation }: { kata: string; violation: Violati
       <p className="explain">
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
-      <Execution name={`Counterexample for ${invariant}`} {...{ counterexample, telling, active, setActive }} />
+      <Execution
+        name={`Counterexample for ${invariant}`}
+        rule={invariant}
+        {...{ counterexample, telling, active, setActive }}
+      />
     </>
   );
 }

@@ -1,0 +1,29 @@
+/** Sums up a verdict for a list, in the words that the verdict itself opens with. Pure. */
+import type { RuleWords } from '../../../content/kata-files/read-rules.ts';
+import { partOnly } from '../../../content/words/part.ts';
+import { titleFromId } from '../../../content/words/rule-title.ts';
+import type { SubmissionRow } from '../../../contract/hand-in.ts';
+import { shownOutcome } from '../../../contract/shown-outcome.ts';
+import { notStartedSentence } from '../../../contract/stages.ts';
+import type { StageResult, Verdict } from '../../../contract/verdict.ts';
+
+/** The few fields of a verdict that a list reads. */
+export interface Gist {
+  outcome: Verdict['kind'] | null;
+  part: string | null;
+  unfinished: true | null;
+  stages: StageResult[] | null;
+  /** The id of the harm, or else of the first violation, and the title that the verdict stores for it. */
+  rule: string | null;
+  title: string | null;
+}
+
+/** `rules`: the kata's rules today, for a verdict that stores no titles. */
+export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Pick<SubmissionRow, 'shown' | 'summary'> {
+  const { outcome, part, unfinished, stages, rule, title } = gist;
+  if (outcome !== null && unfinished && stages)
+    return { shown: shownOutcome({ kind: outcome, unfinished, stages }), summary: notStartedSentence(stages) };
+  if (outcome === 'passed' && part !== null) return { shown: outcome, summary: `Covers ${partOnly(part)}` };
+  if (rule === null) return { shown: outcome, summary: null };
+  return { shown: outcome, summary: title ?? rules.find(({ id }) => id === rule)?.title ?? titleFromId(rule) };
+}

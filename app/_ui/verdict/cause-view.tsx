@@ -1,0 +1,20 @@
+/** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
+import { WithCode } from '../prose/with-code.tsx';
+import { withCode } from './cited-sentence.tsx';
+import type { LineLinks } from './ending-view.tsx';
+import type { Finding } from './findings.ts';
+import { Pointers } from './violation-view.tsx';
+
+export function CauseView({ finding: { violation, title }, ...links }: { finding: Finding } & LineLinks) {
+  return (
+    <div className="verdict-cause">
+      <h3>
+        <span className="block text-12 font-normal text-ink-2">Where the mistake starts</span>{' '}
+        <WithCode>{title}</WithCode>
+      </h3>
+      {/* The sentence is about another execution than the one above, so it has no numbers here. */}
+      <p className="explain mt-1">{withCode(violation.message)}</p>
+      <Pointers violation={violation} {...links} />
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+/** A kata's stages as a row of steps, each with what became of it. */
+import type { StageResult } from '../../../contract/verdict.ts';
+import { WithCode } from '../prose/with-code.tsx';
+
+const words: Record<StageResult['outcome'], string> = {
+  held: 'held',
+  broken: 'broken',
+  started: 'started',
+  'not-reached': 'not reached',
+  'not-started': 'not started',
+};
+
+export function StageRow({ stages }: { stages: readonly StageResult[] | undefined }) {
+  if (!stages?.length) return null;
+  return (
+    <ol className="stage-row" aria-label="Stages">
+      {stages.map(({ id, title, outcome }) => (
+        <li key={id} data-stage={outcome}>
+          <span>
+            <WithCode>{title}</WithCode>
+          </span>{' '}
+          <span>{words[outcome]}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}
