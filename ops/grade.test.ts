@@ -54,6 +54,20 @@ describe('the grade command', () => {
     expect({ ...verdicts[0], elapsedMs: 0 }).toEqual({ ...verdicts[1], elapsedMs: 0 });
   });
 
+  test('judges `Process` alone with --part, replays such a verdict, and refuses a part that the kata lacks', async () => {
+    const { source } = await mutantOf('logical-clocks', 'live-vector-in-stamps');
+    const path = await file('process.ts', source.slice(0, source.indexOf('export function')));
+    const { stdout } = await grade('logical-clocks', path, '--part', 'process', '--json');
+    const verdict = JSON.parse(stdout);
+    expect(verdict).toMatchObject({ kind: 'failed', part: 'process' });
+    const again = await grade(path, '--replay', await file('part.json', stdout), '--json');
+    expect(JSON.parse(again.stdout)).toMatchObject({ kind: 'failed', part: 'process', suite: verdict.suite });
+    expect(await grade('raft-election', path, '--part', 'process')).toMatchObject({
+      code: 2,
+      stderr: 'raft-election has no part "process". Leave out --part.\n',
+    });
+  });
+
   test('mentions promises if a Raft node fails while a vote waits in one', async () => {
     const correct = new URL('../content/katas/raft-election/solutions/votes-as-promises.ts', import.meta.url);
     const source = (await readFile(correct, 'utf8')).replace('this.waiting.get(from)?.();', '{}');

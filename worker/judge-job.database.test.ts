@@ -89,6 +89,7 @@ const judgeThat = (grade: () => Promise<Verdict>) => ({ grade, run: () => Promis
 
 beforeEach(async () => {
   await database.submission.deleteMany();
+  await database.run.deleteMany();
   await boss.deleteAllJobs(judgingQueue);
   await boss.deleteAllJobs(deadJudgingQueue);
 });
@@ -144,6 +145,32 @@ describe('an outcome', () => {
     await bury(job, records, (line) => alerts.push(line));
     expect((await row(job)).verdict).toMatchObject({ kind: 'internal-error', id: job.id, kata: 'logical-clocks' });
     expect(alerts).toEqual([expect.stringContaining(`ALERT internal-error ${job.id}`)]);
+  });
+});
+
+describe('the part that is judged', () => {
+  const minutesAgo = (minutes: number) => new Date(Date.now() - minutes * 60_000);
+  const clock = { limitSeconds: 1200, deadlineAt: minutesAgo(40) };
+  const ended = (end: string, minutes = 50) => ({ ...clock, end, endedAt: minutesAgo(minutes) });
+  const memory = { mode: 'from_memory' };
+
+  it.each([
+    ['clocks from memory', { ...memory, ...clock }, 'process', 'process'],
+    ['its overtime', { ...memory, ...ended('expired') }, 'process', 'process'],
+    ['one that ended while the job waited', { ...memory, ...ended('handed_in', 5) }, 'process', 'process'],
+    ['one that ended before the run', { ...memory, ...ended('handed_in') }, 'process', undefined],
+    ['timed clocks', { mode: 'timed', ...clock }, undefined, undefined],
+    ['Raft from memory', { ...memory, ...clock, kata: 'raft-election' }, undefined, undefined],
+  ])('follows the attempt: %s', async (_, attempt, ofSubmission, ofRun) => {
+    const account = { name: 'Kim', email: `${randomUUID()}@example.test`, passwordHash: '' };
+    const { id: accountId } = await database.account.create({ data: account });
+    const { id: attemptId, kata } = await someAttempt(database, accountId, attempt as object);
+    const data = { accountId, kata, language: 'typescript', source: new Uint8Array(), createdAt: minutesAgo(10) };
+    const submission = await database.submission.create({ data: { ...data, attemptId } });
+    const run = await database.run.create({ data });
+    const records = createRecords(database, randomUUID());
+    expect((await records.take({ kind: 'submission', id: submission.id }))!.part).toBe(ofSubmission);
+    expect((await records.take({ kind: 'run', id: run.id }))!.part).toBe(ofRun);
   });
 });
 

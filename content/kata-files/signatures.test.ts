@@ -16,10 +16,15 @@ test.each(katas)('$slug: type-checks against the contract, as the editor would',
   expect(typeProblems(slug, api, files)).toEqual([]);
 });
 
-test.each(katas)('$slug: exports what the contract asks for, in every language', async ({ slug, languages }) => {
-  const { api, signatures } = await readKataTexts(slug);
-  for (const language of languages) expect(namesIn(signatures[language] ?? '')).toEqual(namesIn(api));
-});
+test.each(katas)(
+  '$slug: exports what the judge asks for, in every language',
+  async ({ slug, languages, fromMemory }) => {
+    const { api, signatures } = await readKataTexts(slug);
+    const part = fromMemory && (await import(`../katas/${slug}/suite/parts/${fromMemory.part}.ts`));
+    const asked = part ? Object.keys(part.default.exports).sort() : namesIn(api);
+    for (const language of languages) expect(namesIn(signatures[language] ?? '')).toEqual(asked);
+  },
+);
 
 test.each(katas)('$slug: explains nothing', async ({ slug, languages }) => {
   const { signatures } = await readKataTexts(slug);

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Actor } from '../../app/_server/account/actor.ts';
 import { end } from '../../app/_server/attempt/end.ts';
+import { listAttempts } from '../../app/_server/attempt/history.ts';
+import { readPasses } from '../../app/_server/cohort/learner-rows.ts';
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { withClock } from '../../records/clock.ts';
 import { database } from '../../app/_server/database.ts';
@@ -95,6 +97,30 @@ it('a right program that an older suite failed gains a pass, counted from when i
   });
   expect(await listSubmissions(actor, { limit: 2 })).toMatchObject([{ id, outcome: 'passed', regraded: true }]);
   expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
+});
+
+const processAlone = right.slice(0, right.indexOf('export function'));
+
+it('a failure from memory gains a pass of `Process`, which the part’s own suite judges once', async () => {
+  const [remembering, timed] = [await someActor(), await someActor()];
+  await started(remembering, 'from-memory');
+  await started(timed, 'timed');
+  const id = await failed(remembering, processAlone);
+  await failed(timed, processAlone);
+  expect(await regrade()).toMatchObject({ judged: 2, gains: [{ id, part: 'process', worth: 'counts' }] });
+  expect(await clocksStanding(remembering)).toMatchObject({ submission: { id, outcome: 'passed', part: 'process' } });
+  expect(await listAttempts(remembering, { limit: 1 })).toMatchObject([{ passed: { part: 'process' } }]);
+  expect(await readPasses([remembering.id])).toMatchObject([{ id, part: 'process' }]);
+  expect(await find()).toMatchObject({ judged: 0 });
+});
+
+it('a pass of `Process` never replaces a whole pass from memory', async () => {
+  const actor = await someActor();
+  await started(actor, 'from-memory');
+  await failed(actor, processAlone);
+  const whole = await failed(actor, right, { ...oldVerdict, kind: 'passed' });
+  expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
+  expect(await clocksStanding(actor)).toMatchObject({ submission: { id: whole, part: null } });
 });
 
 it('a program that is still wrong keeps its old verdict, and is judged once by each suite', async () => {

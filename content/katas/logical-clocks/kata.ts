@@ -11,6 +11,7 @@ export const kata: Kata = {
   status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',
   schedules: 1000,
+  fromMemory: { part: 'process', asks: 'only the `Process` class' },
   concepts: ['happens-before', 'vector-clocks'],
   explanation: {
     question: 'How can counters put events in causal order without a wall clock?',
@@ -25,7 +26,7 @@ export const kata: Kata = {
     column: { id: 'clocks', title: 'Clocks' },
     plainWords: {
       title: 'Ordering events without a shared clock',
-      task: 'Write Lamport and vector clocks, which tell a system of several computers which events could have caused which. Do it twice within a time limit, once from memory: no instructions, no earlier work and no pasting.',
+      task: 'Write Lamport and vector clocks, which tell a system of several computers which events could have caused which. Do it twice within a time limit, and once write the clock rules from memory: no instructions, no earlier work and no pasting.',
     },
   },
   formerStarters: [

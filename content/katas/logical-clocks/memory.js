@@ -1,4 +1,4 @@
-/** @import { Message, Stamp, TraceEvent } from './logical-clocks' */
+/** @import { Message, Stamp } from './logical-clocks' */
 
 export class Process {
   lamport = 0;
@@ -31,28 +31,4 @@ export class Process {
   receive(message) {
     throw new Error();
   }
-}
-
-/**
- * @param {{ processes: number, ticks: number, random: () => number }} options
- * @returns {TraceEvent[]}
- */
-export function simulate(options) {
-  throw new Error();
-}
-
-/**
- * @param {readonly TraceEvent[]} trace
- * @returns {[number, number][]}
- */
-export function concurrentPairs(trace) {
-  throw new Error();
-}
-
-/**
- * @param {readonly TraceEvent[]} trace
- * @returns {[number, number][]}
- */
-export function verify(trace) {
-  throw new Error();
 }

@@ -1,4 +1,4 @@
-import type { Message, Stamp, TraceEvent } from './logical-clocks';
+import type { Message, Stamp } from './logical-clocks';
 
 export class Process {
   lamport = 0;
@@ -17,22 +17,4 @@ export class Process {
   receive(message: Message): Stamp {
     throw new Error();
   }
-}
-
-export function simulate(options: {
-  processes: number;
-  ticks: number;
-  random: () => number;
-}): TraceEvent[] {
-  throw new Error();
-}
-
-export function concurrentPairs(
-  trace: readonly TraceEvent[],
-): [number, number][] {
-  throw new Error();
-}
-
-export function verify(trace: readonly TraceEvent[]): [number, number][] {
-  throw new Error();
 }
