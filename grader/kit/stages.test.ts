@@ -3,7 +3,7 @@ import type { SessionResult } from '../../contract/judge-session.ts';
 import { at, finding } from '../check/finding.ts';
 import { invariant } from './invariant.ts';
 import { scenario } from './scenario.ts';
-import { type Stage, throwsUnwritten } from './stages.ts';
+import type { Stage } from './stages.ts';
 import type { Subject } from './subject.ts';
 import { defineSuite, type SuiteDefinition } from './suite.ts';
 import { inProcessGuest } from './testing/in-process-guest.ts';
@@ -39,7 +39,7 @@ function stageOf(name: string, factor: number): Stage {
     asData: (number) => [{ kind: name, number }],
     trace: () => trace,
   });
-  const started = (subject: Subject) => !throwsUnwritten(() => ask(subject, name, 1));
+  const started = (subject: Subject) => ask(subject, name, 1) !== 'not written yet';
   return { id: name, title: `\`${name}\``, scenarios: [multiplies], started };
 }
 
@@ -56,7 +56,7 @@ const suiteOf = (more: Partial<SuiteDefinition> = {}) =>
     ...more,
   });
 
-const unwritten = `throw new Error('it is not written yet')`;
+const unwritten = `return 'not written yet'`;
 const guestOf = (first: string, second: string) =>
   inProcessGuest(`export function twice(n) { ${first} }\nexport function thrice(n) { ${second} }`);
 
@@ -112,8 +112,7 @@ describe('a stage that is not started', () => {
 });
 
 test('a crash leaves the later stages not reached, even if it happened when the judge asked', () => {
-  const stages = [{ ...twice, started: (subject: Subject) => ask(subject, 'twice', 1) !== null }, thrice];
-  expect(outcomes(judge('throw new Error("no")', 'return 3 * n', { stages }))).toEqual(['broken', 'not-reached']);
+  expect(outcomes(judge('throw new Error("no")', 'return 3 * n'))).toEqual(['broken', 'not-reached']);
 });
 
 test('a run says which stages are started, and is unfinished only if it has nothing to show', () => {
@@ -131,7 +130,7 @@ test('the static checks get the suite’s evidence even while a stage is not sta
   }
   const more = { evidence, unfinishedAs: 'failed' } as const;
   expect(judge('return 2 * n', unwritten, more).texts).toEqual({ six: '6' });
-  expect(judge(unwritten, unwritten, more).texts).toBeUndefined();
+  expect(judge('if (n === 1) return "not written yet"; throw 1', unwritten, more).texts).toBeUndefined();
 });
 
 test('a scenario without a stage is an author’s mistake', () => {

@@ -33,17 +33,6 @@ export function checkStages(stages: readonly Stage[], scenarios: readonly Scenar
     if (!stages.some(({ id }) => id === need)) throw new Error(`stage ${need} is needed but not listed`);
 }
 
-/** Whether the action ends in the error that a starter's unwritten function throws. */
-export function throwsUnwritten(action: () => unknown): boolean {
-  try {
-    action();
-    return false;
-  } catch (error) {
-    if (!(error instanceof Crash)) throw error;
-    return / is not written yet$/.test(error.message);
-  }
-}
-
 /** The ids of the stages that are not started. Asking records nothing, and every later execution reseeds the guest. */
 export function* unstartedOf(
   stages: readonly Stage[],
