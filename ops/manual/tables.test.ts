@@ -45,7 +45,7 @@ test('the limits are those that the judge enforces', () => {
   const { cpuMs, memoryMib, answerKib, consoleKib } = defaultLimits;
   expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
-    'CPU time without finishing an execution': seconds(cpuMs),
+    'CPU time in one execution': seconds(cpuMs),
     'CPU time in total': seconds(cpuMs * patience),
     memory: mib(memoryMib),
     'output: the traces in a verdict': mib(answerKib / 1024),
