@@ -101,7 +101,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await page.reload();
     await expect(standing).toContainText(/5 of 5.*3 of 5.*5 texts are awaiting review. 1 text needs a new version/);
     await takeScreenshots(page, 'home-two-counts', expectAccessible);
-    await page.getByRole('link', { name: 'Read feedback' }).click();
+    await page.getByRole('link', { name: 'Read feedback', exact: true }).click();
     await expect(page.getByText('Say why two leaders are impossible.')).toBeVisible();
     await expect(page.getByText('Your self-assessment still counts')).toBeVisible();
     await takeScreenshots(page, 'sentence-returned-self-assessed');

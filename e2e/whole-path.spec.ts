@@ -97,7 +97,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await expect(page).toHaveTitle('Katas · Quorum Dojo');
     const recent = page.getByRole('region', { name: 'Recent' });
     await expect(recent.getByRole('listitem')).toHaveText([
-      /Failed.*stamps-never-change.*2 submissions, passed earlier/,
+      /Failed.*Broke “.+”.*2 submissions, passed earlier/,
     ]);
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,

@@ -1,6 +1,7 @@
 /** The inputs to a standing: a learner's submitted work and its outcomes, as plain values. */
 import type { End, Mode } from '../../contract/attempt.ts';
 import type { Language } from '../../contract/languages.ts';
+import type { ShownOutcome } from '../../contract/shown-outcome.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
 /** One attempt of a kata. */
@@ -32,7 +33,9 @@ export interface SubmissionRecord {
   outcome: Verdict['kind'] | 'queued' | 'running';
   /** Set if only this part of the kata was judged, as in clocks from memory. */
   part: string | null;
-  /** The first broken invariant, or the error. Null if there is neither. */
+  /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
+  unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
+  /** The title of the rule that the verdict opens with, the stages not started, or the error. Code is in backticks. */
   headline: string | null;
   /** Schedules explored. */
   schedules: number;

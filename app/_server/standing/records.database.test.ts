@@ -143,10 +143,36 @@ describe('a learner’s record list', () => {
     await handIn(actor, attempt, later(2), { ...common(attempt.kata), kind: 'crashed', error: 'TypeError: x' });
     await handIn(actor, attempt, later(3), null);
     expect((await selectRecords(actor)).records).toMatchObject([
-      { outcome: 'failed', headline: 'stamps-never-change', bonus: [] },
+      { outcome: 'failed', headline: 'Stamps never change', bonus: [] },
       { outcome: 'crashed', headline: 'TypeError: x' },
       { outcome: 'queued', headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] },
     ]);
+  });
+
+  it('names the harm by its title, and tells an unfinished verdict from a failure', async () => {
+    const actor = await someActor();
+    const attempt = await makeAttempt(actor);
+    const failed = { ...common(attempt.kata), kind: 'failed' };
+    const violations = [{ invariant: 'cause' }, { invariant: 'harm', harm: true }];
+    await handIn(actor, attempt, later(1), {
+      ...failed,
+      violations,
+      rules: [{ id: 'harm', title: 'Money moves once' }],
+    });
+    const stages = [
+      { id: 'handler', title: 'the handler', outcome: 'held' },
+      { id: 'table', title: 'the table', outcome: 'not-started' },
+    ];
+    await handIn(actor, attempt, later(2), {
+      ...failed,
+      violations: [{ invariant: 'not-started' }],
+      unfinished: true,
+      stages,
+    });
+    const [harmful, unfinished] = (await selectRecords(actor)).records;
+    expect(harmful).toMatchObject({ headline: 'Money moves once' });
+    expect(harmful).not.toHaveProperty('unfinished');
+    expect(unfinished).toMatchObject({ unfinished: 'right-so-far', headline: 'The table is not started.' });
   });
 
   it('holds nobody else’s work, even if several learners are read at once', async () => {
@@ -167,9 +193,9 @@ describe('a learner’s record list', () => {
     await handIn(actor, open, later(6), failed);
     const headlines = async () =>
       (await selectRecords(actor)).records.map((record) => record.kind === 'submission' && record.headline);
-    expect(await headlines()).toEqual([null, 'stamps-never-change']);
+    expect(await headlines()).toEqual([null, 'Stamps never change']);
     await database().attempt.update({ where: { id: open.id }, data: { endedAt: later(20), end: 'expired' } });
-    expect(await headlines()).toEqual(['stamps-never-change', 'stamps-never-change']);
+    expect(await headlines()).toEqual(['Stamps never change', 'Stamps never change']);
   });
 });
 

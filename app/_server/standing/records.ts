@@ -1,5 +1,5 @@
 /**
- * Reads the records behind standings, charts and repetition. It takes a few queries for any number of learners, and
+ * Reads the records behind standings and repetition. It takes a few queries for any number of learners, and
  * never reads a source or a trace.
  */
 import type {
@@ -17,6 +17,7 @@ import type { Hiding } from '../attempt/policy.ts';
 import { usedMs } from '../../../records/attempt/state.ts';
 import { isOfCohort } from '../review/policy.ts';
 import { selfAcceptance, writingState, type ReviewRecord } from '../review/state.ts';
+import { summaryOf, type Gist } from '../submission/summary.ts';
 
 export interface LearnerRecords {
   /** Every attempt, oldest first, including those with nothing submitted. */
@@ -86,33 +87,41 @@ async function readAttempts(ids: readonly string[]): Promise<{ accountId: string
   }));
 }
 
-type SubmissionRow = Omit<SubmissionRecord, 'kind' | 'attempt' | 'usedMs'> & { accountId: string; attemptId: string };
+type SubmissionRow = Omit<SubmissionRecord, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
+  Omit<Gist, 'outcome'> & { accountId: string; attemptId: string };
 
 /** Unpacks each verdict once, for the few fields that we need. */
 const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
     select s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
       coalesce(v.kind, s.state::text) as outcome, v.part,
-      coalesce(v.violations->0->>'invariant', v.error, v.message, v.resource) as headline,
+      coalesce(v.error, v.message, v.resource) as headline, v.unfinished, v.stages, opening.rule,
+      jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', opening.rule))#>>'{}' as title,
       coalesce(v.schedules, s."schedulesExplored") as schedules,
       coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
     from "Submission" s
     left join lateral jsonb_to_record(s.verdict) as v(
-      kind text, part text, violations jsonb, error text, message text, resource text,
+      kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
       schedules int, suite text, "traceHash" text, bonus text[]) on true
+    cross join lateral (
+      select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
     where s."accountId" = any(${[...ids]}::uuid[])
     order by s."createdAt", s.id`;
 
 function submissionRecord(
-  { accountId: _accountId, attemptId: _attemptId, ...row }: SubmissionRow,
+  { accountId: _accountId, attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
   attempt: AttemptRecord,
   hiding: ReadonlyMap<string, string>,
 ): SubmissionRecord {
   const hidden = hiding.has(row.kata) && hiding.get(row.kata) !== attempt.id;
+  // Only a verdict that did not pass has a headline.
+  const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
+  const { shown, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, rule, title });
   return {
     kind: 'submission',
     ...row,
-    headline: hidden ? null : row.headline,
+    ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
+    headline: hidden ? null : (summary ?? row.headline),
     attempt,
     usedMs: usedMs(attempt, row.at),
   };

@@ -59,7 +59,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
     repetition: standing.next.kind === 'complete' ? nextRepetition({ katas, summaries }) : null,
     cohorts: cohort?.names ?? [],
     cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
-    violation: mend?.outcome === 'failed' ? await firstViolation(actor, mend.id) : null,
+    violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,
     recent: read.records.toReversed(),
     now: at,
   };

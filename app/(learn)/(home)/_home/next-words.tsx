@@ -9,6 +9,7 @@ import { counted } from '../../../../contract/text/counted.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { ButtonLook } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
+import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import type { NextStep } from './next-step.ts';
 
 interface Act {
@@ -99,16 +100,20 @@ function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 
   return step.kata === null ? step.title : `Next: ${step.title}`;
 }
 
-function mendText({ outcome }: SubmissionRecord, violation: Violation | null): ReactNode {
-  if (violation) {
+function mendText({ outcome, unfinished, headline }: SubmissionRecord, violation: Violation | null): ReactNode {
+  if (unfinished)
+    return (
+      <>
+        {unfinished === 'right-so-far' && 'What you have written breaks no rule. '}
+        <WithCode>{headline ?? ''}</WithCode>
+      </>
+    );
+  if (violation && headline) {
     const events = violation.counterexample.trace.events.length;
     return (
       <>
-        Your last submission broke{' '}
-        <span className="invariant" translate="no">
-          {violation.invariant}
-        </span>
-        . The shortest counterexample found has {counted(events, 'event')}.
+        Your last submission broke the rule “<WithCode>{headline}</WithCode>”. The shortest counterexample found has{' '}
+        {counted(events, 'event')}.
       </>
     );
   }

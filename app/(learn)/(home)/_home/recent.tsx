@@ -8,6 +8,7 @@ import { counted } from '../../../../contract/text/counted.ts';
 import { EmptyRing } from '../../../_ui/empty-ring.tsx';
 import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
+import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import { OutcomeStatus, outcomes, Status } from '../../../_ui/status.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
@@ -45,7 +46,8 @@ export function Recent({ records }: { records: readonly StandingRecord[] }) {
 const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
 
 function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttempt) {
-  const { outcome, headline, attempt } = record;
+  const { headline, attempt } = record;
+  const outcome = record.unfinished ?? record.outcome;
   return (
     <Line
       at={record.at}
@@ -54,8 +56,8 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
       title={titleOf(record.kata)}
     >
       {outcome === 'failed' && headline ? (
-        <span className="invariant block text-12" translate="no">
-          {visibleText(headline)}
+        <span className="block text-12 text-ink-2">
+          Broke “<WithCode>{visibleText(headline)}</WithCode>”
         </span>
       ) : (
         <span className="block truncate text-12 text-ink-3">
@@ -74,6 +76,7 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
 function detailOf(record: SubmissionRecord): string {
   const { outcome, headline, schedules } = record;
   if (outcome === 'passed') return `, ${whyNotCounted(record) ?? `${schedules.toLocaleString('en-GB')} schedules`}`;
+  if (record.unfinished) return '';
   return headline && (outcome === 'crashed' || outcome === 'rejected') ? `: ${visibleText(headline)}` : '';
 }
 

@@ -12,13 +12,14 @@ import {
   type ExplanationEvidence,
 } from '../../../../content/standing/standing.ts';
 import type { WritingRecord } from '../../../../content/standing/standing-record.ts';
+import { partOnly } from '../../../../content/words/part.ts';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
+import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
-import { partWords } from '../../../_ui/standing/part-words.ts';
 import { OutcomeStatus, Status } from '../../../_ui/status.tsx';
 
 export function EvidenceRow({ evidence }: { evidence: Evidence }) {
@@ -35,12 +36,12 @@ export function EvidenceRow({ evidence }: { evidence: Evidence }) {
 function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   const { attempt, submission, counting, argument } = evidence;
   const givenUp = counting.kind === 'does-not-count' && counting.why === 'given-up';
-  const failed = !givenUp && submission.outcome === 'failed' && submission.headline;
+  const failed = !givenUp && submission.outcome === 'failed' && !submission.unfinished && submission.headline;
   const details = [
     attempt.mode === 'from-memory' && 'from memory',
-    partWords(submission.kata, submission.part),
+    submission.part !== null && partOnly(submission.part).replaceAll('`', ''),
     submission.outcome === 'passed' && languageRecords[submission.language].name,
-    !failed && reasonWords(evidence),
+    !failed && (submission.unfinished && !givenUp ? 'unfinished' : reasonWords(evidence)),
   ].filter(Boolean);
   return (
     <tr>
@@ -54,7 +55,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
             Passed, not counted
           </Status>
         ) : (
-          <OutcomeStatus outcome={submission.outcome} small wordHidden />
+          <OutcomeStatus outcome={submission.unfinished ?? submission.outcome} small wordHidden />
         )}
       </td>
       <td>
@@ -71,10 +72,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
         )}
         {failed && (
           <>
-            ,{' '}
-            <span className="invariant" translate="no">
-              {visibleText(failed)}
-            </span>
+            , broke “<WithCode>{visibleText(failed)}</WithCode>”
           </>
         )}
       </td>

@@ -33,7 +33,7 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
               <col className="w-[13.5rem]" />
               <col />
               <col className="w-[5.5rem]" />
-              <col className="w-[12rem]" />
+              <col className="w-[15rem]" />
             </colgroup>
             <LedgerHead
               className="sr-only"

@@ -1,10 +1,10 @@
 /** One piece of evidence: its description, and its hashes for the fold at the foot of the record. */
 import { findKata } from '../../../../../content/catalogue.ts';
+import { partOnly } from '../../../../../content/words/part.ts';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '../../../../_server/record/queries.ts';
 import { clockText } from '../../../../_ui/attempt/countdown.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
-import { partWords } from '../../../../_ui/standing/part-words.ts';
 import { modeWords } from './mode-words.ts';
 
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });
@@ -45,9 +45,9 @@ function nameOf(entry: RecordEntry): string {
 function factsOf(entry: RecordEntry): string {
   switch (entry.kind) {
     case 'attempt': {
-      const { kata, attempt, at, usedMs, part = null, argument } = entry;
+      const { attempt, at, usedMs, part, argument } = entry;
       const argued = argument ? `, with an argument of ${argument.words} words${acceptedWords(argument)}` : '';
-      const how = [modeWords[attempt.mode], partWords(kata, part)].filter(Boolean).join(', ');
+      const how = [modeWords[attempt.mode], part && partOnly(part).replaceAll('`', '')].filter(Boolean).join(', ');
       return `${nameOf(entry)}, ${how}, passed ${dayOf(at)} in ${clockText(usedMs)} min${argued}`;
     }
     case 'analysis': {
