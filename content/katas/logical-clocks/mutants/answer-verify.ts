@@ -166,4 +166,48 @@ export default mutants({
     bug: 'What happened before what is read from the vectors that are to be verified.',
     edits: [['const b = trace[j];', ['if (!precedes(a.vector, trace[j].vector)) continue;', 'const b = trace[j];']]],
   },
+  'verify-skips-silent-processes': {
+    of: 'class-and-loops.ts',
+    killedBy: 'verify-reports-every-fault',
+    bug: 'Only the entries of processes that have an event are compared.',
+    edits: [
+      [
+        'if (trace[a].lamport < trace[b].lamport && less(trace[a].vector, trace[b].vector)) continue;',
+        [
+          'const heard = ({ vector }: TraceEvent) => vector.filter((_, id) => trace.some(({ process }) => process === id));',
+          'if (trace[a].lamport < trace[b].lamport && less(heard(trace[a]), heard(trace[b]))) continue;',
+        ],
+      ],
+    ],
+  },
+  'verify-skips-a-zero-vector': {
+    of: 'class-and-loops.ts',
+    killedBy: 'verify-reports-every-fault',
+    bug: 'A vector of zeros is taken for an event without a stamp.',
+    edits: [['if (!before[a][b]) continue;', 'if (!before[a][b] || !trace[b].vector.some(Boolean)) continue;']],
+  },
+  'verify-follows-short-chains': {
+    of: 'class-and-loops.ts',
+    killedBy: 'verify-reports-every-fault',
+    bug: 'Happened-before is extended by a fixed number of steps, not until nothing changes.',
+    edits: [
+      [
+        [
+          'for (let k = 0; k < n; k++)',
+          '  for (let a = 0; a < k; a++) if (before[a][k]) for (let b = k + 1; b < n; b++) if (before[k][b]) before[a][b] = true;',
+        ],
+        [
+          'const direct = before.map((row) => row.slice());',
+          'for (let step = 0; step < 8; step++)',
+          '  for (let a = 0; a < n; a++) before[a] = before[a].map((is, b, row) => is || row.some((via, k) => via && direct[k][b]));',
+        ],
+      ],
+    ],
+  },
+  'verify-stops-at-a-hundred': {
+    of: 'class-and-loops.ts',
+    killedBy: 'verify-reports-every-fault',
+    bug: 'At most a hundred pairs are reported.',
+    edits: [['return wrong;', 'return wrong.slice(0, 100);']],
+  },
 });

@@ -102,4 +102,83 @@ export default mutants({
     bug: 'A queue of one is taken for an empty one.',
     edits: [['queues[process].length > 0', 'queues[process].length > 1']],
   },
+  'delivers-everything-at-the-end': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'The last ticks go to the messages that are still queued.',
+    edits: [
+      [
+        'const process = pick(processes);',
+        [
+          'const waiting = queues.flatMap((queue, to) => queue.map(() => to));',
+          'const hurry = waiting.length >= ticks - tick;',
+          'const process = hurry ? waiting[pick(waiting.length)] : pick(processes);',
+        ],
+      ],
+      [
+        'const kind = choices[pick(choices.length)];',
+        "const kind = hurry ? 'receive' : choices[pick(choices.length)];",
+      ],
+    ],
+  },
+  'receives-last-if-it-can': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'On the last tick, a process with a queued message always receives.',
+    edits: [
+      [
+        'const kind = choices[pick(choices.length)];',
+        "const kind = tick === ticks - 1 && choices.includes('receive') ? 'receive' : choices[pick(choices.length)];",
+      ],
+    ],
+  },
+  'sends-nothing-at-the-end': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Nothing is sent on the last tick, because it could not arrive.',
+    edits: [['if (processes > 1) choices', 'if (processes > 1 && tick < ticks - 1) choices']],
+  },
+  'last-tick-goes-to-a-receiver': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'The last tick goes to a process with a queued message, if there is one.',
+    edits: [
+      [
+        'const process = pick(processes);',
+        [
+          'const waiting = queues.flatMap((queue, to) => queue.map(() => to));',
+          'const process = tick === ticks - 1 && waiting.length > 0 ? waiting[pick(waiting.length)] : pick(processes);',
+        ],
+      ],
+    ],
+  },
+  'first-process-opens': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'The first event always belongs to process 0.',
+    edits: [['const process = pick(processes);', 'const process = tick === 0 ? 0 : pick(processes);']],
+  },
+  'opens-with-a-send': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'The first event is always a send, to get things going.',
+    edits: [
+      [
+        'const kind = choices[pick(choices.length)];',
+        "const kind = tick === 0 && processes > 1 ? 'send' : choices[pick(choices.length)];",
+      ],
+    ],
+  },
+  'warms-up-before-receiving': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Nothing is received in the first three ticks.',
+    edits: [['queues[process].length > 0', 'tick > 2 && queues[process].length > 0']],
+  },
+  'one-message-in-flight': {
+    of: 'class-and-loops.ts',
+    killedBy: 'queued-messages-arrive',
+    bug: 'Nobody sends while a message is in flight.',
+    edits: [['if (processes > 1) choices', 'if (processes > 1 && queues.flat().length === 0) choices']],
+  },
 });

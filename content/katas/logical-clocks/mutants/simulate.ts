@@ -135,4 +135,36 @@ export default mutants({
       ['let nextId = 0;', ''],
     ],
   },
+  'processes-of-the-first-call': {
+    of: 'class-and-loops.ts',
+    killedBy: 'same-sequence-same-trace',
+    bug: 'The list of processes to draw from is built once, for the first call.',
+    edits: [
+      ['export function simulate', ['let ids: number[] | undefined;', '', 'export function simulate']],
+      [
+        'const process = pick(processes);',
+        ['ids ??= nodes.map((_, id) => id);', 'const process = ids[pick(ids.length)] % processes;'],
+      ],
+    ],
+  },
+  'zeros-of-the-first-call': {
+    of: 'class-and-loops.ts',
+    killedBy: 'same-sequence-same-trace',
+    bug: 'A vector of zeros is built once, for the first number of processes.',
+    edits: [
+      ['export class Process {', ['let zeros: number[] | undefined;', '', 'export class Process {']],
+      [
+        'this.vector = new Array(processCount).fill(0);',
+        ['zeros ??= new Array(processCount).fill(0);', 'this.vector = zeros.slice();'],
+      ],
+    ],
+  },
+  'chance-picks-the-message': {
+    of: 'class-and-loops.ts',
+    killedBy: 'same-sequence-same-trace',
+    bug: 'Math.random() picks which queued message is received.',
+    edits: [
+      ['splice(pick(queues[process].length), 1)', 'splice(Math.floor(Math.random() * queues[process].length), 1)'],
+    ],
+  },
 });

@@ -6,18 +6,19 @@ import type { Subject } from '../../../../grader/kit/subject.ts';
 import type { Random } from '../../../../grader/sim/random.ts';
 import { type Answer, ask, type Pair } from './answer.ts';
 import * as rule from './answer-invariants.ts';
+import { directedLies } from './directed-lies.ts';
 import { directedSchedules } from './directed-schedules.ts';
+import { eventsMax, largestTraces, processesMax } from './directed-traces.ts';
 import { fromData } from './from-data.ts';
 import { drawGiven, type Given, givenBy } from './given-trace.ts';
 import { kindWords } from './kinds.ts';
-import { liesByHand } from './directed-lies.ts';
 import { type Schedule, written } from './schedule.ts';
 import { seededSchedule, type Size } from './seeded.ts';
 import { smallerSchedules } from './smaller.ts';
 import { tampered } from './tampering.ts';
 import { asData } from './written-out.ts';
 
-const size: Size = { processes: [1, 6], events: [0, 40] };
+const size: Size = { processes: [1, processesMax], events: [0, eventsMax] };
 const nothing: Schedule = written(2, []);
 /** An ordinary trace, used for a module's earlier call. */
 const another = givenBy(directedSchedules[0]!);
@@ -25,7 +26,7 @@ const another = givenBy(directedSchedules[0]!);
 export const concurrency = scenario<Schedule, Answer>({
   id: 'concurrency',
   title: 'concurrentPairs() on true traces',
-  directed: [...directedSchedules, nothing],
+  directed: [...directedSchedules, nothing, ...largestTraces],
   share: 10,
   seeded: (random) => seededSchedule(random, size),
   play: (schedule, subject, log) => put('concurrentPairs', schedule, subject, log, concurrentPairs),
@@ -46,7 +47,7 @@ export const concurrency = scenario<Schedule, Answer>({
 export const verification = scenario<Schedule, Answer>({
   id: 'verification',
   title: 'verify() on true traces, on cut ones and on ones with false stamps',
-  directed: [...directedSchedules, nothing, ...liesByHand],
+  directed: [...directedSchedules, nothing, ...largestTraces, ...directedLies],
   share: 10,
   seeded: (random: Random) => {
     const schedule = seededSchedule(random, size);

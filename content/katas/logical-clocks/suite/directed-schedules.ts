@@ -4,7 +4,7 @@ import { type Move, type Schedule, written } from './schedule.ts';
 
 /** One process has 256 events, more than a byte can count, before it sends to the other, which replies. */
 const many = 256;
-const longLife = written(2, [
+export const longLife = written(2, [
   ...Array.from({ length: many }, (_, at): Move => ({ kind: 'local', at, process: 0 })),
   { kind: 'send', at: many, process: 0, to: 1, message: 0, arrivesAt: many + 1 },
   { kind: 'send', at: many + 2, process: 1, to: 0, message: 1, arrivesAt: many + 3 },
@@ -74,5 +74,4 @@ export const directedSchedules: readonly Schedule[] = [
     '. . . . . .',
     'o a . . o b',
   ),
-  longLife,
 ];

@@ -7,7 +7,7 @@ import { scenario } from '../../../../grader/kit/scenario.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import * as rule from './clock-invariants.ts';
-import { directedSchedules } from './directed-schedules.ts';
+import { directedSchedules, longLife } from './directed-schedules.ts';
 import { driven, type Driven, drawDriven, type DrivenEvent, wrongStart } from './driven.ts';
 import { driveProcess, type DrivenProcess, type Keepsake } from './driven-process.ts';
 import { type Happening, play, type Witness } from './execution.ts';
@@ -23,7 +23,7 @@ import { asData } from './written-out.ts';
 export const drivenProcesses = scenario<Schedule, Driven>({
   id: 'driven-processes',
   title: 'Processes driven one by one, messages delayed and reordered',
-  directed: directedSchedules,
+  directed: [...directedSchedules, longLife],
   share: 60,
   seeded: (random) => seededSchedule(random, { processes: [1, 6], events: [3, 32] }),
   play: drive,

@@ -6,7 +6,7 @@ import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.
 import { expectToReplay, verdictSeed } from '../../../../grader/kit/testing/replaying.ts';
 import { randomOf } from '../../../../grader/sim/random.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
-import { liesByHand } from './directed-lies.ts';
+import { directedLies } from './directed-lies.ts';
 import { directedSchedules } from './directed-schedules.ts';
 import { fromData } from './from-data.ts';
 import suite from './index.ts';
@@ -33,7 +33,7 @@ test.each(sample)('the counterexamples of %s replay', async (name) => {
 test('every directed schedule, and a hundred seeded ones with false stamps, come back from their data', () => {
   const random = randomOf(1);
   const seeded = () => tampered(random, seededSchedule(random, { processes: [1, 6], events: [0, 40] }));
-  for (const schedule of [...directedSchedules, ...liesByHand, ...Array.from({ length: 100 }, seeded)])
+  for (const schedule of [...directedSchedules, ...directedLies, ...Array.from({ length: 100 }, seeded)])
     expect(fromData(asData(schedule).map((data, index) => new Entry(data, index)))).toEqual(writtenOut(schedule));
 });
 

@@ -46,16 +46,27 @@ export const linesOf = ({ history, stamps }: Pick<Given, 'history' | 'stamps'>):
     return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
   });
 
-/** Draws the trace as the guest received it. The ledger shows the correct value of each falsified stamp. */
+/** How many of the trace's stamps are not the true ones. */
+export const corruptedIn = ({ truth, stamps }: Given): number =>
+  stamps.filter((stamp, index) => !sameStamp(stamp, trueStamp(truth, index))).length;
+
+const trueStamp = (truth: HappensBefore, index: number) =>
+  plain({ lamport: truth.lamport[index]!, vector: truth.vectors[index]! });
+
+/**
+ * Draws the trace as the guest received it. A falsified stamp is marked, so that nobody takes it for the learner's
+ * mistake, and the ledger has the true one.
+ */
 export function drawGiven({ processes, history, truth, stamps }: Given): Trace {
   const events = history.map((event, index) => {
-    const real = { lamport: truth.lamport[index]!, vector: [...truth.vectors[index]!] };
+    const real = trueStamp(truth, index);
     const stamp = stamps[index]!;
     const carried = stamps[event.sentAt ?? index]!;
     return {
       ...drawHappening(event, index, carried),
-      state: plain(stamp),
-      ...(sameStamp(stamp, real) ? {} : { ledger: real }),
+      ...(sameStamp(stamp, real)
+        ? { state: plain(stamp) }
+        : { state: { ...plain(stamp), corrupted: true }, ledger: real }),
     };
   });
   if (events.length > 0) return { nodes: processes, events };

@@ -35,6 +35,7 @@ export default defineSuite({
     runs.everyPairExchangesMessages,
     runs.anyProcessMayComeNext,
     runs.queuedMessagesArrive,
+    runs.everyTickIsRandom,
 
     answer.traceLeftAsGiven,
     answer.answersWellFormed,

@@ -1,24 +1,24 @@
 /** Rules over many traces: randomness must really decide, and must reach every possibility. */
-import { Citation, finding } from '../../../../grader/check/finding.ts';
+import { at, Citation, finding } from '../../../../grader/check/finding.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
 import { kinds } from './kinds.ts';
+import type { ScriptedTick } from './scripted-tick.ts';
 import { type Line, sendsOf } from './simulated.ts';
 
 export interface Runs {
   /** The guest function that was called. */
   simulate: unknown;
+  ticks: number;
   processes: number;
   /** Empty if any trace was unreadable, which another scenario reports. */
   traces: readonly (readonly Line[])[];
   /** Traces of runs whose random sequences start like the first run's and then diverge. */
   branches: readonly (readonly Line[])[];
+  scripted: ScriptedTick | null;
 }
 
 /** How many random numbers a branch shares with the first run. */
 export const shared = 24;
-
-/** Long enough for several messages each way, short enough that hundreds of runs take milliseconds. */
-export const ticks = 50;
 
 /** How many events of one run a counterexample shows. One run cannot show what is missing from many. */
 export const shown = 12;
@@ -30,11 +30,11 @@ const hasChoices = ({ processes, traces }: Runs): boolean => processes > 1 && tr
 export const everyKindOccurs = invariant<Runs>({
   id: 'every-kind-occurs',
   title: 'Every process has every kind of event',
-  explanation: 'With two or more processes, each has local events, sends and receives over many runs.',
-  source: 'the contract: “Over many runs every process and every kind of event occurs”',
+  explanation:
+    'A simulation tests only what it lets happen. If a process never sends or never receives, that part of its clock goes untested.',
+  source: 'the prompt: “every process has every kind of event”',
   reached: hasChoices,
-  check(all) {
-    const { processes, traces } = all;
+  check({ ticks, processes, traces }) {
     const seen = new Set(traces.flatMap((lines) => lines.map(({ process, kind }) => `${kind} ${process}`)));
     const possible = processes > 1 ? kinds : (['local'] as const);
     for (let process = 0; process < processes && traces.length > 0; process++) {
@@ -55,11 +55,11 @@ const linksUsed = (lines: readonly Line[]): string[] =>
 export const everyPairExchangesMessages = invariant<Runs>({
   id: 'every-pair-exchanges-messages',
   title: 'Every process gets messages from every other',
-  explanation: 'Each send picks its receiver at random from all the other processes.',
-  source: 'the contract: “sends to a random other process”',
+  explanation:
+    'If two processes never talk, the simulation leaves out every execution in which one learns directly from the other.',
+  source: 'the prompt: “every process receives from every other”',
   reached: hasChoices,
-  check(all) {
-    const { processes, traces } = all;
+  check({ ticks, processes, traces }) {
     const seen = new Set(traces.flatMap(linksUsed));
     for (let from = 0; from < processes && traces.length > 0; from++)
       for (let to = 0; to < processes; to++)
@@ -78,11 +78,10 @@ const leastShare = 0.3;
 export const anyProcessMayComeNext = invariant<Runs>({
   id: 'any-process-may-come-next',
   title: 'Each tick picks a random process',
-  explanation: 'Round robin is not random: any process can come next, including the one that just ran.',
-  source: 'the contract: “each tick one random process”',
+  explanation: 'Real processes don’t take turns. Any of them can act next, including the one that just did.',
+  source: 'the prompt: “every process acts directly after every process”',
   reached: hasChoices,
-  check(all) {
-    const { processes, traces } = all;
+  check({ ticks, processes, traces }) {
     const after = Array.from({ length: processes }, () => new Array<number>(processes).fill(0));
     for (const lines of traces)
       for (let index = 1; index < lines.length; index++) after[lines[index - 1]!.process]![lines[index]!.process]! += 1;
@@ -104,9 +103,9 @@ export const randomnessDecides = invariant<Runs>({
   title: 'Different random sequences give different traces',
   explanation:
     'A simulation that never calls `random()`, or calls it only once to seed its own generator, explores few executions however often it runs.',
-  source: 'the contract: “All randomness comes from `random()`”',
+  source: 'the prompt: “Draw every choice from `random()`”',
   reached: hasChoices,
-  check({ processes, traces, branches }) {
+  check({ ticks, processes, traces, branches }) {
     if (traces.length === 0 || processes === 1) return null;
     const runs = `runs of ${ticks} ticks with processes = ${processes}`;
     const different = new Set(traces.map((lines) => JSON.stringify(lines))).size;
@@ -124,10 +123,11 @@ export const randomnessDecides = invariant<Runs>({
 export const queuedMessagesArrive = invariant<Runs>({
   id: 'queued-messages-arrive',
   title: 'Any queued message can be received',
-  explanation: 'This includes the only message in a queue, and a message that was skipped earlier.',
-  source: 'the contract: “receives one (any one) of the messages queued for it”',
+  explanation:
+    'Messages that wait, pile up and still arrive are what makes events concurrent, and what a merge has to cope with.',
+  source: 'the prompt: “receives one of its queued messages”',
   reached: ({ processes, traces }) => processes === 2 && traces.length > 0,
-  check({ processes, traces }) {
+  check({ ticks, processes, traces }) {
     // Only with two processes does a trace reveal the receiver of a message that never arrives.
     if (processes !== 2 || traces.length === 0) return null;
     const taken = traces.map(takenFromQueues);
@@ -140,8 +140,12 @@ export const queuedMessagesArrive = invariant<Runs>({
         'no process ever had a local event or a send while a message was queued for it',
         'it may do any of the three',
       );
+    if (count('crowded') === 0)
+      return never('no queue ever held two messages', 'a process may send while earlier messages are still in flight');
+    if (count('olderLeft') + count('newerLeft') === 0)
+      return never('no process ever received from a queue that held several messages');
     if (count('older') + count('newer') === 0)
-      return never('no process ever received a message that it had skipped for another');
+      return never('a process that received one of several queued messages never received the others');
     // A simulation that always takes the oldest message skips only newer ones, and vice versa.
     for (const [which, left] of [
       ['older', 'olderLeft'],
@@ -155,6 +159,18 @@ export const queuedMessagesArrive = invariant<Runs>({
   },
 });
 
+export const everyTickIsRandom = invariant<Runs>({
+  id: 'every-tick-is-random',
+  title: 'Every tick is left to chance',
+  explanation:
+    'A scripted opening or ending hides the executions that it rules out, such as those that end with messages still in flight.',
+  source: 'the prompt: “Every tick is left to chance”',
+  reached: hasChoices,
+  check: ({ ticks, processes, traces, scripted }) =>
+    scripted &&
+    finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, the event ${at(scripted.tick)} ${scripted.never}. That does happen at other ticks, so this one is not left to chance. One of the runs is shown.`,
+});
+
 /** If this many messages were skipped in the same way and all stayed queued, it is not chance. */
 const leftMany = 40;
 
@@ -164,6 +180,8 @@ interface Taken {
   alone: number;
   /** Other events of a process that had a message queued. */
   otherwise: number;
+  /** Sends to a process that already had a message queued. */
+  crowded: number;
   /**
    * Messages that stayed queued while a newer (or an older) one was received, and how many of them were received later.
    */
@@ -176,10 +194,10 @@ interface Taken {
 function takenFromQueues(lines: readonly Line[]): Taken {
   const queues = [new Map<number, number>(), new Map<number, number>()] as const;
   const left = { older: new Set<number>(), newer: new Set<number>() };
-  const taken: Taken = { alone: 0, otherwise: 0, olderLeft: 0, newerLeft: 0, older: 0, newer: 0 };
+  const taken: Taken = { alone: 0, otherwise: 0, crowded: 0, olderLeft: 0, newerLeft: 0, older: 0, newer: 0 };
   lines.forEach(({ process, kind, message }, tick) => {
     const queue = queues[process]!;
-    if (kind === 'send') queues[1 - process]!.set(message!, tick);
+    if (kind === 'send' && queues[1 - process]!.set(message!, tick).size > 1) taken.crowded += 1;
     if (kind !== 'receive') {
       if (queue.size > 0) taken.otherwise += 1;
       return;

@@ -3,16 +3,18 @@
  * every possibility.
  */
 import type { Log } from '../../../../grader/kit/log.ts';
-import { scenario } from '../../../../grader/kit/scenario.ts';
+import { type Plan, scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { randomOf } from '../../../../grader/sim/random.ts';
 import { kindWords } from './kinds.ts';
 import * as rule from './many-runs-invariants.ts';
-import { type Runs, shared, shown, ticks } from './many-runs-invariants.ts';
+import { type Runs, shared, shown } from './many-runs-invariants.ts';
+import { scriptedTickIn } from './scripted-tick.ts';
 import { sequence } from './sequences.ts';
 import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts';
 
 interface Batch {
+  ticks: number;
   processes: number;
   runs: number;
   seed: number;
@@ -20,32 +22,54 @@ interface Batch {
   zeros: number;
 }
 
-const batch = (processes: number, runs: number, zeros = 0): Batch => ({ processes, runs, seed: 97 * processes, zeros });
+/** Fifty ticks are enough for several messages each way, and hundreds of such runs take milliseconds. */
+const batch = (processes: number, runs: number, zeros = 0): Batch => ({
+  ticks: 50,
+  processes,
+  runs,
+  seed: 97 * processes,
+  zeros,
+});
+
+const ofBatches = {
+  share: 0,
+  seeded: () => batch(2, 60),
+  play,
+  asked: ({ simulate }) => simulate,
+  // Nothing to shrink: fewer runs would reach less anyway.
+  smaller: () => [],
+  asData: (all) => [{ kind: 'simulate-often', ...all }],
+  trace({ processes, traces, scripted }) {
+    const lines = scripted?.example ?? traces[0] ?? [];
+    if (lines.length > 0) return drawLines(processes, lines.slice(0, Math.max(shown, (scripted?.tick ?? 0) + 1)));
+    return { nodes: processes, events: [{ at: 0, node: 0, kind: 'start', state: {} }] };
+  },
+  told: (_, { causes }) => Array.from({ length: Math.max(...causes) + 1 }, (_, event) => event),
+} satisfies Partial<Plan<Batch, Runs>>;
 
 export const manyRuns = scenario<Batch, Runs>({
+  ...ofBatches,
   id: 'many-runs',
   title: 'Many simulations, looked at together',
   // Enough runs that a simulation with half the equal odds everywhere misses a pair about once in 100,000 solutions.
   directed: [batch(1, 5), batch(2, 60), batch(3, 100), batch(4, 160), batch(5, 240), batch(2, 60, 4)],
-  share: 0,
-  seeded: () => batch(2, 60),
-  play,
   invariants: [
     rule.randomnessDecides,
     rule.everyKindOccurs,
     rule.everyPairExchangesMessages,
     rule.anyProcessMayComeNext,
     rule.queuedMessagesArrive,
+    rule.everyTickIsRandom,
   ],
-  asked: ({ simulate }) => simulate,
-  // Nothing to shrink: fewer runs would reach less anyway.
-  smaller: () => [],
-  asData: (all) => [{ kind: 'simulate-often', ticks, ...all }],
-  trace({ processes, traces }) {
-    const lines = traces[0] ?? [];
-    if (lines.length > 0) return drawLines(processes, lines.slice(0, shown));
-    return { nodes: processes, events: [{ at: 0, node: 0, kind: 'start', state: {} }] };
-  },
+});
+
+/** It takes hundreds of runs to see what a process does at one tick when it has a queued message. */
+export const shortRuns = scenario<Batch, Runs>({
+  ...ofBatches,
+  id: 'short-runs',
+  title: 'Many short simulations, looked at tick by tick',
+  directed: [{ ...batch(2, 500), ticks: 16 }],
+  invariants: [rule.everyTickIsRandom],
 });
 
 /** Runs that start like the first. A few are enough, because each is almost certain to differ. */
@@ -57,7 +81,7 @@ function branch(seed: number, own: number): (call: number) => number {
   return (call) => (call < shared ? before : after)(call);
 }
 
-function play({ processes, runs, seed, zeros }: Batch, subject: Subject, log: Log): Runs {
+function play({ ticks, processes, runs, seed, zeros }: Batch, subject: Subject, log: Log): Runs {
   const simulate = loadFunction(subject, 'simulate');
   const seeds = randomOf(seed);
   const traces: (readonly Line[])[] = [];
@@ -71,10 +95,13 @@ function play({ processes, runs, seed, zeros }: Batch, subject: Subject, log: Lo
       ticks,
       fraction: (call) => (call < zeros ? 0 : fraction(call)),
     });
-    if (malformed !== null || length !== ticks) return { simulate, processes, traces: [], branches };
+    if (malformed !== null || length !== ticks)
+      return { simulate, ticks, processes, traces: [], branches, scripted: null };
     for (const { kind, process } of lines) log.event(kindWords[kind], process);
     (run < runs ? traces : branches).push(lines);
   }
   log.reached('Simulations run', runs);
-  return { simulate, processes, traces, branches };
+  // Leading zeros script the first ticks themselves.
+  const scripted = zeros === 0 ? scriptedTickIn(processes, traces) : null;
+  return { simulate, ticks, processes, traces, branches, scripted };
 }

@@ -4,7 +4,7 @@ import { invariant } from '../../../../grader/kit/invariant.ts';
 import { hasReceive } from './clock-invariants.ts';
 import { previousOf } from './clocked.ts';
 import { type Driven, type Stop, wrongStart } from './driven.ts';
-import { sameStamp, type Stamp, stampText } from './stamp.ts';
+import { sameStamp, type Stamp, stampText, zeroStamp } from './stamp.ts';
 
 /** Cites a process's creation, which precedes every tick and is one event in the drawn trace. */
 const atTheStart = (process: number, by: Stamp | Stop) => new Citation(process, 'at the start', by);
@@ -12,21 +12,22 @@ const atTheStart = (process: number, by: Stamp | Stop) => new Citation(process, 
 export const clocksStartAtZero = invariant<Driven>({
   id: 'clocks-start-at-zero',
   title: 'Both clocks start at zero',
-  explanation: 'Before its first event, a process knows of no events.',
-  source: 'the contract: “Both clocks start at zero”',
+  explanation: 'Each counter counts events, and a new process knows of none. Any other start shifts every later stamp.',
+  source: 'the prompt: “All start at zero”',
   reached: ({ starts }) => starts.length > 0,
   check(execution) {
     const { starts, processes } = execution;
     const process = wrongStart(execution);
     if (process < 0) return null;
-    return finding`Process ${process} of ${processes} had the clocks ${stampText(starts[process]!)} ${atTheStart(process, starts[process]!)}: both must start at zero, with one entry per process.`;
+    return finding`Process ${process} had the wrong clocks ${atTheStart(process, starts[process]!)}: ${stampText(starts[process]!)}. They must be ${stampText(zeroStamp(processes))}.`;
   },
 });
 
 export const stampsWellFormed = invariant<Driven>({
   id: 'stamps-well-formed',
   title: 'Stamps match the contract',
-  explanation: 'A stamp has a Lamport counter and a vector with one entry per process. All are non-negative integers.',
+  explanation:
+    'Stamps can be compared only if each has a Lamport counter and one entry per process, all non-negative integers.',
   source: 'the contract: Stamp, Message, Process',
   reached: ({ events }) => events.length > 0,
   check({ stopped, starts, events }) {
@@ -42,7 +43,7 @@ export const stampsWellFormed = invariant<Driven>({
 export const messageNamesBothEnds = invariant<Driven>({
   id: 'message-names-both-ends',
   title: 'A message names its sender and receiver',
-  explanation: 'Delivery depends on these two fields.',
+  explanation: 'The caller delivers a message by its `from` and `to`, so wrong ones send it to the wrong process.',
   source: 'the contract: Message',
   reached: ({ events }) => events.some(({ addressed }) => addressed),
   check({ events }) {
@@ -61,7 +62,7 @@ export const stampsNeverChange = invariant<Driven>({
   // Cites no line, because one event returns the stamp and another changes it.
   explanation:
     'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
-  source: 'the contract: “Stamps and messages handed out never change afterwards”',
+  source: 'the prompt: “Never modify a stamp, message or trace”',
   // Stamps are read again only at the end of an execution that was not stopped.
   reached: ({ events, stopped }) => !stopped && events.length > 1,
   check(execution) {
@@ -70,19 +71,21 @@ export const stampsNeverChange = invariant<Driven>({
     if (tick < 0) return null;
     const { process, kind, stamp, stampAtEnd } = events[tick]!;
     const now = stampAtEnd ? stampText(stampAtEnd) : 'no longer a stamp';
-    const what = kind === 'send' ? 'The message' : 'The stamp';
+    const what = kind === 'send' ? 'message' : 'stamp';
+    const change = `It was ${stampText(stamp)}, and is now ${now}.`;
     const last = events.findLastIndex((event) => event.process === process);
     if (last === tick)
-      return finding`${what} that process ${process} returned ${at(tick)} was ${stampText(stamp)}, but is ${now} at the end: stamps and messages must not change once returned.`;
-    return finding`${what} that process ${process} returned ${at(tick)} was ${stampText(stamp)}, but after its event ${at(last)} the same object is ${now}: stamps and messages must not change once returned.`;
+      return finding`Process ${process} returned a ${what} ${at(tick)}, and the same object changed afterwards. ${change}`;
+    return finding`Process ${process} returned a ${what} ${at(tick)}, and the same object had changed after its event ${at(last)}. ${change}`;
   },
 });
 
 export const messageLeftAsReceived = invariant<Driven>({
   id: 'message-left-as-received',
   title: 'A received message is not modified',
-  explanation: 'The receiver does not own the message, and other code may still read it.',
-  source: 'the contract: “a received message is left as it was”',
+  explanation:
+    'A message holds the stamp of its send, and the sender or a trace may still refer to it. Modifying it rewrites the past.',
+  source: 'the prompt: “Never modify a stamp, message or trace”',
   reached: (execution) => !execution.stopped && hasReceive(execution),
   check({ events }) {
     const tick = events.findIndex(
@@ -92,14 +95,15 @@ export const messageLeftAsReceived = invariant<Driven>({
     if (tick < 0) return null;
     const { process, sentAt, messageAtEnd } = events[tick]!;
     const now = messageAtEnd ? stampText(messageAtEnd) : 'something else';
-    return finding`The message sent ${at(sentAt!)} carried ${stampText(events[sentAt!]!.stamp)}; process ${process}, which received it ${at(tick, events[tick])}, changed that to ${now}: a received message must not be modified.`;
+    return finding`A message sent ${at(sentAt!)} reached process ${process} ${at(tick, events[tick])}, and the receiver modified it. It carried ${stampText(events[sentAt!]!.stamp)}, and now carries ${now}.`;
   },
 });
 
 export const stampIsClockAfterEvent = invariant<Driven>({
   id: 'stamp-is-clock-after-event',
   title: 'An event is stamped with the updated clocks',
-  explanation: 'Advance the clocks first, then stamp the event. `lamport` and `vector` must match the latest stamp.',
+  explanation:
+    'A stamp must count the event that it describes. If it lags behind the clocks, a receiver never learns of the send itself.',
   source: 'Lamport 1978, C1 and C2; the contract: Process',
   reached: ({ events }) => events.length > 0,
   check(execution) {
@@ -108,6 +112,6 @@ export const stampIsClockAfterEvent = invariant<Driven>({
     const { process, kind, stamp, clock } = execution.events[tick]!;
     const previous = previousOf(execution, tick);
     const stale = previous !== undefined && sameStamp(stamp, execution.events[previous]!.clock);
-    return finding`Process ${process} stamped its ${kind} event ${at(tick, execution.events[tick])} with ${stampText(stamp)}, but its clocks are ${stampText(clock)} after it${stale ? ': the stamp is older than the event' : ''}. Stamp an event after updating the clocks.`;
+    return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its stamp ${stale ? 'is older than the event' : 'differs from its clocks'}. The stamp is ${stampText(stamp)}, but the clocks are ${stampText(clock)}. Update the clocks first, then stamp the event.`;
   },
 });

@@ -8,18 +8,10 @@ import * as rule from './clock-invariants.ts';
 import { drawClocked } from './clocked.ts';
 import { callFromData } from './from-data.ts';
 import { kindWords } from './kinds.ts';
-import { sequence, type SequenceName, sequenceNames } from './sequences.ts';
+import { type Call, repeated } from './repeated.ts';
+import { sequenceNames } from './sequences.ts';
 import * as own from './simulate-invariants.ts';
-import { booksOf, callSimulate, drawLines, loadFunction } from './simulated.ts';
-
-interface Call {
-  processes: number;
-  ticks: number;
-  draws: SequenceName;
-  seed: number;
-  /** The module simulates this many processes between the two calls. Null for no call in between. */
-  between: number | null;
-}
+import { booksOf, drawLines } from './simulated.ts';
 
 const plain = { draws: 'seeded', between: null } as const;
 
@@ -34,6 +26,8 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
     { ...plain, processes: 3, ticks: 400, seed: 4 },
     { ...plain, processes: 3, ticks: 30, seed: 5, between: 5 },
     { ...plain, processes: 5, ticks: 30, seed: 6, between: 2 },
+    { ...plain, processes: 2, ticks: 30, seed: 7, between: 1 },
+    { ...plain, processes: 1, ticks: 6, seed: 8, between: 2 },
   ],
   share: 20,
   seeded: (random: Random) => ({
@@ -51,12 +45,12 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
     own.receiveFollowsSend,
     own.deliveredOnce,
     own.neverToItsSender,
-    own.ofTrace(rule.ownEntryCountsEvents),
-    own.ofTrace(rule.onlyOwnEntryMoves),
-    own.ofTrace(rule.mergeTakesMaximum),
+    own.ofTrace(rule.ownEntryCountsEvents, own.orChangedLater),
+    own.ofTrace(rule.onlyOwnEntryMoves, own.orChangedLater),
+    own.ofTrace(rule.mergeTakesMaximum, own.orChangedLater),
     own.ofTrace(rule.lamportAdvancesByOne),
     own.ofTrace(rule.lamportExceedsBoth),
-    own.ofTrace(rule.vectorOrderIsCausality),
+    own.ofTrace(rule.vectorOrderIsCausality, own.orChangedLater),
     own.sameSequenceSameTrace,
   ],
   asked: ({ simulate }) => simulate,
@@ -82,14 +76,10 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
 });
 
 function play(call: Call, subject: Subject, log: Log): own.Simulated {
-  const { processes, ticks, draws, seed, between } = call;
-  const simulate = loadFunction(subject, 'simulate');
-  const trace = callSimulate(subject, simulate, { processes, ticks, fraction: sequence(draws, seed) });
-  if (between !== null)
-    callSimulate(subject, simulate, { processes: between, ticks: 10, fraction: sequence('seeded', seed) });
-  const again = callSimulate(subject, simulate, { processes, ticks, fraction: sequence(draws, seed) });
+  const { processes, ticks } = call;
+  const { simulate, trace, difference } = repeated(subject, call);
   const books = trace.malformed === null ? booksOf(processes, trace.lines) : null;
   for (const { kind, process, lamport, vector } of trace.lines) log.event(kindWords[kind], process, lamport, ...vector);
   log.reached('Simulations run');
-  return { simulate, processes, ticks, trace, between, again, books };
+  return { simulate, processes, ticks, trace, difference, books };
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { mutantsOf, sampleOf } from '../../../testing/mutants.ts';
+import { mutantOf, mutantsOf, sampleOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
 
 const folder = join(import.meta.dirname, '..');
@@ -35,8 +35,8 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "6901fd2066ff5163",
-      41696,
+      "1cc56e0b4dcb410b",
+      49430,
     ]
   `);
   expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -56,7 +56,7 @@ test.each(['concurrentPairs', 'verify'])(
   (name) => {
     const code = `export const ${name} = (t: any) => (t.length > 0 && t[1].vector, original_${name}(t));`;
     for (const seed of [1, 2, 3, 4, 5])
-      expect(judge(withExport(name, code), { seed, schedules: 70 })).toMatchObject({ kind: 'crashed' });
+      expect(judge(withExport(name, code), { seed, schedules: 150 })).toMatchObject({ kind: 'crashed' });
   },
 );
 
@@ -138,6 +138,73 @@ describe('a hostile guest is told what it did, and the suite itself never throws
   });
 });
 
+describe('a correct program with odd habits passes', () => {
+  const drawKind = 'const kind = choices[pick(choices.length)];';
+  const habits: Record<string, string> = {
+    'rarely sends': altered(drawKind, `const kind = random() < 0.8 ? 'local' : choices[pick(choices.length)];`),
+    'favours another kind at each end of a run': altered(
+      drawKind,
+      `const kind = random() < 0.5 ? choices.at(tick < ticks / 2 ? 0 : -1)! : choices[pick(choices.length)];`,
+    ),
+    'favours processes with queued messages': altered(
+      'const process = pick(processes);',
+      `const waiting = queues.flatMap((queue, to) => queue.map(() => to));
+       const process = waiting.length > 0 && random() < 0.5 ? waiting[pick(waiting.length)] : pick(processes);`,
+    ),
+    'draws from all possible actions at once': altered(
+      drawKind,
+      `const actions = ['local', ...Array(processes - 1).fill('send'), ...queues[process].map(() => 'receive')];
+       const kind = actions[pick(actions.length)];`,
+    ),
+    'has room for only the forty events that the prompt allows': altered(
+      'const n = trace.length;',
+      'const n = Math.min(trace.length, 40);',
+    ).replace('for (let i = 0; i < trace.length; i++) {', 'for (let i = 0; i < trace.length && i < 40; i++) {'),
+  };
+  test.each(Object.entries(habits))('if it %s', (_, source) => {
+    expect(judge(source, { schedules: 150 })).toMatchObject({ kind: 'explored', violations: [] });
+  });
+});
+
+describe('the sentence', () => {
+  const sentenceOf = (source: string) => {
+    const result = judge(source, { schedules: 150 });
+    return result.kind === 'explored' ? result.violations[0]?.message : result.error;
+  };
+
+  test.each([
+    ['chance-picks-the-message', /^Your code calls Math\.random/],
+    ['numbers-go-on-after-a-run', /^The module keeps state from an earlier call/],
+    ['zeros-of-the-first-call', /^The module keeps state from an earlier call, which had processes = \d/],
+    ['one-message-in-flight', /no queue ever held two messages/],
+    ['delivers-everything-at-the-end', /at tick 15 was never a local one while a message was in flight/],
+    [
+      'verify-skips-a-zero-vector',
+      /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
+    ],
+    ['verify-wants-lost-messages', /corrupted nothing\. verify\(\) returned \[\[0,0\]\], but the judge expected \[\]/],
+  ])('for %s names the mistake', async (name, words) => {
+    expect(sentenceOf((await mutantOf('logical-clocks', name)).source)).toMatch(words);
+  });
+
+  test('blames leftover state if only a later call throws', () => {
+    const source = altered('const queues: { id: number; message: Message }[][] = [];', '')
+      .replace('queues.push([]);', 'if (isFirst) queues.push([]); else queues[id].length = 0;')
+      .replace('const nodes:', 'const isFirst = queues.length === 0; const nodes:');
+    expect(sentenceOf(`const queues: any[] = [];\n${source}`)).toMatch(
+      /^The module keeps state .* later call threw “TypeError/,
+    );
+  });
+
+  test('allows that a vector in a trace was changed afterwards', () => {
+    const source = altered('vector: message.vector.slice() }', 'vector: message.vector }').replace(
+      'trace.push({ process, kind, message: id,',
+      'message.vector[process] = nodes[process].vector[process];\n$&',
+    );
+    expect(sentenceOf(source)).toMatch(/a later event changed the vector’s array\.$/);
+  });
+});
+
 describe('what a crash shows', () => {
   test('is the smallest execution that leads to it', () => {
     const source = altered(
@@ -195,6 +262,8 @@ describe('the mutant', async () => {
     for (const { message, counterexample } of result.violations) {
       const { causes, trace, violatedAt, shrunkFrom } = counterexample;
       expect(message).toMatch(/^[A-Zcsv0-9].*\.$/s);
+      // The page puts a numbered mark after each cited event, and no other number may crowd it.
+      for (const end of counterexample.cited ?? []) expect(message.slice(end)).not.toMatch(/^ (with |Lamport )*[\d[]/);
       expect(message).not.toMatch(/undefined(?!, not)|NaN(?!, not)|\[object|directed|scenario|mutant|tamper/);
       expect(Math.max(...causes)).toBe(violatedAt);
       for (const cause of causes) expect(trace.events[cause]).toBeDefined();

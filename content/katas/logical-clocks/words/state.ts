@@ -2,6 +2,7 @@
 import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
 import type { Scene } from '../../../words/scene.ts';
 import type { PartsReader, StateCell, StatePart } from '../../../words/state-view.ts';
+import { isCorrupted } from './corrupted.ts';
 import { lamportIn, vectorIn } from './stamps.ts';
 
 const clocks = { Lamport: lamportIn, vector: vectorIn };
@@ -9,11 +10,15 @@ const clocks = { Lamport: lamportIn, vector: vectorIn };
 export function clocksState(scene: Scene): PartsReader {
   const statesAfter = laneStatesOf(scene);
   const columns = lanesOf(scene.trace).map(scene.names.head);
+  const corrupted = isCorrupted(scene);
+  const [ownTitle, countedTitle] = corrupted
+    ? ['Stamps given to verify', 'Before the judge corrupted them']
+    : ['Clocks', 'Expected by the judge'];
   return (index) => {
     const states = statesAfter(index);
     const wrong = states.some((state) => 'event' in state && state.event.ledger !== undefined);
-    const own = part('Clocks', columns, states, (state, read) => ownCell(state, read));
-    const counted = part('Expected by the judge', columns, states, (state, read) => countedCell(state, read));
+    const own = part(ownTitle, columns, states, (state, read) => ownCell(state, read, corrupted ? 'odd' : 'broken'));
+    const counted = part(countedTitle, columns, states, (state, read) => countedCell(state, read));
     return { parts: wrong ? [own, counted] : [own], notes: [] };
   };
 }
@@ -31,12 +36,13 @@ const part = (
   rows: Object.entries(clocks).map(([name, read]) => ({ name, cells: states.map((state) => cell(state, read)) })),
 });
 
-function ownCell(state: LaneState, read: Read): StateCell {
+/** `mark` says how to show a value that is not the true one. */
+function ownCell(state: LaneState, read: Read, mark: 'odd' | 'broken'): StateCell {
   if (!('event' in state)) return { text: absence[state.kind] };
   const text = read(state.event.state) ?? '–';
   const counted = state.event.ledger && read(state.event.ledger);
   const changed = state.acted && text !== ((state.earlier && read(state.earlier.state)) ?? '–');
-  return { text, changed, broken: Boolean(counted) && counted !== text };
+  return { text, changed, [mark]: Boolean(counted) && counted !== text };
 }
 
 function countedCell(state: LaneState, read: Read): StateCell {

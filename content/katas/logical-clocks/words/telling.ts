@@ -5,6 +5,7 @@ import { inLine, textIn } from '../../../words/reading.ts';
 import { before, type Scene } from '../../../words/scene.ts';
 import type { KataTelling } from '../../../words/telling.ts';
 import { brokenClocks } from './broken.ts';
+import { isCorrupted } from './corrupted.ts';
 import { lamportIn, lamportInShort, stampInFull, stampInShort, vectorIn } from './stamps.ts';
 
 export function clocksTelling(scene: Scene): KataTelling {
@@ -13,16 +14,19 @@ export function clocksTelling(scene: Scene): KataTelling {
   const inShort = shown?.startsWith('lamport-') ? lamportInShort : stampInShort;
   const receives = causes.map((index) => trace.events[index]).filter((event) => event?.kind === 'receive');
   const citedMessages = new Set(receives.map((event) => event?.message?.id));
+  const corrupted = isCorrupted(scene);
   return {
     event(index) {
       const event = trace.events[index]!;
-      const label = labelOf(event, inShort);
+      const label = corrupted && event.ledger ? corruptedLabelOf(event) : labelOf(event, inShort);
       const waits = shown !== undefined && isUnreceived(event);
       const truth = event.ledger && stampInFull(event.ledger);
       const stamp = stampInFull(event.state);
       return {
         deed: deedOf(event, names.inText),
-        outcome: [stamp, truth && `should be ${truth}`].filter(Boolean).join('; '),
+        outcome: [stamp, truth && `${corrupted ? 'the judge corrupted it from' : 'should be'} ${truth}`]
+          .filter(Boolean)
+          .join('; '),
         label: waits ? [...label, 'sent, not received'] : label,
         brief: waits ? `${inShort(event.state)}, sent` : inShort(event.state),
       };
@@ -56,6 +60,12 @@ function deedOf({ kind, message }: TraceEvent, nameOf: (node: number) => string)
       return 'Has a local event';
   }
 }
+
+/** Shows the clock that the judge falsified. */
+const corruptedLabelOf = ({ state, ledger }: TraceEvent): string[] => [
+  vectorIn(state) === vectorIn(ledger) ? lamportInShort(state) : stampInShort(state),
+  'corrupted by judge',
+];
 
 /** Shows both values if the judge disagrees: "[2,0]", "should be [2,1]". */
 function labelOf({ state, ledger }: TraceEvent, inShort: (stamp: unknown) => string): string[] {

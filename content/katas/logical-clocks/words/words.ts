@@ -2,6 +2,7 @@
 import { counted } from '../../../../contract/text/counted.ts';
 import type { KataWords } from '../../../words/kata-words.ts';
 import { isUnreceived } from '../../../words/messages.ts';
+import { table, tableNote } from './corrupted.ts';
 import { clocksState } from './state.ts';
 import { clocksTelling } from './telling.ts';
 
@@ -13,6 +14,8 @@ export const words: KataWords = {
     events.every(({ state }) => Object.keys(state).length === 0),
   tell: clocksTelling,
   state: clocksState,
+  table,
+  tableNote,
   coverage: { 'Pairs whose stamps deny their order': 'Pairs whose stamps contradict their order' },
   folding: {
     // An event with a ledger has a wrong clock, so it keeps its line.
