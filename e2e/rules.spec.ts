@@ -1,5 +1,6 @@
 import type { Violation } from '../contract/verdict.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
+import { failedVerdict } from './harness/failed-verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -83,8 +84,18 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
       await expect(stage.locator(part).last()).toBeInViewport({ ratio: 0.9 });
   });
 
-  await test.step('a printed submission names its learner and gives the whole date', async () => {
+  await test.step('a verdict with a tall diagram opens at the violation, under the names', async () => {
+    const local = { node: 0, kind: 'local', state: { lamport: 1, vector: [1, 0] } } as const;
+    const events = Array.from({ length: 40 }, (_, at) => ({ ...local, at }));
+    const counterexample = { ...violation.counterexample, violatedAt: 39, causes: [39], trace: { nodes: 2, events } };
+    const tall = { ...failedVerdict, violations: [{ ...violation, counterexample }] };
+    await database.submission.update({ where: { id }, data: { verdict: tall } });
+    await page.setViewportSize({ width: 1440, height: 900 });
     await page.goto(`/submissions/${id}`);
+    for (const part of ['.st-heads text', '.badge-broken']) await expect(page.locator(part).last()).toBeInViewport();
+  });
+
+  await test.step('a printed submission names its learner and gives the whole date', async () => {
     await page.emulateMedia({ media: 'print' });
     const facts = page.locator('.facts');
     await expect(facts.getByText(other.name)).toBeVisible();

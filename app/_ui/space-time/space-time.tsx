@@ -42,7 +42,7 @@ export interface SpaceTimeProps {
 }
 
 /** Pixels that stay in view below the violation, for its label and the messages that it sent. */
-const belowViolation = 56;
+const belowViolation = 96;
 
 export function SpaceTime({
   trace,

@@ -9,7 +9,7 @@ export function CauseView({ finding: { violation, title }, ...links }: { finding
   return (
     <div className="verdict-cause">
       <h3>
-        <span className="block text-12 font-normal text-ink-2">Where the mistake starts</span>{' '}
+        <span className="mb-1 block text-12 font-normal text-ink-2">Where the mistake starts</span>{' '}
         <WithCode>{title}</WithCode>
       </h3>
       {/* The sentence is about another execution than the one above, so it has no numbers here. */}

@@ -37,6 +37,11 @@ describe('every kind of verdict', () => {
     expect(explainEnding(exhausted('output', 64))).toContain('64 KiB');
   });
 
+  it('suspects an infinite loop only if one execution ran too long', () => {
+    expect(explainEnding(exhausted('time', 5000))).toContain('infinite loop');
+    expect(explainEnding(exhausted('time', 15_000))).toContain('repeats too often');
+  });
+
   it('shows any error as harmless text', () => {
     const ended = { ...common, kind: 'crashed', error: 'Error: \u001b[31m<b>\u202e' } as const;
     expect(explainEnding(ended)).toBe('Error: <b>⟨U+202E⟩');

@@ -1,6 +1,6 @@
 /** The heading and the shown text of one side of a comparison. */
 import { type Language, languageRecords } from '../../../../contract/languages.ts';
-import type { Verdict } from '../../../../contract/verdict.ts';
+import type { ShownOutcome } from '../../../../contract/shown-outcome.ts';
 import type { ComparedSide } from '../../../_ui/history/compare-view.tsx';
 import { shownSource } from '../../../_ui/history/shown-source.ts';
 import { Moment } from '../../../_ui/moment.tsx';
@@ -11,7 +11,7 @@ export interface SideFacts {
   href: string;
   at: Date;
   language: Language | null;
-  outcome: Verdict['kind'] | null;
+  outcome: ShownOutcome | null;
 }
 
 export function comparedSide({ name, href, at, language, outcome }: SideFacts, whole: string): ComparedSide {

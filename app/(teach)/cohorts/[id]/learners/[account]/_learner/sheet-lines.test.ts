@@ -59,6 +59,11 @@ describe('an attempt', () => {
   });
 });
 
+it('a submission with a right first stage and nothing else is no failure', () => {
+  const { marks } = line({ submissions: [{ ...submission(5, 'crashed'), unfinished: 'right-so-far' }] });
+  expect(marks).toMatchObject([{ kind: 'undecided', name: 'Submission 1, after 5:00: right so far' }]);
+});
+
 it('each submission is named by its number, its minute and what became of it', () => {
   const { marks } = line({
     submissions: [

@@ -89,7 +89,9 @@ function outcomeOfLine(
   return { kind: 'attempt', outcome: outcomeOf({ mode, state, passed, submissions: submissions.length, prose }) };
 }
 
-function submissionMark({ id, usedMs, outcome, rules, pastedPercent }: SheetSubmission, index: number): LineMark {
+function submissionMark(submission: SheetSubmission, index: number): LineMark {
+  const { id, usedMs, rules, pastedPercent } = submission;
+  const outcome = submission.unfinished ?? submission.outcome;
   const { word, tone } = outcomes[outcome];
   const more = outcome === 'passed' ? [arrivalWord(pastedPercent)] : rules.slice(0, 1);
   const told = [outcome === 'crashed' ? 'threw' : word.toLowerCase(), ...more].filter(Boolean).join(', ');
