@@ -103,7 +103,7 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await workbench.type(correct);
   await workbench.submit();
   await workbench.expectVerdict('passed');
-  await end(3);
+  await end('3 of 5');
 
   await analyse(goodResolverAnalysis);
   await explain(page, 'outage-postmortem');

@@ -10,7 +10,7 @@ import { Listing } from './listing.tsx';
 import type { Passed } from './load-passed.ts';
 import { SolutionList } from './solution-list.tsx';
 
-interface OtherSolutionsProps extends Pick<Passed, 'solutions' | 'own'> {
+interface OtherSolutionsProps extends NonNullable<Passed['compared']> {
   /** An id from the address. If it names no solution, the first one in the learner's language is shown. */
   chosen: string | null;
   /** Whole files rather than excerpts. */
