@@ -64,4 +64,16 @@ export default mutants({
     bug: 'Answers 202 to a payment that was made.',
     edits: [['status: 200', 'status: 202']],
   },
+  'keys-live-a-moment-too-long': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'keys-expire',
+    bug: 'Keeps keys a millisecond too long.',
+    edits: [['const day = 86_400_000;', 'const day = 86_400_001;']],
+  },
+  'keys-expire-a-second-early': {
+    of: 'plain.js',
+    killedBy: 'keys-live-24-hours',
+    bug: 'Keeps keys a second less than 24 hours.',
+    edits: [['86400000', '86399000']],
+  },
 });

@@ -221,4 +221,10 @@ export default mutants({
     bug: 'Answers 200 after a time-out, in good faith.',
     edits: [["504, 'unknown outcome'", "200, 'probably paid'"]],
   },
+  'downstream-key-of-the-card': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'unknown-outcome-charged-once',
+    bug: 'Puts the card into the downstream key, so another card pays again under a released key.',
+    edits: [['idempotencyKey: key', 'idempotencyKey: `${key} ${cardToken}`']],
+  },
 });

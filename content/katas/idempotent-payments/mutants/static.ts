@@ -65,4 +65,22 @@ export default mutants({
       ],
     ],
   },
+  'schema-with-a-short-hash': {
+    of: 'waits-with-sleep.ts',
+    killedBy: 'schema-is-a-valid-table',
+    bug: 'The hash has 64 characters, and its column has room for 32.',
+    edits: [['char(64)', 'char(32)']],
+  },
+  'schema-that-requires-a-response': {
+    of: 'key-trimmed.ts',
+    killedBy: 'schema-is-a-valid-table',
+    bug: 'The table refuses a claim, which has no response yet.',
+    edits: [['response jsonb,', 'response jsonb NOT NULL,']],
+  },
+  'schema-with-other-statuses': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'schema-is-a-valid-table',
+    bug: 'The table’s CHECK refuses the status of a claim.',
+    edits: [["IN ('in_progress',", "IN ('pending',"]],
+  },
 });

@@ -55,7 +55,8 @@ export function nextArrival(
   }
   if (plan.arrives.kind === 'later') return previous.run.arrivedAt + plan.arrives.ms;
   if (invocations.some(({ run }) => run.endedIn < 0)) return null;
-  if (plan.arrives.kind === 'forgotten') return Math.max(previous.run.arrivedAt + dayMs, forgottenAt()) + 60_000;
+  if (plan.arrives.kind === 'forgotten')
+    return Math.max(previous.run.arrivedAt + dayMs, forgottenAt()) + (plan.arrives.ms ?? 60_000);
   return Math.max(...invocations.map(({ run }) => run.endedAt)) + plan.arrives.ms;
 }
 

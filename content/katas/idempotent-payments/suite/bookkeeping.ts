@@ -1,5 +1,6 @@
 /** Builds a trace event's `ledger`: what the event did to records and money, according to the judge's books. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
+import { epochMs } from './environment.ts';
 import type { Call, Happening, Run } from './history.ts';
 import { moneyText } from './words.ts';
 import { letter } from './schedule.ts';
@@ -13,9 +14,10 @@ export function ledgerOf({ call, entries }: Happening & { kind: 'effect' }, runs
   if (!call.wrote) return null;
   const entry = entries.find(({ key }) => key === call.storeKey);
   if (entry === undefined) return { record: { key: call.storeKey, gone: true } };
-  const { key, status, response, expiresAt } = entry;
+  const { key, status, response, createdAt, expiresAt } = entry;
   const expires = Number.isFinite(expiresAt) ? expiresAt : null;
-  return { record: { key, status, by: letter(call.request), response: response && inShort(response), expires } };
+  const [by, created] = [letter(call.request), createdAt - epochMs];
+  return { record: { key, status, by, created, response: response && inShort(response), expires } };
 }
 
 function moneyMoved({ request }: Call, move: NonNullable<Call['moved']>, runs: readonly Run[]): Ledger {

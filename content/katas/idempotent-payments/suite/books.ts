@@ -55,7 +55,12 @@ export function createBooks(schedule: Schedule): Books {
     return mine[place];
   };
 
-  const happen = (one: Happening): number => happenings.push(one) - 1;
+  /** The latest step, if it was skipped. `effect` builds its first happening, unless it was a sleep. */
+  let skipped: { call: Call; effect?: () => Happening } | null = null;
+  const happen = (one: Happening): number => {
+    skipped = null;
+    return happenings.push(one) - 1;
+  };
   const lastIn = () => happenings.length - 1;
   /** Keeps a handler that polls for minutes from filling the trace. */
   const told = (call: Call, run: Run) =>
@@ -67,6 +72,17 @@ export function createBooks(schedule: Schedule): Books {
     const sofar = unwritten.get(happenings.length) ?? { events: 0, gets: 0 };
     unwritten.set(happenings.length, { events: sofar.events + 1, gets: sofar.gets + gets });
     return lastIn();
+  };
+  /** Records the skipped poll that ends a wait after all, so that what the handler does next has its own event. */
+  const recall = (run: Run, at: number): void => {
+    if (skipped?.call.request !== run.index || skipped.call.settledAt !== at) return;
+    const { call, effect } = skipped;
+    if (effect) {
+      const { events, gets } = unwritten.get(happenings.length)!;
+      unwritten.set(happenings.length, { events: events - 2, gets: gets - 1 });
+      call.effectIn = happen(effect());
+    }
+    call.settledIn = run.lastIn = happen({ kind: 'settled', at, call });
   };
 
   return {
@@ -104,6 +120,7 @@ export function createBooks(schedule: Schedule): Books {
       const storeKey = readable && 'key' in deed ? deed.key : null;
       const key = run.payment;
       const isCreate = name === 'create' && key !== null;
+      if (name !== 'get' && name !== 'sleep' && name !== 'insert') recall(run, at);
       const call: Call = {
         id: calls.length,
         request,
@@ -121,6 +138,7 @@ export function createBooks(schedule: Schedule): Books {
         effectAt: null,
         outcome: null,
         faulted: false,
+        slowed: false,
         wrote: false,
         moved: null,
         rival: isCreate ? (creates.find((other) => runs[other.request]!.payment === key) ?? null) : null,
@@ -146,9 +164,9 @@ export function createBooks(schedule: Schedule): Books {
       const run = runs[call.request]!;
       if (failed !== null && call.faulted) run[call.name === 'create' ? 'chargeFailed' : 'storeFailed'] = true;
       call.effectAt = at;
-      call.effectIn = run.lastIn = told(call, run)
-        ? happen({ kind: 'effect', at, call, entries: store.entries(at), moves, failed })
-        : passOver(call, 1);
+      const effect = (): Happening => ({ kind: 'effect', at, call, entries: store.entries(at), moves, failed });
+      call.effectIn = run.lastIn = told(call, run) ? happen(effect()) : passOver(call, 1);
+      if (!told(call, run)) skipped = { call, effect };
     },
     inserted: watch.inserted,
     wrote: watch.wrote,
@@ -160,6 +178,7 @@ export function createBooks(schedule: Schedule): Books {
       const run = runs[call.request]!;
       if (outcome.kind === 'answered' && outcome.value === resolvedTrue && call.name !== 'create') claimants.add(run);
       call.settledIn = run.lastIn = told(call, run) ? happen({ kind: 'settled', at, call }) : passOver(call, 0);
+      if (!told(call, run) && skipped?.call !== call) skipped = { call };
     },
     kill(run, call, at, lost) {
       run.end = { kind: 'killed' };
@@ -167,6 +186,7 @@ export function createBooks(schedule: Schedule): Books {
       run.endedIn = run.lastIn = happen({ kind: 'killed', at, call, lost });
     },
     end(run, end, at) {
+      recall(run, at);
       run.end = end;
       run.storeFailedInTime = run.storeFailed;
       run.endedAt = at;

@@ -82,7 +82,7 @@ const tables = new WeakMap<Subject, Table>();
 function* test(fault: FaultName, subject: Subject, log: Log): Steps<Tested> {
   const table = tables.get(subject) ?? readTable(subject);
   tables.set(subject, table);
-  const history = yield* playSchedule(catalogue[fault], subject, log);
+  const history = yield* playSchedule({ ...catalogue[fault], timed: true }, subject, log);
   log.reached('Failure modes tried');
   return { table, fault, history };
 }
@@ -112,12 +112,22 @@ const cameAbout = ({ fault, history }: Tested): boolean =>
 
 const told = (status: number | null): string => (status === null ? 'no response' : String(status));
 
+const fateOf = (run: Run): string =>
+  run.end.kind === 'killed' ? 'was killed' : `got ${told(answerOf(run)?.status ?? null)}`;
+
+/** Explains why a response that the diagram shows counts as none. */
+function whyNone(run: Run, status: number | null): string {
+  if (status !== null || !answerOf(run)) return '';
+  const why = run.plan.lost ? 'the answer was lost' : `that took more than ${retryMsMax / 1_000} seconds`;
+  return `, but ${why}, so the row must say null`;
+}
+
 export const failureModesHold = invariant<Tested>({
   id: 'failure-modes-hold',
   title: 'Every row of the failure-mode table is true',
   explanation:
     'Each row must describe your own handler. A false claim is worse than a missing one, because someone will rely on it.',
-  source: 'the contract: “Every row must hold”',
+  source: 'the prompt: “Every row must be true of your own handler”',
   reached: ({ table, fault }) => table.claims.some((claim) => claim.fault === fault),
   check(tested): Finding | null {
     const { table, fault, history } = tested;
@@ -129,9 +139,9 @@ export const failureModesHold = invariant<Tested>({
       if (!cameAbout(tested))
         return finding`${row} cannot be tested: the handler of request A, which arrived ${when(first.startedIn, first.arrivedAt)}, never called create.`;
       if (claim.response !== outcome.response)
-        return finding`${row} says that the first request gets ${told(claim.response)}. ${Name(first)} got ${told(outcome.response)} ${when(first.endedIn, first.endedAt)}.`;
+        return finding`${row} says that the first request gets ${told(claim.response)}. ${Name(first)} ${fateOf(first)} ${when(first.endedIn, first.endedAt)}${whyNone(first, outcome.response)}.`;
       if (claim.retryResponse !== outcome.retryResponse)
-        return finding`${row} says that the second request gets ${told(claim.retryResponse)}. ${Name(second)} got ${told(outcome.retryResponse)} ${when(second.endedIn, second.endedAt)}.`;
+        return finding`${row} says that the second request gets ${told(claim.retryResponse)}. ${Name(second)} ${fateOf(second)} ${when(second.endedIn, second.endedAt)}${whyNone(second, outcome.retryResponse)}.`;
       if (claim.charges !== outcome.charges)
         return finding`${row} says that money moves ${times(claim.charges)}. It moved ${times(outcome.charges)}, according to the ledger ${when(second.endedIn, second.endedAt)}.`;
     }
@@ -145,7 +155,7 @@ export const fourFailureModes = invariant<Tested>({
   id: 'four-failure-modes',
   title: 'The failure-mode table covers four different faults',
   explanation: 'The people who run this service need to know what it does when things go wrong, and why that is safe.',
-  source: 'the contract: “Rows for at least four different faults”',
+  source: 'the prompt: “covers at least four different faults”',
   check({ table, history }) {
     const shown = new Citation(Math.max(0, history.happenings.length - 1), 'one of the contract’s faults is shown');
     if (table.malformed !== null) return finding`The table cannot be read: ${table.malformed} (${shown}).`;

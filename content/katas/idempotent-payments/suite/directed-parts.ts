@@ -46,9 +46,9 @@ export function killedAtCharge(applied: boolean): Trouble {
 export function killedAtStore(nth: number): Trouble {
   return { kind: 'killed', request: 0, on: 'store', nth, applied: true };
 }
-/** The first charge of request `of` takes `ms`. */
-export function slowCharge(of: number, ms: number): Trouble {
-  return { kind: 'slow', request: of, on: 'charge', nth: 0, ms };
+/** The `nth` charge of request `of` takes `ms`. */
+export function slowCharge(of: number, ms: number, nth = 0): Trouble {
+  return { kind: 'slow', request: of, on: 'charge', nth, ms };
 }
 /** The `nth` store call of request `of` takes `ms`. */
 export function slowStore(of: number, nth: number, ms: number): Trouble {

@@ -51,6 +51,8 @@ const alikeKeys = [
 export const alone: readonly Schedule[] = [
   ...range(4).map((body) => schedule([request(at0, { body })])),
   ...oddKeys.map((key) => schedule([request(at0, { key }), request(soon, { key })])),
+  // A handler that never answers at all should hear so before anything else.
+  { ...schedule([request(at0)]), timed: true },
 ];
 
 /** The response is lost, and the client retries. A passing verdict shows this schedule. */
@@ -64,6 +66,15 @@ export const retries: readonly Schedule[] = [
   schedule([request(at0), request(soon, { proxied: true }), request(soon)]),
   schedule([request(at0, { proxied: true }), request(duringCharge), request(after(3))]),
   schedule([request(at0), request(stale), request(nearlyADay)]),
+];
+
+/** These come early, because the search ends soon for a handler that polls and has already broken a rule. */
+export const twice: readonly Schedule[] = [
+  schedule([request(at0), request(together)]),
+  schedule([request(at0), request(duringCharge)]),
+  schedule([request(at0), request(soon)], [{ kind: 'charges-unheard', until: 1 }]),
+  schedule([request(at0), request(stale)], [{ kind: 'store-down', from: 'charge', until: 1 }]),
+  schedule([request(at0), request(stale)], [killedAtCharge(true)]),
 ];
 
 export const withoutAKey: readonly Schedule[] = [
@@ -82,6 +93,10 @@ export const otherBodies: readonly Schedule[] = [
     .map((body) => schedule([request(at0), request(soon, { body }), request(soon)])),
   ...[1, 2, 3].map((body) =>
     schedule([request(at0), request(duringCharge, { body }), request(soon), request(soon, { body })]),
+  ),
+  // The money has moved and the key is released, so only the processor still knows the first body.
+  ...[1, 2, 3].map((body) =>
+    schedule([request(at0), request(soon, { body }), request(soon)], [{ kind: 'charges-unheard', until: 1 }]),
   ),
   ...orders(6).map((turns) => schedule([request(at0), request(together, { body: 1 }), request(soon)], [], turns)),
 ];
@@ -232,6 +247,8 @@ export const expiry: readonly Schedule[] = [
   schedule([request(at0), request(nearlyADay)]),
   schedule([request(at0), request(forgotten, { body: 1 }), request(soon, { body: 1 })]),
   schedule([request(at0), request(forgotten), request(soon)]),
+  // The second request reaches the store at the very moment when the key expires.
+  schedule([request(at0), request({ kind: 'forgotten', ms: 0 }, { body: 1 })], [slowCharge(0, 0), slowStore(1, 0, 0)]),
   schedule([request(at0), request(forgotten, { body: 2 })], [killedAtCharge(true)]),
   // The second request finds the key taken, but it expires before that request reads the record.
   schedule([request(at0), request(later(dayMs - 10_000))], [killedAtCharge(false), slowStore(1, 1, callMsMax - 1_000)]),

@@ -1,7 +1,7 @@
 /** How long a handler's calls take in virtual time. */
 import { type Deeds, troubleWith } from './deeds.ts';
 import type { Call, Run } from './history.ts';
-import { dayMs } from './schedule.ts';
+import { dayMs, type Schedule } from './schedule.ts';
 import { Unreadable } from './store.ts';
 
 /** The usual durations of a store call and of a charge. */
@@ -9,8 +9,8 @@ const storeMs = 8;
 const chargeMs = 120;
 
 /**
- * The store slows down for a handler that polls, so that minutes of polling cost few steps. The slowdown is limited: a
- * handler that counts its polls instead of reading the clock waits at most about twice as long as it intended.
+ * The store slows down for a handler that polls, so that minutes of polling cost few steps. This first slowdown is
+ * limited: a handler that counts its polls instead of reading the clock waits about twice as long as it intended.
  */
 const patience = {
   /**
@@ -34,13 +34,37 @@ const patience = {
   },
 };
 
-/** Virtual milliseconds from a call to its outcome. */
+/**
+ * The second slowdown hurries a long wait along: each poll takes a share of the time that the request has waited, so
+ * that about a hundred polls reach any deadline. A handler that counts its polls then overshoots, and is not to blame.
+ * So only a timed schedule judges a long wait, and it hurries much later.
+ */
+const hurry = {
+  afterCalls: 250,
+  afterCallsIfTimed: 10_000,
+  shareOfWait: 0.2,
+  /** Short enough that a claim taken at this pace is settled long before it counts as abandoned. */
+  callMsMax: 10_000,
+};
+
+/** Whether the request has made so many calls that its wait is hurried along. */
+export const isHurried = ({ calls }: Run, { timed }: Schedule): boolean =>
+  calls.length > (timed ? hurry.afterCallsIfTimed : hurry.afterCalls);
+
+/** Virtual milliseconds from the request's latest call to its outcome. Marks the call if it is slowed. */
 export function durationOf(call: Call, run: Run, deeds: Deeds): number {
-  if (call.name === 'sleep') return sleepMs(call);
   const slow = troubleWith(deeds, call, 'slow');
-  if (slow) return slow.ms;
-  return call.name === 'create' ? chargeMs : storeCallMs(run);
+  if (call.name === 'create') return slow?.ms ?? chargeMs;
+  const usualMs = call.name === 'sleep' ? sleepMs(call) : storeCallMs(run);
+  // A sleep overruns only in a loop that has no store call to slow down.
+  const isPoll = call.name !== 'sleep' || run.calls.at(-2)?.name === 'sleep';
+  const hurried = isPoll && isHurried(run, deeds.schedule);
+  call.slowed = hurried || slow !== undefined;
+  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(call.issuedAt - run.arrivedAt)) : usualMs);
 }
+
+const hurriedMs = (waitedMs: number): number =>
+  Math.min(hurry.callMsMax, storeMs + Math.round(hurry.shareOfWait * waitedMs));
 
 function storeCallMs({ calls, polling }: Run): number {
   const { spinning, sleeping } = patience;

@@ -32,8 +32,11 @@ export interface Ground {
 /** The start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
 export const epochMs = 1_771_000_000_000;
 
-/** After this many calls, a handler's further calls never settle. */
-export const callsMax = 10_000;
+/**
+ * After this many calls, a handler's further calls never settle. Only a handler that does not await its calls gets that
+ * far: durations.ts takes any other to its deadline first.
+ */
+export const callsMax = 12_000;
 
 const nothing = (): undefined => undefined;
 

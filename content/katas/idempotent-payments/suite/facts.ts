@@ -1,6 +1,5 @@
 /** Queries about an execution that the rules share. */
 import { resolvedTrue, type Call, type History, type Run } from './history.ts';
-import type { Schedule } from './schedule.ts';
 import { isFinal, type StoredResponse } from './store.ts';
 
 /** The request's response, or null if it had no readable one. */
@@ -38,11 +37,21 @@ export const untroubled = (run: Run): boolean => !run.storeFailed && !run.charge
 /** Whether the request may have abandoned its claim: it was never answered, or one of its store calls failed. */
 export const leftBehind = (run: Run): boolean => run.storeFailed || run.end.kind !== 'answered';
 
-/** Whether the schedule slowed this store call. If so, a handler that gave up on it did wait first. */
-export const wasSlowed = (call: Call, { troubles }: Schedule): boolean =>
-  troubles.some(
-    (one) => one.kind === 'slow' && one.on === 'store' && one.request === call.request && one.nth === call.nth,
-  );
+/** The call that last changed the record under this call's key, before this one took effect. */
+export function lastWriteBefore({ storeKey, effectIn }: Call, { calls }: History): Call | undefined {
+  const writes = calls.filter((call) => call.wrote && call.storeKey === storeKey && call.effectIn! < effectIn!);
+  return writes.sort((a, b) => a.effectIn! - b.effectIn!).at(-1);
+}
+
+/** The `createdAt` that an insert or update writes, or null if it writes none. */
+export function createdAtOf(call: Call): number | null {
+  if (call.name !== 'insert' && call.name !== 'update') return null;
+  if ('record' in call.deed) return call.deed.record.createdAt;
+  const written = (JSON.parse(call.args) as unknown[])[1];
+  const createdAt =
+    typeof written === 'object' && written !== null ? (written as { createdAt?: unknown }).createdAt : null;
+  return typeof createdAt === 'number' ? createdAt : null;
+}
 
 /** The state of a request's last charge call. */
 export type ChargeState = 'none' | 'pending' | 'charged' | 'declined' | 'failed' | 'refused';

@@ -7,6 +7,7 @@ import { expectToReplay, verdictSeed } from '../../../../grader/kit/testing/repl
 import { randomOf } from '../../../../grader/sim/random.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
 import * as directed from './directed.ts';
+import { changingHands, longWaits } from './directed-waits.ts';
 import { fromData } from './from-data.ts';
 import suite from './index.ts';
 import { asData, type Schedule } from './schedule.ts';
@@ -27,6 +28,7 @@ test('every directed schedule, and three hundred seeded ones, come back from the
   const seeded = Array.from({ length: 300 }, () => seededSchedule(random));
   const { alone, crashes, duplicates, expiry, otherBodies, otherKeys, retries, withoutAKey } = directed;
   const groups = [alone, crashes, duplicates, expiry, otherBodies, otherKeys, retries, withoutAKey, seeded];
+  groups.push(changingHands, longWaits);
   const schedules: Schedule[] = [...groups.flat(), ...directed.processorFailures, ...directed.storeFailures];
   for (const schedule of schedules)
     expect(fromData(asData(schedule).map((data, index) => new Entry(data, index)))).toEqual(schedule);

@@ -16,15 +16,18 @@ export function fromData(entries: readonly Entry[]): Schedule | null {
   const requests: RequestPlan[] = [];
   const troubles: Trouble[] = [];
   let turns: number[] | undefined;
+  let timed = false;
   for (const entry of entries) {
     if (entry.kind === 'request') requests.push(readRequest(entry));
     else if (entry.kind === 'turns' && turns === undefined) turns = entry.integers('of', index, [0, turnsMax]);
+    else if (entry.kind === 'timed') timed = true;
     else troubles.push(readTrouble(entry));
   }
   return {
     requests: atMost(requestsMax, 'requests', requests),
     troubles: atMost(troublesMax, 'troubles', troubles),
     turns: turns ?? [],
+    ...(timed && { timed }),
   };
 }
 
@@ -39,7 +42,8 @@ const readRequest = (entry: Entry): RequestPlan => ({
 
 function readArrival(entry: Entry): Arrival {
   const kind = entry.oneOf('arrives', ['together', 'during-charge', 'later', 'after', 'forgotten']);
-  return kind === 'later' || kind === 'after' ? { kind, ms: entry.integer('ms', [0, 10 * dayMs]) } : { kind };
+  const hasMs = kind === 'later' || kind === 'after' || (kind === 'forgotten' && entry.has('ms'));
+  return hasMs ? { kind, ms: entry.integer('ms', [0, 10 * dayMs]) } : { kind };
 }
 
 function readTrouble(entry: Entry): Trouble {

@@ -15,6 +15,8 @@ export type Outcome =
 
 /** The `value` of a call that resolved to true. */
 export const resolvedTrue = '{"value":true}';
+/** The `value` of a call that resolved to false. */
+export const resolvedFalse = '{"value":false}';
 /** The `value` of a `get` that found no record. */
 export const resolvedNull = '{"value":null}';
 
@@ -45,6 +47,8 @@ export interface Call {
   outcome: Outcome | null;
   /** Whether a fault made it fail. */
   faulted: boolean;
+  /** Whether the judge made it slow. If so, a handler that gave up on it did wait first. */
+  slowed: boolean;
   /** Whether it created, changed or deleted the record under its key. */
   wrote: boolean;
   /** The money that it moved, if any. */

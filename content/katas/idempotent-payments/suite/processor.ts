@@ -40,6 +40,7 @@ export interface Processor {
 interface Memory {
   amount: number;
   currency: string;
+  cardToken: string;
   outcome: ChargeOutcome;
   until: number;
 }
@@ -50,15 +51,15 @@ export function createProcessor(): Processor {
   const memories = new Map<string, Memory>();
 
   const once = (call: ChargeRequest, now: number, decide: () => ChargeOutcome): ChargeOutcome => {
-    const { idempotencyKey: key, amount, currency } = call;
+    const { idempotencyKey: key, amount, currency, cardToken } = call;
     if (key === null) return decide();
     const memory = memories.get(key);
     if (memory && now < memory.until) {
-      const same = memory.amount === amount && memory.currency === currency;
+      const same = memory.amount === amount && memory.currency === currency && memory.cardToken === cardToken;
       return same ? memory.outcome : { kind: 'refused', code: 'KEY_REUSED' };
     }
     const outcome = decide();
-    memories.set(key, { amount, currency, outcome, until: now + dayMs });
+    memories.set(key, { amount, currency, cardToken, outcome, until: now + dayMs });
     return outcome;
   };
 

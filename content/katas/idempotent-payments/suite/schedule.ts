@@ -20,8 +20,8 @@ export type Arrival =
   | { kind: 'later'; ms: number }
   /** `ms` after all earlier requests have ended: answered, killed or given up. */
   | { kind: 'after'; ms: number }
-  /** A minute after the store and the processor have forgotten all earlier requests. */
-  | { kind: 'forgotten' };
+  /** `ms` after the store and the processor have forgotten all earlier requests. Default: a minute. */
+  | { kind: 'forgotten'; ms?: number };
 
 export interface RequestPlan {
   arrives: Arrival;
@@ -67,6 +67,8 @@ export interface Schedule {
    * After the last turn, calls go by due time.
    */
   turns: readonly number[];
+  /** Whether long waits are played out and held to their ten minutes: see durations.ts. */
+  timed?: true;
 }
 
 /** The payloads that clients send. */
@@ -111,7 +113,7 @@ export function asData(schedule: Schedule): ScheduleEntry[] {
     ...schedule.requests.map(({ arrives, key, body, reordered, proxied, lost }): ScheduleEntry => ({
       kind: 'request',
       arrives: arrives.kind,
-      ...('ms' in arrives ? { ms: arrives.ms } : {}),
+      ...('ms' in arrives && arrives.ms !== undefined ? { ms: arrives.ms } : {}),
       ...(key === null ? {} : { key }),
       body,
       reordered,
@@ -120,5 +122,6 @@ export function asData(schedule: Schedule): ScheduleEntry[] {
     })),
     ...schedule.troubles.map((trouble): ScheduleEntry => ({ ...trouble })),
     ...(schedule.turns.length > 0 ? [{ kind: 'turns', of: [...schedule.turns] }] : []),
+    ...(schedule.timed ? [{ kind: 'timed' }] : []),
   ];
 }

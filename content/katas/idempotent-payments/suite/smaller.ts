@@ -22,9 +22,11 @@ function* plainerRequests(plan: RequestPlan, index: number): Generator<RequestPl
 }
 
 /** Removes a request with its troubles, and renumbers the later requests. */
-function withoutRequest({ requests, troubles, turns }: Schedule, gone: number): Schedule {
+function withoutRequest(schedule: Schedule, gone: number): Schedule {
+  const { requests, troubles, turns } = schedule;
   const moved = (index: number) => (index > gone ? index - 1 : index);
   return {
+    ...schedule,
     requests: requests.toSpliced(gone, 1),
     troubles: troubles.flatMap((trouble): Trouble[] => {
       if ('until' in trouble) return [{ ...trouble, until: moved(trouble.until) }];

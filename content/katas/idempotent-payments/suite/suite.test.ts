@@ -34,8 +34,8 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "c013a562129251bd",
-      6793,
+      "fd5366f0352e2477",
+      6806,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);
@@ -120,10 +120,37 @@ describe('a finding', () => {
       'The charge for request A timed out at 128 ms after it had moved the money, and request B moved it again at 10.3 s, without a downstream idempotencyKey.',
     );
     const { schedule, trace, causes, violatedAt } = worst!.counterexample;
-    expect(schedule.map(({ kind }) => kind)).toEqual(['request', 'request', 'charge-fails']);
+    expect(schedule.map(({ kind }) => kind)).toEqual(['request', 'request', 'charges-unheard']);
     expect(trace.nodes).toBe(4);
     expect(Math.max(...causes)).toBe(violatedAt);
     expect(trace.events[violatedAt]).toMatchObject({ node: 3, kind: 'receive', state: { 'money moved': 2 } });
+  });
+
+  test.each([
+    ['gives-up-on-its-insert', 'got 503 at 10 s, while its insert was still pending'],
+    [
+      'last-write-expects-its-first-time',
+      'stored its 201 resolved to false at 2 min 30 s: it expected a createdAt 16 ms',
+    ],
+    ['takes-over-with-its-arrival-time', 'with a createdAt that was already'],
+    ['retries-outlive-the-claim', 'was still working two minutes later, so request B could take it over'],
+    ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
+  ])('about %s begins with the cause', async (name, words) => {
+    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 540 });
+    expect(first).toContain(words);
+  });
+
+  test('shows the double charge of a handler that also breaks an earlier rule', async () => {
+    const result = await judge(plain.replace('if (!(await store.insert(', 'if (false && !(await store.insert('));
+    if (result.kind === 'crashed') throw new Error(result.error);
+    expect(result.violations[0]?.invariant).toBe('charged-with-a-claim');
+    expect(result.violations.find(({ harm }) => harm)?.invariant).toBe('money-moves-once-per-key');
+  });
+
+  test('says why a response that the diagram shows counts as none', async () => {
+    const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
+    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 540 });
+    expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);
   });
 
   test('is the same, byte for byte, when it is judged again', async () => {

@@ -17,8 +17,15 @@ test('each write to the store says what became of the record, who wrote it, and 
   const day = 86_400_000;
   const [claimed, completed] = ledgers('Store').map((ledger) => ledger['record']);
   const expires = events.find(({ ledger }) => ledger?.['record'])!.at + day;
-  expect(claimed).toEqual({ key: 'order-81', status: 'in_progress', by: 'A', response: null, expires });
-  expect(completed).toEqual({ key: 'order-81', status: 'completed', by: 'A', response: '201, ch_1', expires });
+  expect(claimed).toEqual({ key: 'order-81', status: 'in_progress', by: 'A', created: 0, response: null, expires });
+  expect(completed).toEqual({
+    key: 'order-81',
+    status: 'completed',
+    by: 'A',
+    created: 0,
+    response: '201, ch_1',
+    expires,
+  });
   expect(ledgers('Store')).toHaveLength(2);
 });
 

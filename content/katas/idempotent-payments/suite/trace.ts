@@ -19,7 +19,12 @@ export function traceOf(history: History): Trace {
   const processor = runs.length + 1;
   const laneOf = (call: Call) => (call.name === 'create' ? processor : store);
   const issuedIn = new Map<number, Call[]>();
-  for (const call of calls) issuedIn.set(call.issuedIn, [...(issuedIn.get(call.issuedIn) ?? []), call]);
+  for (const call of calls) {
+    // A call made in a skipped step of a long poll has no event to leave from.
+    if (happenings[call.issuedIn]?.at !== call.issuedAt) continue;
+    if (!issuedIn.has(call.issuedIn)) issuedIn.set(call.issuedIn, []);
+    issuedIn.get(call.issuedIn)!.push(call);
+  }
 
   /** Calls that were never carried out because their handler was killed first. */
   const lost = new Set(happenings.flatMap((one) => (one.kind === 'killed' && one.lost ? [one.call] : [])));

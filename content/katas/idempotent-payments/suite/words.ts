@@ -1,7 +1,7 @@
 /** How findings and traces refer to requests, calls and times. */
-import { Citation } from '../../../../grader/check/finding.ts';
+import { Citation, type Finding } from '../../../../grader/check/finding.ts';
 import type { Call, Run } from './history.ts';
-import { letter } from './schedule.ts';
+import { bodies, letter } from './schedule.ts';
 
 /** Formats a duration: "8 ms", "10.1 s", "2 min 5 s", "24 h 1 min". */
 export function clock(ms: number): string {
@@ -19,6 +19,25 @@ export function moneyText(cents: number, currency: string): string {
   const text = Number.isInteger(cents) ? units.toFixed(2) : String(Number(units.toPrecision(12)));
   return `${text} ${currency.slice(0, 12)}`;
 }
+
+/** How the request's body differs from the other's: "a different amount (45.00 EUR, not 19.99 EUR)". */
+export function differenceText(run: Run, other: Run): string {
+  const [mine, theirs] = [bodies[run.plan.body]!, bodies[other.plan.body]!];
+  const [sum, otherSum] = [mine, theirs].map(({ amount, currency }) => moneyText(amount, currency));
+  if (sum === otherSum) return `a different card (${mine.card_token}, not ${theirs.card_token})`;
+  return `a different ${mine.amount === theirs.amount ? 'currency' : 'amount'} (${sum}, not ${otherSum})`;
+}
+
+/** A finding followed by its cause, which takes the blame. */
+export const because = (found: Finding, cause: Finding | null): Finding =>
+  cause === null
+    ? found
+    : {
+        message: `${found.message} ${cause.message}`,
+        causes: [...found.causes, ...cause.causes],
+        cited: [...found.cited, ...cause.cited.map((end) => found.message.length + 1 + end)],
+        by: cause.by ?? found.by,
+      };
 
 /** Cites an event by its time. `by` is what the submission did in that event: a call, or the response to a request. */
 export const when = (event: number, at: number, by?: Call | Run): Citation =>

@@ -9,15 +9,12 @@ import { readDeed } from './asked.ts';
 import { createBooks } from './books.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
 import { carryOut, type Deeds, troubleWith } from './deeds.ts';
-import { durationOf } from './durations.ts';
+import { durationOf, isHurried } from './durations.ts';
 import { type Asked, environmentFor, epochMs, type Handler } from './environment.ts';
 import type { Call, History, Run } from './history.ts';
 import { createProcessor } from './processor.ts';
 import type { RequestPlan, Schedule } from './schedule.ts';
 import { createStore } from './store.ts';
-
-/** An execution ends after this many steps, even if handlers are still running. */
-const stepsMax = 40_000;
 
 /**
  * Plays a schedule and returns its history. Yields after each step, and the caller must let the guest's microtasks run
@@ -135,7 +132,18 @@ export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): G
     run.end.kind === 'answered' && !run.storeFailedInTime && (call.name === 'update' || call.name === 'delete');
   const forgottenAt = () => Math.max(books.forgottenAt(), processor.forgottenAt());
 
-  for (let steps = 0; steps < stepsMax; steps++) {
+  /** Ends a handler whose time is up. A hurried one may only be late because of that, so its server dies instead. */
+  const giveUpOn = (invocation: Invocation): void => {
+    const { run, handler } = invocation;
+    const awaited = pending.find((one) => one.handler === handler)?.call;
+    close(invocation);
+    if (run.end.kind !== 'unanswered') return;
+    if (awaited && !schedule.timed && isHurried(run, schedule)) books.kill(run, awaited, now, true);
+    else books.end(run, { kind: 'unanswered' }, now);
+  };
+
+  // Each handler's calls are limited, so this loop ends.
+  for (;;) {
     const arrival = nextArrival(schedule, invocations, pending, now, forgottenAt);
     const deadline = deadlineOf(invocations, pending);
     const chosen = choose(
@@ -156,20 +164,14 @@ export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): G
       step(chosen.next);
     } else if (deadline < Infinity) {
       now = Math.max(now, deadline);
-      for (const invocation of invocations) {
-        if (invocation.handler.closed || limitOf(invocation) > now) continue;
-        if (invocation.run.end.kind === 'unanswered') books.end(invocation.run, { kind: 'unanswered' }, now);
-        close(invocation);
-      }
+      for (const invocation of invocations)
+        if (!invocation.handler.closed && limitOf(invocation) <= now) giveUpOn(invocation);
       continue;
     } else break;
     yield;
     if (sights !== null && resumed !== null) books.printed(resumed, subject.printed());
     settleDown();
   }
-  for (const invocation of invocations) {
-    if (invocation.run.endedIn < 0) books.end(invocation.run, { kind: 'unanswered' }, now);
-    close(invocation);
-  }
+  invocations.forEach(close);
   return books.history(processor.ledger);
 }

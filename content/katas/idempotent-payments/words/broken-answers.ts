@@ -39,7 +39,7 @@ function unlikeBefore(moment: PaymentMoment): Breach {
 /** The status implies something that did not happen. */
 function unfounded(moment: PaymentMoment): Breach {
   const { answer } = moment.event.state;
-  if (answer === 402) return yetAnswers(moment, 'no card declined, yet', 'none declined');
+  if (answer === 402) return yetAnswers(moment, 'it was not declined, yet', 'not declined');
   if (answer === 409) return yetAnswers(moment, 'nothing in flight, yet', 'none in flight');
   if (answer === 422) return yetAnswers(moment, 'the same body, yet', 'same body');
   return yetAnswers(moment, 'nothing has failed, yet', 'nothing failed');
@@ -55,6 +55,7 @@ function noSuchCharge(moment: PaymentMoment): Breach {
   if (move && move.key !== event.state.key) return paidFor(moment, move.by);
   if (move?.money && ordered && inMoney(move.money) !== inMoney(ordered))
     return yetAnswers(moment, `${inMoney(move.money)} moved, yet`, 'wrong amount');
+  if (move) return yetAnswers(moment, 'another card paid, yet', 'another card');
   return yetAnswers(moment, 'there is no such charge,', 'no such charge');
 }
 
@@ -109,6 +110,7 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
       'no answer',
       ...(other ? [`for ${Math.round((event.at - other.event.at) / 60_000)} minutes`] : []),
     ),
+  'first-body-not-locked-out': (moment) => yetAnswers(moment, 'this body has paid, yet', 'locked out'),
   'first-request-is-charged': despiteCharge,
   'processor-failure-is-5xx': despiteCharge,
   'declined-is-final': afterDeclined,
@@ -118,7 +120,7 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
   'in-flight-duplicate-refused-or-waits': (moment) =>
     moment.other && 'answer' in moment.other.event.state
       ? unlikeBefore(moment)
-      : yetAnswers(moment, `${otherLetter(moment)} is in flight, yet`, `${otherLetter(moment)} in flight`),
+      : yetAnswers(moment, `overlaps with ${otherLetter(moment)}, yet`, `overlaps ${otherLetter(moment)}`),
   'replay-repeats-the-answer': unlikeBefore,
   'transient-failure-stored-or-released': unlikeBefore,
   'keys-expire': (moment) => yetAnswers(moment, 'its key had expired, yet', 'key expired'),

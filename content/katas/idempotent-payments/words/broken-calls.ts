@@ -5,6 +5,7 @@ import { inLine, member, numberIn, textIn } from '../../../words/reading.ts';
 import { answerInWords, isRequest } from './calls.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';
 import { figure, inMoney, sumInMoney } from './money.ts';
+import { living } from './records.ts';
 
 /** "without a claim, charges 19.99 EUR". */
 const yetCharges = ({ event }: PaymentMoment, fact: string, brief: string): Breach =>
@@ -39,7 +40,10 @@ export const brokenCalls: Breaches<PaymentMoment> = {
     return yetCharges(moment, `claim is for ${claimed ? inMoney(claimed) : 'another'},`, 'not its claim');
   },
   'missing-key-refused': withoutKey,
-  'keys-live-24-hours': () => breach('key forgotten', 'its key is forgotten', 'before 24 hours are up'),
+  'keys-live-24-hours': ({ scene, event }) =>
+    [...scene.writeAt.values()].every(({ record }) => living(record, event.at))
+      ? breach('expires early', 'its key will expire', 'before 24 hours are up')
+      : breach('key forgotten', 'its key is forgotten', 'before 24 hours are up'),
   'young-claim-left-alone': (moment) => {
     const by = moment.event.message ? moment.scene.names.short(moment.event.message.from) : 'another';
     return breach('taken over', `only ${duration(ageOfClaim(moment))} old,`, `claim taken over by ${by}`);
@@ -51,6 +55,10 @@ export const brokenCalls: Breaches<PaymentMoment> = {
       `not awaited: ${event.message?.type === 'delete' ? 'key freed' : 'saved'}`,
       'only after the answer',
     ),
+  'no-claim-left-behind': ({ event }) =>
+    event.message?.type === 'insert'
+      ? breach('too late', 'not awaited: claimed', 'only after the answer')
+      : breach('not stored', 'answer not stored,', 'so the claim stays'),
   'calls-as-agreed': malformed,
 };
 

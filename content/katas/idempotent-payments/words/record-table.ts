@@ -30,6 +30,7 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
     rows: [
       row('status', ({ status }) => status),
       row('written by', ({ by }) => by),
+      ...((now ?? before)?.created === undefined ? [] : [row('createdAt', ({ created }) => timeOf(created))]),
       row('answer', ({ response }) => response ?? 'null'),
       row('expires', ({ expires }, seenAt) =>
         expires === null ? '–' : `in ${duration(Math.max(0, expires - seenAt))}`,
@@ -37,6 +38,10 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
     ],
   };
 }
+
+/** A handler may write any number, even one from before the execution began. */
+const timeOf = (created: number | undefined): string =>
+  created === undefined ? '–' : created < 0 ? 'before the start' : duration(created);
 
 /** The last write, up to an event, of each of the most recently written keys. */
 function latestByKey(writes: readonly Write[]): (index: number) => Write[] {

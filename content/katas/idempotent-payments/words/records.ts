@@ -7,6 +7,8 @@ export interface StoredRecord {
   status: string;
   /** The request that wrote it last: "A". */
   by: string;
+  /** Its `createdAt`, in the trace's milliseconds; absent if the trace does not say. */
+  created?: number;
   /** "201, ch_1". */
   response: string | null;
   /** In the trace's milliseconds; null if the trace does not say. */
@@ -53,7 +55,9 @@ export const living = (record: StoredRecord | undefined | null, at: number): Sto
 
 function recordIn(told: Record<string, unknown>): StoredRecord | null {
   if (told.gone === true) return null;
+  const created = numberIn(told, 'created');
   return {
+    ...(created !== null && { created }),
     status: inLine(told.status, 20),
     by: inLine(told.by, 8),
     response: typeof told.response === 'string' ? inLine(told.response, 20) : null,

@@ -1,9 +1,13 @@
 /** Words for events at the store and the processor, which all requests share. */
 import type { TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
+import { duration } from '../../../words/moment.ts';
 import type { EventWords } from '../../../words/telling.ts';
 import { askInWords, callOf, failureOf, isError, resultOf } from './calls.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { PaymentsScene } from './scene.ts';
+
+/** A fresh `createdAt` is at most this old when its write arrives. */
+const callMsMax = 30_000;
 
 /** `message` is the call that the store receives. */
 export function storeEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
@@ -24,7 +28,9 @@ export function storeEvent(scene: PaymentsScene, index: number, message: TraceMe
     return { deed, outcome, label: ['record completed', record.response ?? 'no answer'], brief: 'completed' };
   const takenOver = before !== null && callOf(message).name === 'update';
   const claim = takenOver ? `claim taken over by ${letter}` : `${letter}’s claim`;
-  return { deed, outcome, label: [claim], brief: `${letter}’s claim` };
+  const ageMs = event.at - (record.created ?? event.at);
+  const dated = ageMs > callMsMax ? [`dated ${duration(ageMs)} ago`] : [];
+  return { deed, outcome, label: [claim, ...dated], brief: `${letter}’s claim` };
 }
 
 export function processorEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {

@@ -19,34 +19,35 @@ import {
 import type { History, Run } from '../history.ts';
 import { bodies } from '../schedule.ts';
 import { claimFound, repeated, sameBodyAgain } from '../situations.ts';
-import { arrived, done, ended, made, moneyText, Name, name } from '../words.ts';
+import { arrived, differenceText, done, ended, made, moneyText, Name, name } from '../words.ts';
 import { expiredEarly } from './retention.ts';
 
 export const otherBodyRefused = invariant<History>({
   id: 'other-body-refused',
-  title: 'Same key, different body: 422',
+  title: 'A different body under a used key gets 422',
   explanation:
-    '409 is also accepted while the first request is in flight. The new body is never charged, and the first payment’s response is kept.',
-  source: 'IETF draft Idempotency-Key, section 2.7; the contract: “422 key reused with another body”',
+    'The client has reused a key by mistake. Charging would move money twice, and repeating the first answer would confirm a payment that was never made.',
+  source: 'IETF draft Idempotency-Key, section 2.7',
   reached: repeated((run, first) => !sameBody(first, run) && isBefore(first, run) && isSettled(first)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     for (const first of matesOf(run, history)) {
       if (sameBody(first, run) || expiredEarly(first, run) || tookAnothersClaim(first, history)) continue;
+      const other = `${name(run)}, with the same key but ${differenceText(run, first)},`;
       const charged = movesOf(run, history)[0]?.request === first.index;
       if (isBefore(first, run) && isSettled(first)) {
         const [call] = creates(run);
         if (call && (call.claimed || !run.storeFailed))
-          return finding`${Name(first)} got its response ${ended(first)}, and ${name(run)}, with the same key but a different body, called create ${made(call)}.`;
+          return finding`${Name(first)} got its response ${ended(first)}, and ${other} called create ${made(call)}.`;
         if (
           answer &&
           answer.status !== 422 &&
           !run.storeFailed &&
           !matesOf(run, history).some((mate) => overlap(mate, run))
         )
-          return finding`${Name(first)} got its response ${ended(first)}, and ${name(run)}, with the same key but a different body, got ${answer.status} ${ended(run)}; expected 422.`;
+          return finding`${Name(first)} got its response ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`;
       } else if (creates(run).some(({ rival }) => rival?.request === first.index)) {
-        return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${name(run)}, with the same key but a different body, called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
+        return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${other} called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
       } else if (
         overlap(first, run) &&
         creates(run).length === 0 &&
@@ -56,7 +57,7 @@ export const otherBodyRefused = invariant<History>({
         answer
       ) {
         if (answer.status !== 422 && answer.status !== 409)
-          return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${name(run)}, with the same key but a different body, got ${answer.status} ${ended(run)}; expected 422 or 409.`;
+          return finding`${Name(first)} arrived ${arrived(first)}, and ${other} overlapped with it and got ${answer.status} ${ended(run)}; expected 422 or 409.`;
       }
     }
     return null;
@@ -70,8 +71,9 @@ const tookAnothersClaim = (run: Run, { runs }: History): boolean =>
 export const leftClaimKeepsItsBody = invariant<History>({
   id: 'left-claim-keeps-its-body',
   title: 'An abandoned claim is taken over only for the same body',
-  explanation: 'The money may already have moved. A different body with that key is refused, however old the claim is.',
-  source: 'the contract: “A claim that was left behind is taken over for the same body only”',
+  explanation:
+    'The dead server may already have moved the money for the first body, and that client will come back for its answer.',
+  source: 'the prompt: “Take over a claim only for the same body”',
   reached: repeated((run, first) => claimFound(run) === 'abandoned' && !sameBody(first, run)),
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
@@ -79,7 +81,7 @@ export const leftClaimKeepsItsBody = invariant<History>({
     if (!run || sameBody(run, owner) || run.payment !== owner.payment) return null;
     const call = creates(run).find(({ id }) => id > taken.id);
     if (!call) return null;
-    return finding`${Name(owner)} had claimed the key for ${bodyText(owner)} ${arrived(owner)}. ${Name(run)}, for ${bodyText(run)}, took over that claim ${done(taken)} and called create ${made(call, taken)}. A different body must be refused, however old the claim is.`;
+    return finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key for ${bodyText(owner)}. ${Name(run)}, for ${bodyText(run)}, took over that claim ${done(taken)} and called create ${made(call, taken)}. A different body must be refused, however old the claim is.`;
   }),
 });
 
@@ -104,8 +106,9 @@ function takenForAnother(run: Run, history: History, of: (mate: Run) => boolean)
 export const sameBodyIsTheSameRequest = invariant<History>({
   id: 'same-body-is-the-same-request',
   title: 'The same body is the same request',
-  explanation: 'A fingerprint that includes the time, a random value or the attempt number rejects every retry.',
-  source: 'the contract: “422 key reused with another body”',
+  explanation:
+    'If the hash includes the time or a random value, every retry looks like a different payment and never gets its answer.',
+  source: 'the prompt: “The same key and body are the same request”',
   reached: sameBodyAgain({ reordered: false, proxied: false }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
@@ -121,8 +124,9 @@ export const sameBodyIsTheSameRequest = invariant<History>({
 export const headersDoNotMatter = invariant<History>({
   id: 'headers-do-not-matter',
   title: 'Other headers do not matter',
-  explanation: 'Proxies and tracing add headers that differ from one attempt to the next. Only the body is compared.',
-  source: 'the contract: `requestHash`, of the body; IETF draft Idempotency-Key, section 2.4',
+  explanation:
+    'Proxies and tracing add headers that differ from one attempt to the next. A hash that includes them refuses honest retries.',
+  source: 'IETF draft Idempotency-Key, section 2.4',
   reached: sameBodyAgain({ reordered: false, proxied: true }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
@@ -135,8 +139,9 @@ export const headersDoNotMatter = invariant<History>({
 export const memberOrderDoesNotMatter = invariant<History>({
   id: 'member-order-does-not-matter',
   title: 'The order of a body’s fields does not matter',
-  explanation: 'The same fields with the same values are the same request, in any order.',
-  source: 'the contract: `hash` is of canonical JSON; RFC 8785',
+  explanation:
+    'A client may write the same JSON in another order when it retries. A hash that depends on the order refuses that retry.',
+  source: 'RFC 8785',
   reached: sameBodyAgain({ reordered: true, proxied: false }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;

@@ -1,9 +1,11 @@
 /** Rules for failures in the store, at the processor and in the handler itself. */
+import { grouped } from '../../../../../contract/text/counted.ts';
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import {
   answerOf,
   chargeState,
+  createdAtOf,
   creates,
   isBefore,
   isCharged,
@@ -28,10 +30,10 @@ const isServerError = (status: number): boolean => status === 502 || status === 
 
 export const unavailableIs503 = invariant<History>({
   id: 'unavailable-is-503',
-  title: 'Store unavailable: 503, and nothing is charged',
+  title: 'An unavailable store means 503, and no charge without a claim',
   explanation:
-    'A handler that cannot claim the key must not charge. If the store fails after the charge, the handler still responds: with the charge, or with 503.',
-  source: 'the contract: “503 store unavailable”',
+    'Without the store, a handler cannot tell a new payment from a retry. A 503 tells the client to try again later.',
+  source: 'the prompt: “If the store is unavailable”',
   reached: answered(({ storeFailedInTime }) => storeFailedInTime),
   check: ofAnyRun((run): Finding | null => {
     const failed = storeCalls(run).find(({ faulted }) => faulted);
@@ -62,9 +64,9 @@ export const unavailableIs503 = invariant<History>({
 
 export const processorFailureIsTold = invariant<History>({
   id: 'processor-failure-is-5xx',
-  title: 'Processor unavailable or outcome unknown: 502, 503 or 504',
+  title: 'A processor failure or timeout gets 502, 503 or 504',
   explanation: 'The client needs to know that it can retry. A 402 would be final, and a 200 would be untrue.',
-  source: 'the contract: “502, 503 or 504 processor unavailable or its outcome unknown”',
+  source: 'the prompt: “If the processor is unavailable or times out”',
   reached: answered((run) => chargeState(run) === 'failed'),
   check: ofAnyRun((run) => {
     const answer = answerOf(run);
@@ -78,10 +80,10 @@ export const processorFailureIsTold = invariant<History>({
 
 export const transientFailureStoredOrReleased = invariant<History>({
   id: 'transient-failure-stored-or-released',
-  title: 'After a transient failure: the same response, or a new try',
+  title: 'A transient failure is stored, or its key is released',
   explanation:
-    'The key must not stay claimed with no handler working on it. Store the failure and repeat it, or release the key for a retry.',
-  source: 'the contract: “A transient failure may be stored and repeated, or the key released for a retry”',
+    'Otherwise the key stays claimed with no handler working on it, and the client’s retries are turned away.',
+  source: 'the prompt: “After a transient failure”',
   reached: retried((first) => chargeState(first) === 'failed' && !leftBehind(first)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -92,15 +94,15 @@ export const transientFailureStoredOrReleased = invariant<History>({
     const failed = mates.find((mate) => chargeState(mate) === 'failed');
     if (!failed || (answer.status === 402 && [run, ...mates].some(wasDeclined))) return null;
     if (mates.some((mate) => sameResponse(answerOf(mate)!, answer) && isServerError(answer.status))) return null;
-    return finding`${Name(failed)} got ${answerText(failed)} ${ended(failed)} because the processor had failed. Its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}, which is neither the same response nor a new try${run.found?.status === 'in_progress' ? ': the first request’s claim was still in place' : ''}.`;
+    return finding`${Name(failed)} got ${answerText(failed)} ${ended(failed)} because the processor had failed. Its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}, which is neither the same response nor a new try${run.found?.status === 'in_progress' ? ': the key was still claimed' : ''}.`;
   }),
 });
 
 export const neverRejects = invariant<History>({
   id: 'never-rejects',
   title: 'A handler responds instead of rejecting',
-  explanation: 'Every store or processor failure maps to a status.',
-  source: 'the contract: “A handler that rejects instead of answering is a violation”',
+  explanation: 'A client needs a status to decide whether to retry. A handler that rejects gives it none.',
+  source: 'the prompt: “Never reject”',
   check: ofAnyRun((run) => {
     if (run.end.kind !== 'rejected') return null;
     const last = run.calls.findLast(({ settledIn }) => settledIn >= 0 && settledIn < run.endedIn);
@@ -116,15 +118,18 @@ export const everyRequestAnswered = invariant<History>({
   id: 'every-request-answered',
   title: 'Every request gets a response',
   explanation:
-    'The only exception is a request whose handler is killed. A request that waits for a killed handler still needs a response.',
-  source: 'the contract: handlePayment returns a response; the prompt: within ten minutes',
+    'The request that you wait for may have been killed. A handler that waits without end ties up its server and its client.',
+  source: 'the prompt: “Don’t wait for ever”',
   check: ofAnyRun((run) => {
     if (run.end.kind !== 'unanswered') return null;
     const last = run.calls.at(-1);
     const waiting = last?.settledAt === null || run.calls.length >= callsMax;
-    const doing = waiting
-      ? `its handler was still busy: call number ${run.calls.length} was ${last!.name}`
-      : 'its handler was waiting for a promise that never settles, with no calls pending';
+    const doing =
+      run.calls.length >= callsMax
+        ? `its handler had made ${grouped(callsMax)} calls, which is the limit. Await each call before you make the next`
+        : waiting
+          ? `its handler was still busy: call number ${run.calls.length} was ${last!.name}`
+          : 'its handler was waiting for a promise that never settles, with no calls pending';
     return finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, waiting ? last : undefined)}, ${answerMsMax / 60_000} minutes later; ${doing}.`;
   }),
 });
@@ -134,8 +139,8 @@ const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];
 export const answersWellFormed = invariant<History>({
   id: 'answers-well-formed',
   title: 'A response has a valid status and a body',
-  explanation: 'The valid statuses are 200, 201, 400, 402, 409, 422, 502, 503 and 504.',
-  source: 'the contract: Response, and its list of statuses',
+  explanation: 'Clients act on the status, and know only 200, 201, 400, 402, 409, 422, 502, 503 and 504.',
+  source: 'the prompt: “Statuses”',
   reached: answered(() => true),
   check: ofAnyRun((run) => {
     if (run.end.kind === 'misanswered')
@@ -150,8 +155,8 @@ export const answersFitWhatHappened = invariant<History>({
   id: 'answers-fit-what-happened',
   title: 'The status matches what happened',
   explanation:
-    '402 means declined, 409 means in flight, 422 means a different body, and 5xx means that something failed.',
-  source: 'the contract: its list of statuses',
+    'The status tells the client what to do next: give up on 402, wait on 409, mend the request on 422, and retry on 5xx.',
+  source: 'the prompt: “Statuses”',
   reached: answered((run) => answerOf(run)!.status > 400 && statuses.includes(answerOf(run)!.status)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -162,7 +167,7 @@ export const answersFitWhatHappened = invariant<History>({
     const all = [run, ...mates];
     const left = mates.some(leftBehind) || chargeState(run) === 'refused';
     const reason: Record<number, boolean> = {
-      402: all.some(wasDeclined),
+      402: all.some((one) => sameBody(one, run) && wasDeclined(one)),
       409: left || mates.some((mate) => overlap(mate, run)),
       422: mates.some((mate) => !sameBody(mate, run)) || chargeState(run) === 'refused',
       502: left || all.some((one) => one.chargeFailed),
@@ -171,9 +176,9 @@ export const answersFitWhatHappened = invariant<History>({
     };
     if (reason[answer.status]) return null;
     const why: Record<number, string> = {
-      402: 'no card was declined',
+      402: all.some(wasDeclined) ? 'only a request with a different body was declined' : 'no card was declined',
       409: 'nothing was in flight under its key',
-      422: 'its key was never used with a different body',
+      422: 'its key had not been used with a different body in the last 24 hours',
       502: 'the processor had not failed',
       503: 'nothing had failed',
       504: 'the processor had not failed',
@@ -216,21 +221,12 @@ export const callsAsAgreed = invariant<History>({
   }),
 });
 
-function createdAtOf(call: Call): number | null {
-  if (call.name !== 'insert' && call.name !== 'update') return null;
-  if ('record' in call.deed) return call.deed.record.createdAt;
-  const written = (JSON.parse(call.args) as unknown[])[1];
-  const createdAt =
-    typeof written === 'object' && written !== null ? (written as { createdAt?: unknown }).createdAt : null;
-  return typeof createdAt === 'number' ? createdAt : null;
-}
-
 export const staleClaimRecovered = invariant<History>({
   id: 'stale-claim-recovered',
   title: 'An abandoned claim is taken over',
   explanation:
-    'A crash must not block the key for a day. After two minutes, a retry takes over the claim by calling update with the expected createdAt.',
-  source: 'the contract: “a claim whose `createdAt` is more than two minutes old was left behind”',
+    'Otherwise one crash blocks the payment for a day. After two minutes, a retry can take over the claim with `update` and the expected `createdAt`.',
+  source: 'the prompt: “Bonus”',
   reached: repeated((run, first) => claimFound(run) === 'abandoned' && sameBody(first, run) && untroubled(run)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);

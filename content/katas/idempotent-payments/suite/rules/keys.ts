@@ -26,9 +26,10 @@ import { expiredEarly, livesMs, toRepeat } from './retention.ts';
 
 export const missingKeyRefused = invariant<History>({
   id: 'missing-key-refused',
-  title: 'Missing key: 400, and nothing happens',
-  explanation: 'An empty key counts as missing.',
-  source: 'IETF draft Idempotency-Key, section 2.7; the contract: “400 without a key”',
+  title: 'A request gets 400 if, and only if, it has no key',
+  explanation:
+    'Without a key, a retry looks like a new payment, so nothing may be stored or charged. An empty key counts as missing.',
+  source: 'IETF draft Idempotency-Key, section 2.7',
   reached: answered(({ plan }) => !plan.key),
   check: ofAnyRun((run): Finding | null => {
     if (run.plan.key) return answerOf(run)?.status === 400 ? refusedWithAKey(run) : null;
@@ -52,8 +53,9 @@ const refusedWithAKey = (run: Run): Finding =>
 export const youngClaimLeftAlone = invariant<History>({
   id: 'young-claim-left-alone',
   title: 'Only a claim that is more than two minutes old is taken over',
-  explanation: 'A newer claim may belong to a slow request that is still running.',
-  source: 'the contract: “a claim whose `createdAt` is more than two minutes old was left behind”',
+  explanation:
+    'A younger claim may belong to a slow request that is still running. Taking it over lets two handlers charge.',
+  source: 'the prompt: “Leave younger claims alone”',
   reached: answered((run) => claimFound(run) === 'young'),
   check: ofAnyRun((owner, { runs }) => {
     const taken = owner.lostBy;
@@ -65,7 +67,7 @@ export const youngClaimLeftAlone = invariant<History>({
     const expected = (JSON.parse(taken.args) as [unknown, unknown, { createdAt?: number }?])[2]?.createdAt;
     const age = expected === undefined ? Infinity : taken.issuedAt - (expected - epochMs);
     if (age > staleMs) return null;
-    return finding`${Name(owner)} had claimed the key ${arrived(owner)}, and ${name(runs[taken.request]!)} took over that claim when it was ${clock(age)} old, with an update ${done(taken)}. A claim counts as abandoned only once it is more than two minutes old.`;
+    return finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. ${Name(runs[taken.request]!)} took over that claim when it was ${clock(age)} old, with an update ${done(taken)}. A claim counts as abandoned only once it is more than two minutes old.`;
   }),
 });
 
@@ -74,22 +76,34 @@ const hourMs = 3_600_000;
 export const keysLiveForADay = invariant<History>({
   id: 'keys-live-24-hours',
   title: 'A key lives for 24 hours',
-  explanation: 'A retry within that time gets the first response, and nothing is processed again.',
-  source: 'the contract: “Keys live for 24 hours: 86,400,000 ms”',
+  explanation: 'Clients may retry for a whole day. Once the record is gone, a retry looks like a new payment.',
+  source: 'the prompt: “Keys live for 24 hours”',
   reached: repeated((run, first) => run.found !== null && run.arrivedAt - first.arrivedAt > dayMs - hourMs),
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run, history);
-    const insert = first && expiredEarly(first, run);
-    if (!insert) return null;
+    if (!first) return null;
+    const insert = expiredEarly(first, run);
+    if (!insert) return run.arrivedAt - first.arrivedAt > dayMs - hourMs ? onlyJustInTime(first, run, history) : null;
     return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, so the record was gone when its retry, ${name(run)}, arrived ${when(run.startedIn, run.arrivedAt, insert)}. Keys must live for 24 hours (${dayMs} ms).`;
   }),
 });
 
+/**
+ * No retry can probe the very last moment, because a right handler may take a while to read the record. So if a payment
+ * has a single record, this compares its time to live.
+ */
+function onlyJustInTime(first: Run, run: Run, { calls }: History): Finding | null {
+  const [insert, another] = calls.filter((call) => livesMs(call) !== null);
+  if (insert?.request !== first.index || another || livesMs(insert)! >= dayMs) return null;
+  return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, which is ${clock(dayMs - livesMs(insert)!)} short of 24 hours (${dayMs} ms). ${Name(run)} arrived ${when(run.startedIn, run.arrivedAt, insert)}, just in time, but a later retry would be charged again.`;
+}
+
 export const keysExpire = invariant<History>({
   id: 'keys-expire',
   title: 'After 24 hours the key is free',
-  explanation: 'Once the store and the processor have forgotten the key, a new payment can use it, with any body.',
-  source: 'the contract: “`ttlMs` after this the key is gone”',
+  explanation:
+    'Clients may use a key again after a day. If the old record is still there, their new payment is refused or never made.',
+  source: 'the prompt: “then are free for any new payment”',
   reached: answered((run, { runs }) =>
     runs.some((old) => old.epoch < run.epoch && old.plan.key === run.plan.key && old.calls.some(hasClaimed)),
   ),
@@ -108,15 +122,15 @@ export const keysExpire = invariant<History>({
     const insert = before.calls.find((call) => (livesMs(call) ?? 0) > dayMs);
     if (insert)
       return finding`${Name(before)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, and ${name(run)}, which used the key again ${arrived(run)}, got ${answer.status} ${when(run.endedIn, run.endedAt, insert)} without a new charge. Keys must live for 24 hours (${dayMs} ms).`;
-    return finding`${Name(before)} used the key ${arrived(before)}, and ${name(run)} used it again ${arrived(run)}, a minute after its 24 hours were up. It got ${answer.status} ${ended(run)} without a new charge.`;
+    return finding`${Name(before)} used the key ${arrived(before)}, and ${name(run)} used it again ${arrived(run)}, once its 24 hours were up. It got ${answer.status} ${ended(run)} without a new charge.`;
   }),
 });
 
 export const firstRequestIsCharged = invariant<History>({
   id: 'first-request-is-charged',
-  title: 'A request with a free key is charged: 200 or 201',
-  explanation: 'If nothing fails, the payment goes through and the response says so.',
-  source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
+  title: 'A request with a free key is charged, and gets 200 or 201',
+  explanation: 'Refusing every payment would never charge twice, but nobody could pay.',
+  source: 'the prompt: “Statuses”',
   reached: answered((run) => run.found === null && wasCharged(run)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);

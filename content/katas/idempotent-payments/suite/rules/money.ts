@@ -2,11 +2,23 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import { described } from '../../../../../grader/kit/reading.ts';
-import { answerOf, creates, isBefore, isCharged, movesOf, ofAnyRun, payments, sameBody } from '../facts.ts';
+import { answerOf, creates, isCharged, movesOf, ofAnyRun, payments, sameBody, storeCalls } from '../facts.ts';
 import type { Call, History, Run } from '../history.ts';
 import { bodies } from '../schedule.ts';
 import { answered, charging, movedMoney, retried, wasCharged } from '../situations.ts';
-import { answerText, arrived, done, ended, keyText, made, moneyText, Name, name } from '../words.ts';
+import {
+  answerText,
+  arrived,
+  differenceText,
+  done,
+  ended,
+  keyText,
+  made,
+  moneyText,
+  Name,
+  name,
+  when,
+} from '../words.ts';
 
 /** Two moves of money for one payment, with their requests. */
 interface DoubleMove {
@@ -18,27 +30,32 @@ interface DoubleMove {
 
 function doubleMoves(history: History): DoubleMove[] {
   return payments(history).flatMap((payment) => {
-    const [first, second] = movesOf(payment, history);
+    const [first, second] = movesOf(payment, history).sort((a, b) => a.effectIn! - b.effectIn!);
     if (!first || !second) return [];
-    const double = { first, second, run: history.runs[first.request]!, again: history.runs[second.request]! };
-    // Another rule covers a different body under a key whose record still exists.
-    return sameBody(double.run, double.again) ||
-      (isUnknown(double) && isBefore(double.run, double.again) && double.again.found === null)
-      ? [double]
-      : [];
+    return [{ first, second, run: history.runs[first.request]!, again: history.runs[second.request]! }];
   });
 }
 
 const isUnknown = ({ first }: DoubleMove) => first.outcome?.kind === 'failed';
-const isCrash = (double: DoubleMove) => !isUnknown(double) && double.run.end.kind === 'killed';
+const isCrash = (double: DoubleMove) =>
+  !isUnknown(double) && double.run.end.kind === 'killed' && double.run.endedIn < double.second.effectIn!;
 
 const firstDouble = (history: History, of: (double: DoubleMove) => boolean): DoubleMove | undefined =>
   doubleMoves(history).find(of);
+
+/** The request that moved the money again: "its handler", "request B", or "request B, with a different card (…),". */
+const mover = ({ run, again }: DoubleMove): string =>
+  again === run
+    ? 'its handler'
+    : sameBody(again, run)
+      ? name(again)
+      : `${name(again)}, with ${differenceText(again, run)},`;
 
 /** Explains why the processor did not recognise the second call as a repeat of the first. */
 function keyUsed({ first, second }: DoubleMove): string {
   const [before, now] = [first, second].map(({ charge }) => charge?.idempotencyKey ?? null);
   if (now == null) return 'without a downstream idempotencyKey';
+  if (now === before) return 'after the processor had forgotten the downstream key';
   const quoted = (key: string) => JSON.stringify(key.length > 80 ? `${key.slice(0, 40)}…${key.slice(-40)}` : key);
   return before == null
     ? `with the downstream key ${quoted(now)}, which the first call did not have`
@@ -48,28 +65,32 @@ function keyUsed({ first, second }: DoubleMove): string {
 export const moneyMovesOncePerKey = invariant<History>({
   id: 'money-moves-once-per-key',
   title: 'Money moves once per key',
-  explanation: 'This holds however often the request arrives within the key’s 24 hours.',
-  source: 'the contract: “as long as no money moves twice for one key”',
+  explanation:
+    'A client that hears nothing can only send its request again. If that moves money again, the customer pays twice for one order.',
+  harm: true,
+  source: 'the prompt: “Money moves at most once per key”',
   reached: retried(movedMoney),
   check(history) {
     const double = firstDouble(history, (one) => !isUnknown(one) && !isCrash(one));
     if (!double) return null;
-    const { first, second, run, again } = double;
-    return finding`${Name(run)} moved money ${done(first)}, and ${again === run ? 'it' : name(again)} moved it again for the same Idempotency-Key ${done(second)}, ${keyUsed(double)}.`;
+    const { first, second, run } = double;
+    return finding`${Name(run)} moved money ${done(first)}, and ${mover(double)} moved it again for the same Idempotency-Key ${done(second)}, ${keyUsed(double)}.`;
   },
 });
 
 export const unknownOutcomeChargedOnce = invariant<History>({
   id: 'unknown-outcome-charged-once',
   title: 'After a timeout, money does not move again',
-  explanation: 'The first call may have moved it. A retry is safe only with the same downstream key.',
-  source: 'the contract: “CHARGE_TIMEOUT (unknown: the money has moved already or never will)”',
+  explanation:
+    'A charge that timed out may have gone through. Unless the retry carries the same downstream key, the customer pays twice.',
+  harm: true,
+  source: 'the prompt: “even after a crash or a timeout”',
   reached: retried(({ calls }) => calls.some(({ moved, outcome }) => moved && outcome?.kind === 'failed')),
   check(history) {
     const double = firstDouble(history, isUnknown);
     if (!double) return null;
-    const { first, second, run, again } = double;
-    return finding`The charge for ${name(run)} timed out ${done(first)} after it had moved the money, and ${again === run ? 'it' : name(again)} moved it again ${done(second)}, ${keyUsed(double)}.`;
+    const { first, second, run } = double;
+    return finding`The charge for ${name(run)} timed out ${done(first)} after it had moved the money, and ${mover(double)} moved it again ${done(second)}, ${keyUsed(double)}.`;
   },
 });
 
@@ -77,14 +98,15 @@ export const crashChargedOnce = invariant<History>({
   id: 'crash-charged-once',
   title: 'After a crash, money does not move again',
   explanation:
-    'A handler may die after charging but before saving its response. The next handler must not create a second charge.',
-  source: 'the contract: “kills handlers at any await: a killed one never resumes”',
+    'A server can die after it charges and before it stores the answer. Unless the next charge carries the same downstream key, the customer pays twice.',
+  harm: true,
+  source: 'the prompt: “even after a crash or a timeout”',
   reached: retried((first) => first.end.kind === 'killed' && movedMoney(first)),
   check(history) {
     const double = firstDouble(history, isCrash);
     if (!double) return null;
-    const { first, second, run, again } = double;
-    return finding`${Name(run)} moved money ${done(first)} and was killed ${ended(run)}, and ${name(again)} moved it again for the same Idempotency-Key ${done(second)}, ${keyUsed(double)}.`;
+    const { first, second, run } = double;
+    return finding`${Name(run)} moved money ${done(first)} and was killed ${ended(run)}, and ${mover(double)} moved it again for the same Idempotency-Key ${done(second)}, ${keyUsed(double)}.`;
   },
 });
 
@@ -98,8 +120,7 @@ const namedId = (run: Run): unknown => {
 export const differentKeysAreDifferentPayments = invariant<History>({
   id: 'different-keys-are-different-payments',
   title: 'Different keys are different payments',
-  explanation:
-    'This holds even if the bodies are the same: two orders may cost the same and be paid with the same card.',
+  explanation: 'Two orders may have the same price and card. If they share a charge, one of them is never paid.',
   source: 'IETF draft Idempotency-Key, section 2: the key identifies the request',
   reached: answered(
     (run, { runs }) => wasCharged(run) && runs.some((other) => other.plan.key !== run.plan.key && movedMoney(other)),
@@ -110,15 +131,19 @@ export const differentKeysAreDifferentPayments = invariant<History>({
     const move = calls.find(({ moved }) => moved && moved.id === namedId(run));
     const owner = move && runs[move.request]!;
     if (!owner || owner.plan.key === run.plan.key) return null;
-    return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got the first request’s charge, ${String(namedId(run))}, ${ended(run)}. Different keys are different payments.`;
+    const mixed =
+      creates(run).find(({ charge }) => charge?.idempotencyKey === move.charge?.idempotencyKey) ??
+      storeCalls(run).find(({ storeKey }) => owner.calls.some((call) => call.storeKey === storeKey));
+    const how = mixed ? `, because both used the same ${mixed.name === 'create' ? 'downstream' : 'store'} key` : '';
+    return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got the first request’s charge, ${String(namedId(run))}, ${when(run.endedIn, run.endedAt, mixed ?? run)}${how}.`;
   }),
 });
 
 export const chargeIsWhatWasAsked = invariant<History>({
   id: 'charge-is-what-was-asked',
   title: 'The charge matches the request',
-  explanation: 'Amount, currency and card come from the body, unchanged.',
-  source: 'the contract: ChargeApi.create',
+  explanation: 'The customer agreed to this amount, in this currency, on this card.',
+  source: 'the prompt: “Charge the request’s amount, currency and card”',
   reached: charging,
   check: ofAnyRun((run): Finding | null => {
     const { amount, currency, card_token } = bodies[run.plan.body]!;
@@ -136,9 +161,9 @@ export const chargeIsWhatWasAsked = invariant<History>({
 
 export const answerNamesACharge = invariant<History>({
   id: 'answer-names-a-charge',
-  title: 'A 200 or 201 names a charge in the ledger',
-  explanation: 'The client takes that response as proof of payment.',
-  source: 'the contract: “200 or 201 with the charge’s id as `body.id`”',
+  title: 'A 200 or 201 names the request’s own charge',
+  explanation: 'The client takes that response as proof that this very payment was made.',
+  source: 'the prompt: “A 200 or 201 names a charge”',
   reached: answered(wasCharged),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -153,7 +178,14 @@ export const answerNamesACharge = invariant<History>({
     if (!named)
       return finding`${Name(run)} got ${answer.status} ${ended(run)} with charge ${JSON.stringify(id.slice(0, 40))}, but the ledger has no such charge for its key.`;
     const body = bodies[run.plan.body]!;
-    if (named.moved!.amount === body.amount && named.moved!.currency === body.currency) return null;
-    return finding`${Name(run)} got ${answer.status} ${ended(run)} as if its ${moneyText(body.amount, body.currency)} had been charged, but the actual charge was ${moneyText(named.moved!.amount, named.moved!.currency)}.`;
+    const { amount, currency, cardToken } = named.moved!;
+    const sameSum = amount === body.amount && currency === body.currency;
+    if (sameSum && cardToken === body.card_token) return null;
+    const [charged, asked] = sameSum
+      ? [`the card ${cardToken.slice(0, 40)}`, `card, ${body.card_token},`]
+      : [moneyText(amount, currency), moneyText(body.amount, body.currency)];
+    const payer = history.runs[named.request]!;
+    const advice = sameBody(payer, run) ? '' : ' Compare the hash every time you read the record.';
+    return finding`${Name(payer)} charged ${charged} ${done(named)}. ${payer === run ? 'It' : Name(run)} got ${answer.status} with that charge ${ended(run)}, as if its ${asked} had been charged.${advice}`;
   }),
 });

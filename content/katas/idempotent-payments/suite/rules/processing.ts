@@ -1,11 +1,13 @@
 /** Rules for processing: which handler may call the processor, and which records are final. */
-import { finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
-import { answerOf, creates, ofAnyRun, sameBody, settledBy, wasSlowed } from '../facts.ts';
+import { epochMs } from '../environment.ts';
+import { answerOf, createdAtOf, creates, ofAnyRun, sameBody, settledBy } from '../facts.ts';
 import { resolvedNull, type Call, type History, type Run } from '../history.ts';
+import { callMsMax, staleMs } from '../schedule.ts';
 import { answered, charging, duplicateInFlight } from '../situations.ts';
 import { isFinal } from '../store.ts';
-import { done, ended, made, Name, name, when } from '../words.ts';
+import { because, clock, done, ended, made, Name, name, when } from '../words.ts';
 
 /** A handler that charges after its store call failed has broken another rule first. */
 const withoutClaim = ({ claimed }: Call, run: Run): boolean => run.storeFailed && !claimed;
@@ -14,8 +16,8 @@ export const chargedWithAClaim = invariant<History>({
   id: 'charged-with-a-claim',
   title: 'Only the handler that holds the claim charges',
   explanation:
-    'A handler has claimed the key once its own insert or update has resolved to true. Nothing else keeps other handlers out.',
-  source: 'the contract: insert and update are atomic, and resolve to false if another handler holds the key',
+    'Only an `insert` or `update` that resolves to true keeps other requests out. Without one, two servers can charge at once.',
+  source: 'the prompt: “Only the claim holder charges”',
   reached: charging,
   check: ofAnyRun((run) => {
     const call = run.plan.key && !run.storeFailed ? creates(run).find(({ claimed }) => !claimed) : undefined;
@@ -44,47 +46,75 @@ export const savedBeforeAnswered = invariant<History>({
   title: 'The record is written before the response is sent',
   explanation:
     'Otherwise a retry can find a claim that no handler is working on, and a write that fails after the response goes unnoticed.',
-  source: 'the contract: “Its answer comes last”',
+  source: 'the prompt: “Answer last”',
   reached: answered(({ calls }) => calls.some(({ settlesClaim }) => settlesClaim)),
-  check: ofAnyRun((run, { schedule }) => {
+  check: ofAnyRun((run) => {
     const answer = answerOf(run);
     if (!answer || run.storeFailedInTime) return null;
-    const late = run.calls.find(
-      (call) => call.settlesClaim && call.effectIn! > run.endedIn && !wasSlowed(call, schedule),
-    );
+    const late = run.calls.find((call) => call.settlesClaim && call.effectIn! > run.endedIn && !call.slowed);
     if (!late) return null;
     return finding`${Name(run)} got ${answer.status} ${ended(run)}, but the ${late.name} that ${late.name === 'delete' ? 'releases its key' : 'saves its response'} only took effect ${done(late)}. A retry in between finds the key claimed, and a failure of that call goes unnoticed. Await it before responding.`;
   }),
 });
 
+/**
+ * Explains a needless charge call of `run`, if it comes from a takeover that was in order: a claim looked abandoned,
+ * although its handler was still working.
+ */
+function lookedAbandoned(run: Run, call: Call, { runs }: History): Finding | null {
+  for (const owner of runs) {
+    const taken = owner.lostBy;
+    if (!taken || !('expected' in taken.deed) || taken.deed.expected === null) continue;
+    if (owner !== run && taken.request !== run.index) continue;
+    if (taken.effectIn! > call.issuedIn || owner.endedIn < taken.effectIn!) continue;
+    const { expected } = taken.deed;
+    const claim = owner.calls.findLast((one) => one.wrote && one.effectIn! < taken.effectIn!);
+    if (!claim || taken.issuedAt - (expected - epochMs) <= staleMs) continue;
+    const taker = name(runs[taken.request]!);
+    const ageMs = claim.issuedAt - (expected - epochMs);
+    const takeover = when(taken.effectIn!, taken.effectAt!, claim);
+    if (createdAtOf(claim) === null || ageMs > callMsMax || taken.issuedAt - claim.issuedAt <= staleMs)
+      return finding`${Name(owner)} had written its claim ${done(claim)} with a createdAt that was already ${clock(ageMs)} old, so ${taker} could take it over ${takeover}. Write a fresh now() when you claim.`;
+    const retry = creates(owner).findLast(({ issuedIn }) => issuedIn <= call.issuedIn) ?? claim;
+    return finding`${Name(owner)} had written its claim ${done(claim)}, and was still working two minutes later, so ${taker} could take it over ${when(taken.effectIn!, taken.effectAt!, retry)}. Finish within two minutes, or renew createdAt.`;
+  }
+  return null;
+}
+
 export const oneCreateAtATime = invariant<History>({
   id: 'one-create-at-a-time',
-  title: 'One charge call in flight per key',
-  explanation: 'Two concurrent calls mean that two handlers each believed they held the key: a check-then-act race.',
-  source: 'the contract: “Two calls in flight at once for one Idempotency-Key … are violations”',
+  title: 'Only one charge call per key is in flight',
+  explanation:
+    'Two calls at once mean that the claim kept nobody out. Only the processor then stands between the customer and a double charge.',
+  source: 'the prompt: “Never have two `create` calls in flight”',
   reached: duplicateInFlight,
-  check: ofAnyRun((run, { runs }) => {
+  check: ofAnyRun((run, history) => {
+    const { runs } = history;
     const call = creates(run).find(({ rival }) => rival && sameBody(runs[rival.request]!, run));
     if (!call || withoutClaim(call, run)) return null;
     const other = runs[call.rival!.request]!;
     const { lostBy } = other;
-    if (lostBy && lostBy.effectIn! <= call.issuedIn && lostBy.effectIn! > call.rival!.issuedIn)
+    const cause = lookedAbandoned(run, call, history);
+    if (!cause && lostBy && lostBy.effectIn! <= call.issuedIn && lostBy.effectIn! > call.rival!.issuedIn)
       return finding`${Name(other)} called create ${made(call.rival!)} and was still waiting for it when ${lostBy.request === other.index ? 'its own handler' : name(runs[lostBy.request]!)} ${lostBy.name === 'delete' ? 'deleted its record' : 'took over its record'} ${done(lostBy)}. So ${name(run)} also called create ${made(call, lostBy)}: two calls in flight for one Idempotency-Key.`;
-    return finding`${Name(other)} called create ${made(call.rival!)}, and ${other === run ? 'it' : name(run)} called it for the same Idempotency-Key ${made(call)}, while the first call was still in flight.`;
+    const found = finding`${Name(other)} called create ${made(call.rival!)}, and ${other === run ? 'its handler' : name(run)} called it for the same Idempotency-Key ${made(call)}, while the first call was still in flight.`;
+    return because(found, cause);
   }),
 });
 
 export const noReprocessing = invariant<History>({
   id: 'no-reprocessing',
-  title: 'No charge call after a final response',
-  explanation: 'Repeat the stored response, even if the processor’s own deduplication would hide the second call.',
-  source: 'the contract: “… or a call after a final answer was stored, are violations: that is reprocessing”',
+  title: 'No charge call follows a final response',
+  explanation:
+    'The payment is already decided. Another call relies on the processor to remember it, and charges twice if it does not.',
+  source: 'the prompt: “Never call `create` after a final answer is stored”',
   reached: answered(({ found }) => !!found?.response && isFinal(found.response)),
-  check: ofAnyRun((run, { happenings }) => {
+  check: ofAnyRun((run, history) => {
     const call = creates(run).find(({ known }) => known);
     if (!call || withoutClaim(call, run)) return null;
     const { event, response } = call.known!;
-    return finding`The final response, ${response.status}, was stored ${when(event, happenings[event]!.at)}, but ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
+    const found = finding`The final response, ${response.status}, was stored ${when(event, history.happenings[event]!.at)}, but ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
+    return because(found, lookedAbandoned(run, call, history));
   }),
 });
 
@@ -98,8 +128,8 @@ export const completedIsTerminal = invariant<History>({
   id: 'completed-is-terminal',
   title: 'A completed record is final',
   explanation:
-    'It is never overwritten, reopened or deleted before its key expires, unless it holds a transient failure. So a record must not be marked completed before the charge.',
-  source: 'rocket-rides-atomic: a finished key only replays; the contract: keys live for 24 hours',
+    'Retries are answered from this record. If it changes, or is completed before the charge has an outcome, clients hear different things about one payment.',
+  source: 'rocket-rides-atomic: a finished key only replays; the prompt: “A completed record stays”',
   reached: answered(({ found }) => found?.status === 'completed'),
   check({ overwrites, runs, calls, happenings }) {
     const early = calls.find((call) => call.completes && hasNoOutcomeYet(runs[call.request]!, call));

@@ -19,14 +19,14 @@ import {
 import type { History, Run } from '../history.ts';
 import { duplicateInFlight, retried, wasCharged } from '../situations.ts';
 import { sameResponse } from '../store.ts';
-import { answerText, arrived, ended, made, Name, name } from '../words.ts';
+import { answerText, arrived, because, done, ended, made, Name, name } from '../words.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
 
 export const inFlightDuplicate = invariant<History>({
   id: 'in-flight-duplicate-refused-or-waits',
-  title: 'A duplicate in flight: 409, or the first response',
-  explanation: 'The handler refuses the duplicate, or waits and repeats the first request’s response.',
-  source: 'the contract: “409 while the first is in flight (or wait for it, then repeat its answer)”',
+  title: 'A duplicate in flight gets 409 or the first response',
+  explanation: 'The first request may yet succeed, so any other answer could mislead the client about its payment.',
+  source: 'the prompt: “A duplicate in flight gets 409, or waits”',
   reached: duplicateInFlight,
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -37,7 +37,7 @@ export const inFlightDuplicate = invariant<History>({
     if (![run, ...mates].every((one) => untroubled(one) && sameBody(one, run))) return null;
     if (answer.status === 402 && [run, ...mates].some(wasDeclined)) return null;
     if (!isCharged(answer) && !mates.some((mate) => creates(mate).length > 0 && wasRepeated(run, mate)))
-      return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${name(run)}, its duplicate, got ${answer.status} ${ended(run)}; expected 409 or the first request’s response.`;
+      return finding`${Name(first)} arrived ${arrived(first)}, and ${name(run)}, its duplicate, overlapped with it and got ${answer.status} ${ended(run)}; expected 409 or the first request’s response.`;
     if (!isCharged(answer)) return null;
     const winner = history.runs[movesOf(run, history)[0]?.request ?? run.index]!;
     const told = answerOf(winner);
@@ -51,22 +51,33 @@ const wasRepeated = (run: Run, first: Run): boolean => {
   return !answer || !told || sameResponse(answer, told);
 };
 
+/** A retry got another response than the first request. Blames the first one's last write if that explains it. */
+function unlike(first: Run, run: Run): Finding {
+  const found = finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
+  const write = first.calls.findLast(({ wrote }) => wrote);
+  if (write?.name === 'delete') return because(found, finding`${Name(first)} had deleted its record ${done(write)}.`);
+  const stored = run.found?.response ?? null;
+  if (!write?.settlesClaim || (stored && sameResponse(stored, answerOf(first)!))) return found;
+  const what = stored ? 'a different response from the one it gave' : 'no response';
+  return because(found, finding`${Name(first)} had stored ${what} ${done(write)}.`);
+}
+
 export const replayRepeatsTheAnswer = invariant<History>({
   id: 'replay-repeats-the-answer',
   title: 'A retry gets the same response',
-  explanation: 'Same status, same body, same charge id: the client must not be able to tell the difference.',
+  explanation: 'The first response may have been lost. The retry is then the client’s only way to learn what happened.',
   source: 'Stripe API, Idempotent requests; IETF draft, section 2.6',
   reached: retried((first) => isSettled(first) && wasCharged(first)),
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run, history);
     if (first && answerOf(first)!.status !== 402 && !expiredEarly(first, run) && !wasRepeated(run, first))
-      return finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
+      return unlike(first, run);
     const answer = answerOf(run);
     const mates = matesOf(run, history);
     // A response counts even if the handler could not store it.
     const unsaved = mates.find((mate) => isBefore(mate, run) && sameBody(mate, run) && wasCharged(mate));
     if (unsaved && wasCharged(run) && !expiredEarly(unsaved, run) && !wasRepeated(run, unsaved))
-      return finding`${Name(unsaved)} got ${answerText(unsaved)} ${ended(unsaved)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
+      return unlike(unsaved, run);
     // A killed handler never responded, but the response that it stored still counts.
     const { found } = run;
     const writer = mates.find((mate) => isBefore(mate, run) && mate.end.kind === 'killed');
@@ -79,9 +90,9 @@ export const replayRepeatsTheAnswer = invariant<History>({
 
 export const declinedIsFinal = invariant<History>({
   id: 'declined-is-final',
-  title: 'A decline is final: 402, repeated on retry',
-  explanation: 'A retry gets the same response, and the processor is not called again.',
-  source: 'the contract: “402 declined”, “CARD_DECLINED (final, …)”',
+  title: 'A decline gets 402, and so does its retry',
+  explanation: 'A client that was told “declined” may have paid another way. A retry must not change the outcome.',
+  source: 'the prompt: “A decline is final”',
   reached: retried(wasDeclined),
   check: ofAnyRun((run, history): Finding | null => {
     const answer = answerOf(run);
@@ -99,6 +110,6 @@ export const declinedIsFinal = invariant<History>({
     const earlier = toRepeat(run, history);
     if (!earlier || answerOf(earlier)!.status !== 402 || wasRepeated(run, earlier)) return null;
     if (expiredEarly(earlier, run)) return null;
-    return finding`${Name(earlier)} got ${answerText(earlier)} ${ended(earlier)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. A decline is final.`;
+    return unlike(earlier, run);
   }),
 });

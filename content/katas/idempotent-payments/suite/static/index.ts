@@ -5,6 +5,7 @@
 import { countLines, type LineCount } from '../../../../source/line-count.ts';
 import type { StaticChecks, StaticFinding } from '../../../../../contract/static-checks.ts';
 import { handlerLimit } from '../../kata.ts';
+import { claimIn } from './claim.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 
@@ -19,7 +20,7 @@ const checks: StaticChecks = {
 
   async check({ source, language, texts }) {
     const schema = texts.schema ?? '';
-    const problem = await tableProblem(schema);
+    const problem = await tableProblem(schema, claimIn(texts));
     const table: StaticFinding[] =
       problem === null
         ? []

@@ -1,12 +1,22 @@
-/** Reads tables, with their columns and unique constraints, from PostgreSQL's parse tree. */
+/** Reads tables, with their columns and constraints, from PostgreSQL's parse tree. */
+import { constantIn, list, textIn, type Tree } from './tree.ts';
 
-/** A node of the parse tree, typed only as far as we need. */
-type Tree = { [part: string]: unknown };
 export type Statement = Tree;
 
-export interface Column {
-  name: string;
+/** What a column's type lets in. A domain counts as its base type. */
+interface ColumnType {
   type: string;
+  /** The most characters that it takes, or null if it has no such limit. */
+  length: number | null;
+  /** An enum's values, or null for any other type. */
+  labels: readonly string[] | null;
+  /** A domain's conditions, which call the column `value`. */
+  domainChecks: readonly unknown[];
+}
+export interface Column extends ColumnType {
+  name: string;
+  notNull: boolean;
+  hasDefault: boolean;
   /** The database generates a different value for each row. */
   generated: boolean;
 }
@@ -22,39 +32,65 @@ export interface Table {
   exclusive: string[][];
   /** Names that constraints refer to. */
   referredTo: string[];
+  /** The conditions of its CHECK constraints. */
+  checks: unknown[];
 }
 
 /** The tables that the statements create, including the indexes and constraints that later statements add. */
 export function readTables(statements: readonly Statement[]): Table[] {
   const tables: Table[] = [];
+  const made = new Map<string, ColumnType>();
   for (const statement of statements) {
+    addType(made, statement);
     const create = statement.CreateStmt as Tree | undefined;
-    if (create) tables.push(readTable(create));
+    if (create) tables.push(readTable(create, made));
     const index = statement.IndexStmt as Tree | undefined;
     if (index) addIndex(tables, index);
     const alter = statement.AlterTableStmt as Tree | undefined;
-    if (alter) for (const command of list(alter.cmds)) addConstraint(tableOf(tables, alter), command);
+    if (alter) for (const command of list(alter.cmds)) alterTable(tableOf(tables, alter), command);
   }
   return tables;
 }
 
-const list = (value: unknown): Tree[] => (Array.isArray(value) ? (value as Tree[]) : []);
-const textIn = (node: unknown): string =>
-  ((node as Tree | undefined)?.String as { sval?: string } | undefined)?.sval ?? '';
 const relationOf = (statement: Tree): string => String((statement.relation as Tree | undefined)?.relname);
 const tableOf = (tables: readonly Table[], statement: Tree): Table | undefined =>
   tables.find(({ name }) => name === relationOf(statement));
 
-function readTable(create: Tree): Table {
-  const table: Table = { name: relationOf(create), columns: [], unique: [], exclusive: [], referredTo: [] };
+const constraintsOf = ({ constraints }: Tree): Tree[] =>
+  list(constraints).flatMap(({ Constraint }) => (Constraint ? [Constraint as Tree] : []));
+const checksIn = (constraints: readonly Tree[]): unknown[] =>
+  constraints.flatMap(({ contype, raw_expr }) => (contype === 'CONSTR_CHECK' ? [raw_expr] : []));
+
+function typeOf({ typeName }: Tree, made: ReadonlyMap<string, ColumnType>): ColumnType {
+  const { names, typmods } = (typeName ?? {}) as Tree;
+  const type = textIn(list(names).at(-1));
+  const limit = type === 'varchar' || type === 'bpchar' ? constantIn(list(typmods)[0]) : type === 'name' ? 63 : null;
+  return made.get(type) ?? { type, length: typeof limit === 'number' ? limit : null, labels: null, domainChecks: [] };
+}
+
+function addType(made: Map<string, ColumnType>, statement: Statement): void {
+  const [type] = typesMadeBy(statement);
+  const { CreateEnumStmt, CreateDomainStmt } = statement as Record<string, Tree | undefined>;
+  if (CreateEnumStmt)
+    made.set(type!, { type: type!, length: null, labels: list(CreateEnumStmt.vals).map(textIn), domainChecks: [] });
+  if (CreateDomainStmt)
+    made.set(type!, { ...typeOf(CreateDomainStmt, made), domainChecks: checksIn(constraintsOf(CreateDomainStmt)) });
+}
+
+function readTable(create: Tree, made: ReadonlyMap<string, ColumnType>): Table {
+  const table: Table = { name: relationOf(create), columns: [], unique: [], exclusive: [], referredTo: [], checks: [] };
   for (const element of list(create.tableElts)) {
     const column = element.ColumnDef as Tree | undefined;
     if (column) {
       const name = String(column.colname);
-      const type = textIn(list((column.typeName as Tree | undefined)?.names).at(-1));
-      const constraints = (list(column.constraints) as { Constraint?: Tree }[]).map(({ Constraint }) => Constraint);
+      const columnType = typeOf(column, made);
+      const { type } = columnType;
+      const constraints = constraintsOf(column);
+      const has = (...kinds: string[]) => constraints.some(({ contype }) => kinds.includes(String(contype)));
+      const [notNull, hasDefault] = [has('CONSTR_NOTNULL'), has('CONSTR_DEFAULT', 'CONSTR_GENERATED')];
       const generated = type.includes('serial') || constraints.some((constraint) => generates(constraint, type));
-      table.columns.push({ name, type, generated });
+      table.columns.push({ ...columnType, name, notNull, hasDefault, generated });
+      table.checks.push(...checksIn(constraints));
       if (constraints.some(isUnique)) addUnique(table, [name]);
     }
     addTableConstraint(table, element.Constraint as Tree | undefined);
@@ -75,6 +111,7 @@ function addUnique(table: Table, columns: string[]): void {
 
 function addTableConstraint(table: Table, constraint: Tree | undefined): void {
   if (constraint?.contype === 'CONSTR_EXCLUSION') addExclusion(table, constraint);
+  if (constraint) table.checks.push(...checksIn([constraint]));
   if (!constraint || !isUnique(constraint)) return;
   const keys = list(constraint.keys).map(textIn);
   if (keys.length === 0) return;
@@ -100,9 +137,13 @@ function columnsIn(node: unknown): string[] {
   return Object.values(node).flatMap(columnsIn);
 }
 
-function addConstraint(table: Table | undefined, command: Tree): void {
-  const { def } = (command.AlterTableCmd ?? {}) as { def?: Tree };
+function alterTable(table: Table | undefined, command: Tree): void {
+  const { def, subtype, name } = (command.AlterTableCmd ?? {}) as { def?: Tree; subtype?: string; name?: string };
   if (table) addTableConstraint(table, def?.Constraint as Tree | undefined);
+  const column = table?.columns.find((one) => one.name === name);
+  if (column && (subtype === 'AT_SetNotNull' || subtype === 'AT_DropNotNull'))
+    column.notNull = subtype === 'AT_SetNotNull';
+  if (column && subtype === 'AT_ColumnDefault') column.hasDefault = def !== undefined;
 }
 
 function addIndex(tables: readonly Table[], index: Tree): void {
@@ -119,6 +160,7 @@ function addIndex(tables: readonly Table[], index: Tree): void {
 /** The names of the enums and domains that a statement creates. */
 export function typesMadeBy(statement: Statement): string[] {
   const made = (statement.CreateEnumStmt ?? statement.CreateDomainStmt) as Tree | undefined;
-  const names = list(made?.typeName ?? made?.domainname);
+  // A domain's `typeName` is its base type.
+  const names = list(made?.domainname ?? made?.typeName);
   return names.length > 0 ? [textIn(names.at(-1))] : [];
 }

@@ -7,7 +7,7 @@ export const schemaIsAValidTable = {
   id: 'schema-is-a-valid-table',
   title: '`schema` defines the table that the store needs',
   explanation:
-    'It needs a key that is unique on its own, the body’s hash, a status, the response and the creation time.',
+    'In production this table is the store. Its unique key lets only one request claim a payment, and a row that it refuses is a payment that fails.',
   source: 'the prompt: “The table”',
 };
 
@@ -15,6 +15,6 @@ export const handlerUnder30Lines = {
   id: 'handler-under-30-lines',
   title: '`handlePayment` is under 30 lines long',
   explanation:
-    'Lines are counted after formatting, without blank lines and comments. Move longer logic into helper functions.',
-  source: 'the prompt: “The 30-line rule”',
+    'Someone must be able to check at a glance that money moves once. Move the details into helper functions.',
+  source: 'the prompt: “Limits”',
 };

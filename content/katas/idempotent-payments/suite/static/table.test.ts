@@ -68,7 +68,63 @@ test('responses may be spread over columns, statuses may be a type, times may be
     response: 'response_code int, response_body json',
     created: 'created_ms bigint',
   };
-  expect(await tableProblem(`CREATE TYPE progress AS ENUM ('a', 'b'); ${table(changes)}`)).toBeNull();
+  expect(await tableProblem(`CREATE TYPE progress AS ENUM ('in_progress', 'completed'); ${table(changes)}`)).toBeNull();
+});
+
+const claim = { key: '8e03978e-40d5-43e8-bc93-6894a57f9324', hash: 'f'.repeat(64), hasResponse: false };
+const withStatus = (type: string) => table({ status: `status ${type}` });
+
+test.each([
+  [
+    table({ key: 'key varchar(20) PRIMARY KEY' }),
+    'a UUID as the key (36 characters): the column key has room for only 20',
+  ],
+  [table({ hash: 'request_hash char(32)' }), '(64 characters): the column request_hash has room for only 32'],
+  [table({ hash: 'request_hash char' }), 'has room for only 1'],
+  [table({ hash: 'request_hash uuid' }), 'has the type uuid'],
+  [table({ hash: 'request_hash bigint' }), 'has the type int8'],
+  [table({ hash: 'request_hash text CHECK (length(request_hash) = 40)' }), 'a CHECK on the column request_hash'],
+  [table({ key: 'key_hash char(64) PRIMARY KEY', hash: 'body_hash varchar(40)' }), 'body_hash has room for only 40'],
+  [`CREATE DOMAIN md5 AS char(32); ${table({ hash: 'request_hash md5' })}`, 'has room for only 32'],
+  [withStatus('varchar(10)'), "the status 'in_progress' (11 characters): the column status has room for only 10"],
+  [withStatus("text CHECK (status IN ('pending', 'completed'))"), "the status 'in_progress'"],
+  [withStatus("text CHECK (status = 'in_progress' OR status = 'done')"), "the status 'completed'"],
+  [withStatus("text CHECK (status = ANY (ARRAY['new'::text, 'completed'])), status_code int"), "'in_progress'"],
+  [`${table()} ALTER TABLE keys ADD CHECK (status NOT IN ('in_progress', 'x'));`, "the status 'in_progress'"],
+  [`CREATE TYPE phase AS ENUM ('started', 'completed'); ${withStatus('phase')}`, 'has no such value'],
+  [`CREATE DOMAIN phase AS text CHECK (VALUE <> 'completed'); ${withStatus('phase')}`, "the status 'completed'"],
+  [table({ response: 'response jsonb NOT NULL' }), 'a new claim, which has no response yet: the column response is'],
+  [table({ response: 'response_code int NOT NULL, response_body jsonb' }), 'response_code is NOT NULL'],
+  [table({ response: 'status_code int NOT NULL, body jsonb' }), 'status_code is NOT NULL'],
+  [`${table()} ALTER TABLE keys ALTER response SET NOT NULL;`, 'response is NOT NULL'],
+  [table({}, ", CHECK (status = 'completed' OR response IS NOT NULL)"), 'a CHECK refuses that row'],
+])('a table that cannot hold what the handler writes is rejected: %#', async (schema, why) => {
+  expect(await tableProblem(schema, claim)).toContain(why);
+});
+
+test.each([
+  table({ key: 'key uuid PRIMARY KEY' }),
+  table({ key: 'key varchar(36) PRIMARY KEY' }),
+  table({ hash: 'request_hash bytea CHECK (length(request_hash) = 32)' }),
+  table({
+    hash: "request_hash text CHECK (request_hash ~ '^[0-9a-f]{64}$' AND length(request_hash) BETWEEN 1 AND 64)",
+  }),
+  `CREATE DOMAIN sha256 AS char(64); ${table({ hash: 'request_hash sha256' })}`,
+  table({ status: 'completed boolean NOT NULL' }),
+  withStatus('smallint NOT NULL CHECK (status IN (0, 1))'),
+  withStatus("varchar(11) CHECK (status IN ('in_progress', 'completed', 'failed'))"),
+  table({ response: "response jsonb NOT NULL DEFAULT '{}'" }),
+  table({}, ', request_body jsonb NOT NULL'),
+  table({}, ", CHECK ((status = 'completed') = (response IS NOT NULL))"),
+  table({}, ", CHECK (status <> 'completed' OR response IS NOT NULL)"),
+  table({}, `, CHECK (${'NOT '.repeat(1_001)}status = 'in_progress')`),
+])('a table that can hold what the handler writes is accepted: %#', async (schema) => {
+  expect(await tableProblem(schema, claim)).toBeNull();
+});
+
+test('a narrow table suits a handler that writes narrow records', async () => {
+  const narrow = table({ key: 'key char(32) PRIMARY KEY', hash: 'digest uuid', response: 'response json NOT NULL' });
+  expect(await tableProblem(narrow, { key: 'a'.repeat(32), hash: 'f'.repeat(32), hasResponse: true })).toBeNull();
 });
 
 test.each([

@@ -1,5 +1,6 @@
 /** Checks with PostgreSQL's own grammar that a text is DDL for a table of idempotency keys. Nothing is executed. */
 import { parse, SqlError } from 'libpg-query';
+import { type Claim, misfitOf } from './claim.ts';
 import { type Column, readTables, type Statement, type Table, typesMadeBy } from './read-tables.ts';
 
 let sound = true;
@@ -11,8 +12,8 @@ let sound = true;
  */
 export const parserIsSound = (): boolean => sound;
 
-/** Describes the schema's problem in a sentence or two. Null if there is none. */
-export async function tableProblem(schema: string): Promise<string | null> {
+/** Describes the schema's problem in a sentence or two. Null if there is none. `claim` is what it must hold. */
+export async function tableProblem(schema: string, claim: Claim | null = null): Promise<string | null> {
   if (schema.trim() === '') return 'The schema is empty. It must contain the table’s DDL.';
   let statements: Statement[];
   try {
@@ -25,7 +26,7 @@ export async function tableProblem(schema: string): Promise<string | null> {
   const tables = readTables(statements);
   if (tables.length === 0) return 'The schema has no CREATE TABLE statement.';
   const madeTypes = new Set(statements.flatMap(typesMadeBy));
-  const problems = tables.map((table) => problemOf(table, madeTypes));
+  const problems = tables.map((table) => problemOf(table, madeTypes, claim));
   return problems.some((problem) => problem === null) ? null : problems[0]!;
 }
 
@@ -58,16 +59,20 @@ interface Part {
 }
 
 /** The columns that a table of idempotency keys needs besides the key. */
-const parts: readonly Part[] = [
-  { what: 'the body’s hash', name: /hash|fingerprint|digest|checksum|sha/i },
-  { what: 'the response', name: /response|reply|answer|result|body/i, not: /hash|fingerprint|digest|checksum/i },
-  {
+const parts = {
+  hash: { what: 'the body’s hash', name: /hash|fingerprint|digest|checksum|sha/i },
+  response: {
+    what: 'the response',
+    name: /response|reply|answer|result|body/i,
+    not: /hash|fingerprint|digest|checksum/i,
+  },
+  status: {
     what: 'the status',
     name: /status|state|phase|progress|complete|finished|done/i,
     not: /response|reply|answer|http/i,
   },
-  { what: 'the creation time', name: /creat|claim|insert|start|time|since|at$/i, types: timeTypes },
-];
+  time: { what: 'the creation time', name: /creat|claim|insert|start|time|since|at$/i, types: timeTypes },
+} satisfies Record<string, Part>;
 
 const serves = (column: Column, { name, not, types }: Part): boolean =>
   name.test(column.name) && !not?.test(column.name) && (types?.includes(column.type) ?? true);
@@ -95,7 +100,7 @@ function colliding({ columns, exclusive }: Table, keys: readonly string[]): stri
   return exclusive.find(collides) ?? null;
 }
 
-function problemOf(table: Table, madeTypes: ReadonlySet<string>): string | null {
+function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | null): string | null {
   const { name, columns, unique, referredTo } = table;
   const names = columns.map((column) => column.name);
   const twice = names.find((column, index) => names.indexOf(column) !== index);
@@ -109,7 +114,7 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>): string | null 
 
   const isTextual = (type: string) => textTypes.includes(type) || madeTypes.has(type);
   const firstLacking = (key: Column) =>
-    parts.find((part) => !columns.some((column) => column !== key && serves(column, part)));
+    Object.values(parts).find((part) => !columns.some((column) => column !== key && serves(column, part)));
   const keys = columns.filter(
     (column) =>
       isTextual(column.type) && unique.some((together) => together.length === 1 && together[0] === column.name),
@@ -121,8 +126,12 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>): string | null 
   if (complete.length > 0) {
     // If both the key and the body are hashed, either column has the right type for the key, so the name decides.
     const named = complete.filter((column) => !bodyHashNames.test(column) || keyNames.test(column));
-    const together = colliding(table, named.length > 0 ? named : complete.slice(0, 1));
-    if (together === null) return null;
+    const chosen = named.length > 0 ? named : complete.slice(0, 1);
+    const together = colliding(table, chosen);
+    const key = keys.filter((column) => chosen.includes(column.name));
+    const serving = (part: Part) => columns.filter((column) => !key.includes(column) && serves(column, part));
+    const [hash, status, response] = [serving(parts.hash), serving(parts.status), serving(parts.response)];
+    if (together === null) return misfitOf(table, { key, hash, status, response }, claim);
     return `The table ${name} allows each ${together.join(' with ')} only once, regardless of the key. If two customers pay the same amount at the same time, the second is refused. Only the key should be unique on its own.`;
   }
   return `The table ${name} has no column for ${lacking[0]!.what} that the judge can recognise by name and type.`;

@@ -58,7 +58,7 @@ export const unusualHandlers: Record<string, string> = {
         if (!this.key) return no(400);
         if (!(await store.insert(this.key, this.claim, { ttlMs: day }))) return this.replay(50);
         const response = await charges.create(order(this.request, 'pay/' + this.key)).then((body) => ({ status: 201, body }), (error) => no(statusOf(error)));
-        const saved = response.status > 500 ? store.delete(this.key) : store.update(this.key, { status: 'completed', response });
+        const saved = response.status > 402 ? store.delete(this.key) : store.update(this.key, { status: 'completed', response });
         return saved.then(() => response, () => response);
       }
     }

@@ -1,0 +1,53 @@
+/** Mutants that go wrong while they wait or retry: one bug each, with the invariant that must kill it. */
+import { type Edit, mutants } from '../../../testing/mutants.ts';
+
+const releases: Edit = [
+  "await environment.store.update(key, { status: 'completed', response });",
+  [
+    'if (response.status >= 500) await environment.store.delete(key);',
+    "else await environment.store.update(key, { status: 'completed', response });",
+  ],
+];
+
+export default mutants({
+  'waiter-compares-the-hash-once': {
+    of: 'waits-with-sleep.ts',
+    killedBy: 'answer-names-a-charge',
+    bug: 'Compares the hash only on its first look, although the key may be released and taken while it waits.',
+    edits: [releases, ['if (record && record.requestHash', 'if (look === 0 && record && record.requestHash']],
+  },
+  'retries-outlive-the-claim': {
+    of: 'state-machine.js',
+    killedBy: 'one-create-at-a-time',
+    bug: 'Tries the charge four times without renewing its claim, which can take more than two minutes.',
+    edits: [['let left = 2', 'let left = 3']],
+  },
+  'last-try-starts-too-late': {
+    of: 'state-machine.js',
+    killedBy: 'one-create-at-a-time',
+    bug: 'Starts another try until its claim is 110 seconds old, although a try can take 30.',
+    edits: [['left === 0', 'c.environment.now() - c.record.createdAt > 110_000']],
+  },
+  'takes-over-with-its-arrival-time': {
+    of: 'polls-and-races.ts',
+    killedBy: 'one-create-at-a-time',
+    bug: 'Dates its claim from before it waited, so that the claim soon looks abandoned.',
+    edits: [
+      ['const createdAt = environment.now();', ''],
+      [
+        'const requestHash = environment.hash(request.body);',
+        'const [requestHash, createdAt] = [environment.hash(request.body), environment.now()];',
+      ],
+      ['? createdAt - found.createdAt', '? environment.now() - found.createdAt'],
+    ],
+  },
+  'waits-eleven-minutes': {
+    of: 'waits-with-sleep.ts',
+    killedBy: 'every-request-answered',
+    bug: 'Waits eleven minutes for a request that was killed.',
+    edits: [
+      ['{ store, sleep }: Environment', '{ store, sleep, now }: Environment'],
+      ['for (let look = 0; look < 120; look++) {', 'for (const end = now() + 660_000; now() < end; ) {'],
+    ],
+  },
+});

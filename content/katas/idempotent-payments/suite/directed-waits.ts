@@ -1,0 +1,71 @@
+/** Hand-written schedules for handlers that take their time: they wait for another request, or retry a charge. */
+import { catalogue } from './catalogue.ts';
+import { chargeFails, killedAtCharge, range, schedule, slowCharge, slowStore, soon, stale } from './directed-parts.ts';
+import { at0, callMsMax, duringCharge, later, request, type Schedule, staleMs, type Trouble } from './schedule.ts';
+
+/** As slow as a call can be without a tie against a handler's own 30-second timer. */
+const slowestMs = callMsMax - 100;
+
+/** How the payment of a third request can end, other than well. */
+const thirdEndings: Trouble[] = [
+  { kind: 'charge-fails', request: 2, nth: 0, code: 'CARD_DECLINED', applied: false },
+  { kind: 'killed', request: 2, on: 'charge', nth: 0, applied: true },
+];
+
+export const changingHands: readonly Schedule[] = [
+  // A duplicate waits. During one slow poll the key is released, and another body takes it.
+  ...[1, 2, 3, 4].flatMap((nth) =>
+    [[], ...thirdEndings.map((ending) => [ending])].map((ending) =>
+      schedule(
+        [request(at0), request(duringCharge), request(later(20_000), { body: nth % 2 === 0 ? 1 : 3 })],
+        [{ kind: 'charges-down', until: 2 }, slowStore(1, nth, slowestMs), ...ending],
+      ),
+    ),
+  ),
+  // The same between two polls, for a duplicate that sleeps for long.
+  ...[300, 2_500].map((ms) =>
+    schedule(
+      [request(at0), request(duringCharge), request(later(ms), { body: 1 })],
+      [{ kind: 'charges-down', until: 2 }],
+    ),
+  ),
+  // Every try is slow and fails, so a handful outlive the claim. A quick first try shifts the later ones, which catches
+  // a handler that starts its last try too close to the two minutes.
+  ...(['CHARGE_TIMEOUT', 'CHARGE_UNAVAILABLE'] as const).flatMap((code) =>
+    [slowestMs, 3_000].flatMap((firstMs) =>
+      [staleMs + 500, 135_000, 160_000].map((ms) =>
+        schedule(
+          [request(at0), request(later(ms)), request(soon)],
+          range(6).flatMap((nth) => [chargeFails(0, nth, code), slowCharge(0, nth === 0 ? firstMs : slowestMs, nth)]),
+        ),
+      ),
+    ),
+  ),
+  // A duplicate waits for a dead server and takes over. Its own claim must then look new to the next request.
+  ...[115_000, 125_000].map((ms) =>
+    schedule(
+      [request(at0), request(soon), request(later(ms)), request(soon)],
+      [killedAtCharge(false), slowCharge(1, slowestMs)],
+    ),
+  ),
+];
+
+/** One schedule for each thing that a handler might wait for until it is too late. */
+export const longWaits: readonly Schedule[] = [
+  catalogue['crash-after-charge'],
+  // Without this, a handler that is always cut short would earn the bonus unseen.
+  schedule([request(at0), request(stale)], [killedAtCharge(true)]),
+  catalogue['store-unavailable-on-first-call'],
+  catalogue['store-unavailable-after-charge'],
+  catalogue['charge-unavailable'],
+  catalogue['charge-declined'],
+  catalogue['response-lost-to-client'],
+  catalogue['duplicate-while-in-flight'],
+  catalogue['key-reused-with-another-body'],
+  schedule([request(at0), request(soon, { body: 1 })], [killedAtCharge(true)]),
+  schedule(
+    [request(at0), request(duringCharge)],
+    range(9).map((nth) => chargeFails(0, nth, 'CHARGE_UNAVAILABLE')),
+  ),
+  schedule([request(at0), request(soon, { body: 1 })], [{ kind: 'charges-unheard', until: 1 }]),
+].map((one) => ({ ...one, timed: true }));

@@ -1,0 +1,34 @@
+/** Right handlers pass, however long they wait, and the judge spends few steps on their waiting. */
+import { expect, test } from 'vitest';
+import { sample } from '../../../../contract/testing/depth.ts';
+import { silent } from '../../../../grader/kit/log.ts';
+import { subjectOf } from '../../../../grader/kit/subject.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { catalogue } from './catalogue.ts';
+import { callsMax } from './environment.ts';
+import { everyRequestAnswered } from './rules/failures.ts';
+import { brokenBy, inTime } from './testing/judge-in-process.ts';
+import { longWaiters, oddHabits } from './testing/odd-habits.ts';
+import { playSchedule } from './world.ts';
+
+const quick = Object.keys(oddHabits).filter((habit) => !(habit in longWaiters) || habit.includes('every 20 ms'));
+
+test.each(sample(Object.keys(oddHabits), quick))(
+  'the suite passes a handler that %s',
+  { timeout: 120_000 },
+  async (habit) => {
+    expect(await brokenBy(oddHabits[habit]!, { schedules: 600 })).toEqual([]);
+  },
+);
+
+test.each(Object.entries(longWaiters))('a handler that %s costs few steps, and is on time', async (_, source) => {
+  const subject = subjectOf(inProcessGuest(source));
+  const crash = catalogue['crash-after-charge'];
+  const hurried = await inTime(playSchedule(crash, subject, silent));
+  expect(hurried.calls.length).toBeLessThan(600);
+  expect(everyRequestAnswered.check(hurried)).toBeNull();
+
+  const timed = await inTime(playSchedule({ ...crash, timed: true }, subject, silent));
+  expect(timed.runs[1]!.end).toMatchObject({ response: { status: 409 } });
+  expect(timed.calls.length).toBeLessThan(callsMax);
+});

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { applied } from '../../../testing/mutants.ts';
+import { judge, run } from './testing/judge-in-process.ts';
+
+const read = (file: string) => readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
+const plain = read('solutions/plain.js');
+const [handler, table, modes] = plain.split(/(?=export const (?:schema|failureModes))/) as [string, string, string];
+const [noTable, noModes] = ["export const schema = '\\n';\n", 'export const failureModes = [];\n'];
+const noHandler = 'export const handlePayment = async () => ({ status: 503, body: null });\n';
+
+const outcomesOf = async (source: string) =>
+  (await judge(source, { schedules: 600 })).stages?.map(({ outcome }) => outcome);
+
+test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has started no stage', async (file) => {
+  expect(await outcomesOf(read(file))).toEqual(['not-started', 'not-started', 'not-started']);
+  expect(await run(read(file))).toMatchObject({ unfinished: true });
+});
+
+test('a handler earns its stage before the table and the failure modes are written', async () => {
+  expect(await outcomesOf(handler + noTable + noModes)).toEqual(['held', 'not-started', 'not-started']);
+});
+
+test('failure modes wait for a handler to test them on', async () => {
+  expect(await outcomesOf(noHandler + table + modes)).toEqual(['not-started', 'held', 'not-reached']);
+});
+
+test('a handler that calls the store is started, whatever it answers', async () => {
+  const source = noHandler.replace('() => (', "(_, { store }) => (await store.get('a'), ");
+  expect(await outcomesOf(source + noTable + noModes)).toEqual(['broken', 'not-started', 'not-started']);
+});
+
+test('the static checks learn how long a hash the handler writes', async () => {
+  const shortened = applied([['hash(request.body)', 'hash(request.body).slice(0, 32)']], plain);
+  expect(await judge(shortened, { schedules: 1 })).toMatchObject({
+    texts: { claimHash: expect.stringMatching(/^[0-9a-f]{32}$/) as string, claimResponse: 'null' },
+  });
+});

@@ -1,0 +1,98 @@
+/** Checks that a table can hold what the handler writes: its key, its hash, both statuses and a claim's null response. */
+import { refuses, type Row } from './conditions.ts';
+import type { Column, Table } from './read-tables.ts';
+
+/** The first record that the handler inserted, under a key that was a UUID. */
+export interface Claim {
+  key: string;
+  hash: string;
+  hasResponse: boolean;
+}
+
+/** Reads the suite's evidence. Null if the handler inserted nothing. */
+export const claimIn = ({ claimKey, claimHash, claimResponse }: Readonly<Record<string, string>>): Claim | null =>
+  claimKey === undefined || claimHash === undefined
+    ? null
+    : { key: claimKey, hash: claimHash, hasResponse: claimResponse !== 'null' };
+
+/** The columns that might serve each purpose. Only names suggest that, so one that fits is enough. */
+export type Candidates = Record<'key' | 'hash' | 'status' | 'response', readonly Column[]>;
+
+const uuidLength = 36;
+const statuses = ['in_progress', 'completed'];
+const characterTypes = ['text', 'varchar', 'bpchar', 'name'];
+const narrowTypes = ['int2', 'int4', 'int8', 'float4', 'float8', 'bool'];
+
+/** Describes the first thing that the table cannot hold. Null if it can hold everything. */
+export function misfitOf(table: Table, candidates: Candidates, claim: Claim | null): string | null {
+  const why =
+    (claim && keyMisfit(candidates.key, claim.key)) ??
+    (claim && ofEvery(candidates.hash, (column) => hashMisfit(table, column, claim.hash))) ??
+    statusMisfit(table, candidates.status) ??
+    (claim && !claim.hasResponse ? responseMisfit(table, candidates) : null);
+  return why && `The table ${table.name} cannot hold ${why}.`;
+}
+
+/** The first column's misfit, if every column has one. */
+function ofEvery(columns: readonly Column[], misfit: (column: Column) => string | null): string | null {
+  const misfits = columns.map(misfit);
+  return misfits.includes(null) ? null : (misfits[0] ?? null);
+}
+
+const isSpelt = ({ type, labels }: Column): boolean => characterTypes.includes(type) || labels !== null;
+
+/** Why the column refuses this text, or null if it takes it. */
+function refusal({ checks }: Table, column: Column, text: string): string | null {
+  const { name, length, labels } = column;
+  if (!isSpelt(column)) return null;
+  if (length !== null && length < text.length) return `the column ${name} has room for only ${length}`;
+  if (labels !== null && !labels.includes(text)) return `the type of the column ${name} has no such value`;
+  const refused =
+    checks.some((check) => refuses(check, new Map([[name, text]]))) ||
+    column.domainChecks.some((check) => refuses(check, new Map([['value', text]])));
+  return refused ? `a CHECK on the column ${name} refuses it` : null;
+}
+
+const keyMisfit = (columns: readonly Column[], key: string): string | null =>
+  ofEvery(columns, ({ name, length }) =>
+    length !== null && length < Math.min(uuidLength, key.length)
+      ? `a UUID as the key (${uuidLength} characters): the column ${name} has room for only ${length}`
+      : null,
+  );
+
+function hashMisfit(table: Table, column: Column, hash: string): string | null {
+  const { name, type } = column;
+  const unsuited =
+    type === 'uuid' ? hash.replaceAll('-', '').length !== 32 : narrowTypes.includes(type) && !/^-?\d+$/.test(hash);
+  const why = unsuited ? `the column ${name} has the type ${type}` : refusal(table, column, hash);
+  return why && `the hash that your handler writes (${hash.length} characters): ${why}`;
+}
+
+/** A flag or a number can stand for the status, but a column of words must take the contract's own words. */
+function statusMisfit(table: Table, columns: readonly Column[]): string | null {
+  if (columns.some(({ type }) => type === 'bool')) return null;
+  return ofEvery(columns.filter(isSpelt), (column) => {
+    for (const status of statuses) {
+      const why = refusal(table, column, status);
+      if (why) return `the status '${status}' (${status.length} characters): ${why}`;
+    }
+    return null;
+  });
+}
+
+/** A column that is only called "body" may hold the request's body, unless the table has no other for the response. */
+function responseMisfit({ checks }: Table, { response, status }: Candidates): string | null {
+  const named = response.filter(({ name }) => /response|reply|answer|result/i.test(name));
+  const codes = status.some(isSpelt) ? status.filter(({ name }) => /status_?code/i.test(name)) : [];
+  const columns = [...(named.length > 0 || response.length > 1 ? named : response), ...codes];
+  const empty = columns.filter(({ hasDefault }) => !hasDefault);
+  const what = 'a new claim, which has no response yet';
+  const required = empty.find(({ notNull }) => notNull);
+  if (required) return `${what}: the column ${required.name} is NOT NULL`;
+  const [spelt, another] = status.filter(isSpelt);
+  const row: Row = new Map([
+    ...empty.map(({ name }) => [name, null] as const),
+    ...(spelt && !another ? [[spelt.name, 'in_progress'] as const] : []),
+  ]);
+  return checks.some((check) => refuses(check, row)) ? `${what}: a CHECK refuses that row` : null;
+}
