@@ -3,45 +3,23 @@
  * seed and number of schedules, never on how many are explored at a time.
  */
 import { atOnce, type Steps } from '../check/steps.ts';
-import type { Explored, Guest, JudgeSession, LocatedViolation, SessionResult } from '../../contract/judge-session.ts';
-import type { Replay } from '../../contract/replay.ts';
-import { notStartedId, notStartedSentence } from '../../contract/stages.ts';
+import type { Explored, JudgeSession, SessionResult } from '../../contract/judge-session.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { violationsShown } from '../../contract/violations-shown.ts';
-import { violationWithoutExecution } from '../../contract/without-execution.ts';
 import { type Broken, noteBreach } from './breaches.ts';
-import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample.ts';
-import { located } from './located.ts';
-import { type SessionLog, sessionLog } from './log.ts';
+import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
+import { sessionLog } from './log.ts';
 import { playOnce } from './playing.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
-import { typicalSample } from './sample.ts';
-import type { Play, Scenario } from './scenario.ts';
 import { type Scheduled, schedulesOf } from './schedules.ts';
 import { type Stage, type StageSheet, stageSheet, unstartedOf } from './stages.ts';
-import { Crash, type Subject } from './subject.ts';
 
-export interface SessionOptions {
-  scenarios: readonly Scenario[];
+export interface SessionOptions extends Concluding {
   /** Worst first. */
   rules: readonly ListedRule[];
-  /** The ids of the rules whose breach is harm. */
-  harms: ReadonlySet<string>;
   stages: readonly Stage[];
-  unfinishedAs: 'crashed' | 'failed';
-  evidence: ((subject: Subject) => Steps<Record<string, string>>) | undefined;
-  /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
-  eventsMax: number;
-  subject: Subject;
-  guest: Guest;
-  /** 32 bits. */
-  seed: number;
   schedules: number;
-  /** Multiplies the effort spent on short counterexamples, to measure how short they can get. Default: 1. */
-  effort?: number;
-  /** A counterexample to play instead of exploring. `seed` is then the seed of the verdict that it comes from. */
-  replay?: Replay;
 }
 
 /**
@@ -56,31 +34,20 @@ const schedulesMin = 1_000;
 const schedulesAfterFailure = 200;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
-/** Executions, and events in them, spent on making one counterexample smaller. */
-const shrinkTries = 1_000;
-const shrinkEvents = 40_000;
-const sampleEventsMax = 2_000;
 
 /** Opens a session, which runs no guest code until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
-  const { guest, subject, rules, harms, effort = 1, replay } = options;
+  const { rules, harms, effort = 1, replay } = options;
   const replayed = replay && rebuilt(options, replay);
   const schedules = replayed ? 1 : options.schedules;
-  const severity = rules.map(({ id }) => id);
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
   const sheet = ruleSheet(rules);
   const log = sessionLog();
-  const shrinking: Shrinking = {
-    guest,
-    subject,
-    triesMax: replayed ? 0 : shrinkTries * effort,
-    eventsMax: Math.min(shrinkEvents, options.eventsMax / 5) * effort,
-  };
   // One schedule says nothing about a stage.
   const stages = replayed ? [] : options.stages;
   const directed = options.scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
   const failures = new Map<string, Broken>();
-  let crashed: { play: Play; seed: number; crash: Crash } | undefined;
+  let crashed: Found['crashed'];
   let first: Trace = { nodes: 1, events: [] };
   /** Known once the guest has been asked which stages it has started. */
   let course: { staging: StageSheet; scheduleAt: (index: number) => Scheduled | null } | undefined;
@@ -137,40 +104,6 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     }
   }
 
-  function* judged(): Steps<SessionResult> {
-    const staged = (yield* begun()).staging.results();
-    const tally = {
-      schedules: explored,
-      ...toldBy(log),
-      rules: sheet.results(),
-      ...(staged.length > 0 && { stages: staged }),
-    };
-    if (crashed)
-      return { kind: 'crashed', ...(yield* crashOf(shrinking, crashed.play, crashed.seed, crashed.crash)), ...tally };
-    const missing = notStartedSentence(staged);
-    if (missing !== '' && firstFailure === undefined) return { ...tally, ...unfinished(options, missing) };
-    const broken = severity.filter((id) => failures.has(id));
-    const worstFirst = [...broken.filter((id) => !bonus.has(id)), ...broken.filter((id) => bonus.has(id))];
-    const told: Told[] = [];
-    const worst = firstWith(replay?.invariant, worstFirst, effort * violationsShown);
-    for (const id of worstFirst.filter((id) => worst.includes(id) || harms.has(id)))
-      told.push(yield* violationOf(shrinking, id, failures.get(id) as Broken, bonus.has(id)));
-    const violations: LocatedViolation[] = [];
-    for (const one of told)
-      violations.push({
-        ...(yield* located(shrinking, one)),
-        ...(harms.has(one.violation.invariant) && { harm: true }),
-      });
-    if (replayed) {
-      // One schedule earns only a bonus that it put to the test.
-      const held = tally.rules.filter((rule) => rule.bonus && rule.outcome === 'held').map(({ id }) => id);
-      return { kind: 'explored', ...tally, violations, sample: endOf(first), bonus: held };
-    }
-    const typical = firstFailure === undefined ? yield* typicalSample(options) : null;
-    const kept = [...bonus].filter((id) => !failures.has(id));
-    return { kind: 'explored', ...tally, violations, sample: fitting(typical ?? first), bonus: kept };
-  }
-
   const session = {
     *exploring(count: number): Steps<Explored> {
       const { staging, scheduleAt } = yield* begun();
@@ -182,8 +115,15 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       return { schedules: explored, broken, finished: finished() };
     },
     *concluding(): Steps<SessionResult> {
-      const result = yield* judged();
-      return result.kind === 'explored' ? { ...result, ...(yield* evidenceOf(options)) } : result;
+      const staged = (yield* begun()).staging.results();
+      const logged = { events: log.events, traceHash: log.hash(), coverage: log.coverage() };
+      const tally = {
+        schedules: explored,
+        ...logged,
+        rules: sheet.results(),
+        ...(staged.length > 0 && { stages: staged }),
+      };
+      return yield* conclusionOf(options, { tally, failures, crashed, first });
     },
   };
   return {
@@ -191,35 +131,4 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     explore: (count) => atOnce(session.exploring(count)),
     conclude: () => atOnce(session.concluding()),
   };
-}
-
-/** The result if nothing is wrong but stages that are not started. Whatever reads it, it is no pass. */
-function unfinished({ unfinishedAs, seed }: SessionOptions, message: string) {
-  if (unfinishedAs === 'crashed') return { kind: 'crashed', error: message, unfinished: true } as const;
-  const standIn = violationWithoutExecution({ invariant: notStartedId, message, state: {} }, seed);
-  const sample = standIn.counterexample.trace;
-  return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
-}
-
-/** Gathered last of all, so that it changes nothing else. A guest that throws on the way gives none. */
-function* evidenceOf({ evidence, guest, subject, seed }: SessionOptions): Steps<Pick<SessionResult, 'texts'>> {
-  if (!evidence) return {};
-  guest.reseed(seed);
-  try {
-    return { texts: yield* evidence(subject) };
-  } catch (error) {
-    if (!(error instanceof Crash)) throw error;
-    return {};
-  }
-}
-
-/** A right program may have a fast ticker. Its sample must not cost it the pass, by exceeding the limit on output. */
-const fitting = (sample: Trace): Trace => (sample.events.length > sampleEventsMax ? endOf(sample) : sample);
-
-const toldBy = (log: SessionLog) => ({ events: log.events, traceHash: log.hash(), coverage: log.coverage() });
-
-/** The first `count` ids. If `wanted` comes later, it takes the last place. */
-function firstWith(wanted: string | undefined, ids: readonly string[], count: number): string[] {
-  const first = ids.slice(0, count);
-  return wanted !== undefined && ids.indexOf(wanted) >= count ? first.with(-1, wanted) : first;
 }

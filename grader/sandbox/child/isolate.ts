@@ -100,8 +100,13 @@ export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, c
 
 /** Asks on one of isolated-vm's threads, which have far more stack than V8 allows the main one. */
 async function ask(entry: Entry, command: RealmCommand, module?: ivm.Reference, pulse?: Pulse): Promise<RealmReply> {
-  const opening = module ? [module.derefInto(), pulse?.counter] : [];
-  let text = (await entry.apply(undefined, [JSON.stringify(command), ...opening])) as unknown as string;
+  // The counter goes in once, with the submission.
+  const counter = module && pulse?.counter;
+  let text = (await entry.apply(undefined, [
+    JSON.stringify(command),
+    module?.derefInto(),
+    counter,
+  ])) as unknown as string;
   // Every return from the isolate runs the guest's microtasks, and there are hundreds of thousands of returns. An
   // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a
   // timer. If a call never returns, the parent kills the process.

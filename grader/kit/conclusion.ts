@@ -1,0 +1,130 @@
+/** Turns what a session has found into its result: shrinks the counterexamples that it shows, and finds their lines. */
+import type { Guest, LocatedViolation, SessionResult, SessionStage, Tally } from '../../contract/judge-session.ts';
+import type { Replay } from '../../contract/replay.ts';
+import { notStartedId, notStartedSentence } from '../../contract/stages.ts';
+import type { Trace } from '../../contract/trace.ts';
+import type { RuleResult } from '../../contract/verdict.ts';
+import { violationsShown } from '../../contract/violations-shown.ts';
+import { violationWithoutExecution } from '../../contract/without-execution.ts';
+import type { Steps } from '../check/steps.ts';
+import type { Broken } from './breaches.ts';
+import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample.ts';
+import { located } from './located.ts';
+import { typicalSample } from './sample.ts';
+import type { Play, Scenario } from './scenario.ts';
+import { Crash, type Subject } from './subject.ts';
+
+/** The options of a session that its conclusion needs. */
+export interface Concluding {
+  scenarios: readonly Scenario[];
+  /** The ids of the rules whose breach is harm. */
+  harms: ReadonlySet<string>;
+  unfinishedAs: 'crashed' | 'failed';
+  evidence: ((subject: Subject) => Steps<Record<string, string>>) | undefined;
+  /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
+  eventsMax: number;
+  subject: Subject;
+  guest: Guest;
+  /** 32 bits. */
+  seed: number;
+  /** Multiplies the effort spent on short counterexamples, to measure how short they can get. Default: 1. */
+  effort?: number;
+  /** A counterexample to play instead of exploring. `seed` is then the seed of the verdict that it comes from. */
+  replay?: Replay;
+}
+
+/** What the schedules showed. */
+export interface Found {
+  /** Its rules are worst first. */
+  tally: Tally & { rules: RuleResult[]; stages?: SessionStage[] };
+  /** By rule, bonuses included. */
+  failures: ReadonlyMap<string, Broken>;
+  crashed: { play: Play; seed: number; crash: Crash } | undefined;
+  /** The first schedule's trace. */
+  first: Trace;
+}
+
+/** Executions, and events in them, spent on making one counterexample smaller. */
+const shrinkTries = 1_000;
+const shrinkEvents = 40_000;
+
+/** A crash or a broken rule comes before any stage that is not started. */
+export function* conclusionOf(options: Concluding, found: Found): Steps<SessionResult> {
+  const { tally, crashed } = found;
+  if (crashed) {
+    const crash = yield* crashOf(shrinkingOf(options), crashed.play, crashed.seed, crashed.crash);
+    return { kind: 'crashed', ...crash, ...tally };
+  }
+  const failed = tally.rules.some(({ id, bonus }) => !bonus && found.failures.has(id));
+  const missing = notStartedSentence(tally.stages ?? []);
+  const result = missing !== '' && !failed ? unfinished(options, missing) : yield* judged(options, found, failed);
+  return { ...tally, ...result, ...(result.kind === 'explored' ? yield* evidenceOf(options) : {}) };
+}
+
+function* judged(options: Concluding, found: Found, failed: boolean) {
+  const { tally, failures, first } = found;
+  const violations = yield* violationsOf(options, found);
+  // One schedule earns only a bonus that it put to the test.
+  const bonus = tally.rules
+    .filter(({ id, bonus, outcome }) => bonus && (options.replay ? outcome === 'held' : !failures.has(id)))
+    .map(({ id }) => id);
+  if (options.replay) return { kind: 'explored' as const, violations, sample: endOf(first), bonus };
+  const typical = failed ? null : yield* typicalSample(options);
+  return { kind: 'explored' as const, violations, sample: fitting(typical ?? first), bonus };
+}
+
+/** The worst broken rules, bonuses last, and every harm however late it comes. */
+function* violationsOf(options: Concluding, { tally, failures }: Found): Steps<LocatedViolation[]> {
+  const { harms, replay, effort = 1 } = options;
+  const shrinking = shrinkingOf(options);
+  const broken = tally.rules.filter(({ id }) => failures.has(id)).toSorted((a, b) => Number(a.bonus) - Number(b.bonus));
+  const ids = broken.map(({ id }) => id);
+  const worst = firstWith(replay?.invariant, ids, effort * violationsShown);
+  const told: Told[] = [];
+  for (const { id, bonus } of broken)
+    if (worst.includes(id) || harms.has(id)) told.push(yield* violationOf(shrinking, id, failures.get(id)!, bonus));
+  const violations: LocatedViolation[] = [];
+  for (const one of told) {
+    const violation = yield* located(shrinking, one);
+    violations.push(harms.has(violation.invariant) ? { ...violation, harm: true } : violation);
+  }
+  return violations;
+}
+
+const shrinkingOf = ({ guest, subject, replay, eventsMax, effort = 1 }: Concluding): Shrinking => ({
+  guest,
+  subject,
+  triesMax: replay ? 0 : shrinkTries * effort,
+  eventsMax: Math.min(shrinkEvents, eventsMax / 5) * effort,
+});
+
+/** The result if nothing is wrong but stages that are not started. Whatever reads it, it is no pass. */
+function unfinished({ unfinishedAs, seed }: Concluding, message: string) {
+  if (unfinishedAs === 'crashed') return { kind: 'crashed', error: message, unfinished: true } as const;
+  const standIn = violationWithoutExecution({ invariant: notStartedId, message, state: {} }, seed);
+  const sample = standIn.counterexample.trace;
+  return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
+}
+
+/** Gathered last of all, so that it changes nothing else. A guest that throws on the way gives none. */
+function* evidenceOf({ evidence, guest, subject, seed }: Concluding): Steps<Pick<SessionResult, 'texts'>> {
+  if (!evidence) return {};
+  guest.reseed(seed);
+  try {
+    return { texts: yield* evidence(subject) };
+  } catch (error) {
+    if (!(error instanceof Crash)) throw error;
+    return {};
+  }
+}
+
+const sampleEventsMax = 2_000;
+
+/** A right program may have a fast ticker. Its sample must not cost it the pass, by exceeding the limit on output. */
+const fitting = (sample: Trace): Trace => (sample.events.length > sampleEventsMax ? endOf(sample) : sample);
+
+/** The first `count` ids. If `wanted` comes later, it takes the last place. */
+function firstWith(wanted: string | undefined, ids: readonly string[], count: number): string[] {
+  const first = ids.slice(0, count);
+  return wanted !== undefined && ids.indexOf(wanted) >= count ? first.with(-1, wanted) : first;
+}
