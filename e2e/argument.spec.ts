@@ -12,10 +12,10 @@ test('kata 3 counts the handler’s lines as one types, and its argument is hand
   const workbench = new Workbench(signedIn);
   await workbench.open('/katas/idempotent-payments', 'timed');
   const lines = workbench.editor.locator('[data-lines]');
-  await expect(lines).toHaveText('5 of 30 lines');
+  await expect(lines).toHaveText('5 of 29 lines');
   const body = Array.from({ length: 28 }, (_, line) => `  a(${line});`).join('\n');
   await workbench.paste(`export async function handlePayment() {\n${body}\n}`);
-  await expect(lines).toHaveText('30 of 30 lines');
+  await expect(lines).toHaveText('30 of 29 lines');
   await expect(lines).toHaveClass(/text-ochre/);
 
   await workbench.editor.getByRole('button', { name: 'Argument' }).click();

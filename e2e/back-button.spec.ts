@@ -181,7 +181,7 @@ test('Back shows the sentence that was saved last, and once it was handed in, th
   await page.goto('/explanations/raft-election');
   await expect(field).toBeEditable();
   await field.fill(sentence);
-  await expect(savedOf(page)).toContainText('revision 1');
+  await expect(savedOf(page)).toHaveAttribute('data-revision', '1');
   await leaveAndReturn(page);
   await expect(field).toBeEditable();
   expect(await field.inputValue()).toBe(sentence);

@@ -67,7 +67,6 @@ test('an editor that is opened second in a page completes, marks and undoes like
 test('a type error is counted and does not stand in the way of submitting', async ({ workbench }) => {
   await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
   await workbench.untilTyped('TypeScript ready, 1 problem');
-  await expect(workbench.editor).toContainText('You can submit even with type errors.');
   await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
   await workbench.submit();
   await workbench.expectVerdict('passed');
@@ -141,21 +140,22 @@ test('all of the workbench is within reach of the keyboard, and Tab leaves the e
   await page.keyboard.press('Control+2');
   await expect(input).toBeFocused();
 
-  const toggle = workbench.editor.getByRole('button', { name: /Tab moves focus/ });
-  await expect(toggle).toHaveAttribute('aria-pressed', 'false');
+  const hint = workbench.editor.locator('.tab-hint');
+  await expect(hint).toBeEmpty();
   await page.keyboard.press('Control+Home');
   await page.keyboard.press('Tab');
   await workbench.expectCaret(1, 3);
   await expect(input).toBeFocused();
+  await expect(hint).toHaveText('Ctrl M lets Tab leave the editor');
   await page.keyboard.press('Control+M');
-  await expect(toggle).toHaveText(/Tab moves focus: on/);
+  await expect(hint).toHaveText('Ctrl M lets Tab indent again');
   await page.keyboard.press('Tab');
   await expect(input).not.toBeFocused();
   await workbench.expectCaret(1, 3);
   await page.keyboard.press('Shift+Tab');
   await expect(input).toBeFocused();
   await page.keyboard.press('Control+M');
-  await expect(toggle).toHaveAttribute('aria-pressed', 'false');
+  await expect(hint).toBeEmpty();
   // Lets the save finish before the account is removed.
   await workbench.expectSaved('saved');
 });

@@ -83,7 +83,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
   await expect(answersOf(page).nth(1)).toBeEditable();
   await expect(page.locator('[data-saved=clean]')).toContainText('No changes');
   await answersOf(page).nth(1).fill(begun);
-  await expect(savedOf(page)).toContainText('revision 1');
+  await expect(savedOf(page)).toHaveAttribute('data-revision', '1');
   await takeScreenshots(page, 'writing-again-saved', expectAccessible);
 
   const elsewhere = await anotherBrowser();
@@ -94,7 +94,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     await expect(answersOf(other).nth(1)).toHaveValue(begun);
     await expect(answersOf(other).nth(1)).toBeEditable();
     await answersOf(other).nth(1).fill(`${begun} Gone on with at work.`);
-    await expect(savedOf(other)).toContainText('revision 2');
+    await expect(savedOf(other)).toHaveAttribute('data-revision', '2');
   });
 
   await test.step('the first one, which is behind, hands in nothing that it does not show', async () => {
@@ -111,7 +111,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     await expect(page.getByText('Offline. Your work is kept in this browser.')).toHaveCount(2);
     await takeScreenshots(page, 'writing-again-offline', expectAccessible);
     await answersOf(other).nth(1).fill(`${begun} Later at work.`);
-    await expect(savedOf(other)).toContainText('revision 3');
+    await expect(savedOf(other)).toHaveAttribute('data-revision', '3');
     await page.context().setOffline(false);
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('This analysis was changed elsewhere');
@@ -120,7 +120,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     await dialog.getByRole('button', { name: 'Both' }).click();
     await dialog.getByRole('button', { name: 'Keep selected' }).click();
     await expect(answersOf(page).nth(1)).toHaveValue(/Later at work\.\n\n[^]*At home again\.$/);
-    await expect(savedOf(page)).toContainText('revision 4');
+    await expect(savedOf(page)).toHaveAttribute('data-revision', '4');
   });
 
   await test.step('the other browser follows once somebody comes back to it, and hands in', async () => {
@@ -165,7 +165,7 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   await expect(page.getByRole('main').getByRole('alert')).toContainText('Couldn’t reach the server.');
   await expect(field(page)).toHaveValue('A leader needs a majority.');
   await context.setOffline(false);
-  await expect(savedOf(page)).toContainText('revision 1');
+  await expect(savedOf(page)).toHaveAttribute('data-revision', '1');
 
   const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
@@ -178,12 +178,12 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   await tab.goto(path);
   await expect(field(tab)).toBeEditable();
   await field(page).fill('A leader needs a majority, and no node votes twice.');
-  await expect(savedOf(page)).toContainText('revision 2');
+  await expect(savedOf(page)).toHaveAttribute('data-revision', '2');
   await expect(field(tab)).toHaveValue('A leader needs a majority, and no node votes twice.');
   await takeScreenshots(tab, 'explanation-saved', expectAccessible);
 
   await field(tab).fill('x'.repeat(100_000));
-  await expect(savedOf(tab)).toContainText('revision 3');
+  await expect(savedOf(tab)).toHaveAttribute('data-revision', '3');
   await tab.getByRole('button', { name: /Submit/ }).click();
   await expect(tab.getByRole('main').getByRole('alert')).toHaveText(
     'This is too long for one sentence. Your text is still here.',

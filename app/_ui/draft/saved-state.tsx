@@ -12,7 +12,7 @@ interface Look {
   word: string;
   /**
    * A few words after the label, if there is room; the strip below the bar has the full sentences. Defaults to the time
-   * and revision of the server's draft.
+   * of the server's draft.
    */
   more?: string;
   /** Announced to screen readers on entering this state. Success is not announced. */
@@ -27,18 +27,11 @@ export function SavedState({ kept, leisure }: { kept: Kept; leisure?: LeisureEnd
   const { tone, glyph, word, more, aloud } = lookOf(kept, leisure);
   const { revision, savedAt } = kept.sync.known;
   return (
-    <span className="saved" data-saved={kept.sync.kind} title={more}>
+    <span className="saved" data-saved={kept.sync.kind} data-revision={revision} title={more}>
       <Status tone={tone} glyph={glyph} small>
         {word}
       </Status>
-      <span className="saved-more">
-        {more ??
-          (savedAt !== null && (
-            <>
-              <LocalTime ms={savedAt} />, revision {revision}
-            </>
-          ))}
-      </span>
+      <span className="saved-more">{more ?? (savedAt !== null && <LocalTime ms={savedAt} />)}</span>
       <span className="sr-only" role="status">
         {aloud}
       </span>

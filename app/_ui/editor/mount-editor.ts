@@ -2,7 +2,6 @@
  * One Monaco editor with a model per language, behind the small interface that a workbench needs. Client only; loaded
  * lazily by code-editor.tsx.
  */
-import { TabFocus } from 'monaco-editor/editor/browser/config/tabFocus.js';
 import type { Language } from '../../../contract/languages.ts';
 import { solutionPath } from './contract.ts';
 import type { FormatReport } from './format-report.ts';
@@ -14,6 +13,7 @@ import { appearance, chosenAppearance, followTheme } from './appearance.ts';
 import { refusePaste } from './no-paste.ts';
 import { revealLine } from './reveal-line.ts';
 import type { EditorSettings } from './settings.ts';
+import { watchTab, type TabState } from './tab-key.ts';
 import { takeText } from './take-text.ts';
 import type { TypeState } from './type-state.ts';
 import { keepTypedLines } from './typed-lines.ts';
@@ -30,7 +30,7 @@ export interface LineRemark {
 export interface EditorListeners {
   onChange(language: Language, source: string): void;
   onCursor(line: number, column: number): void;
-  onTabMovesFocus(on: boolean): void;
+  onTab(state: TabState): void;
   onTypes(state: TypeState): void;
   onFormat(report: FormatReport): void;
   /** The learner tried to paste or drop text while pasting is off. */
@@ -56,7 +56,6 @@ export interface EditorHandle {
   reveal(line: number, column?: number): void;
   remark(language: Language, remarks: readonly LineRemark[]): void;
   clearRemarks(): void;
-  toggleTab(): void;
   focus(): void;
   dispose(): void;
 }
@@ -136,9 +135,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   };
 
   editor.onDidChangeCursorPosition(({ position }) => options.onCursor(position.lineNumber, position.column));
-  // This is Monaco's global switch for all editors. The editor option of the same name does not reflect it.
-  const tabFocus = TabFocus.onDidChangeTabFocus(options.onTabMovesFocus);
-  options.onTabMovesFocus(TabFocus.getTabFocusMode());
+  const tabFocus = watchTab(editor, options.onTab);
   void askTypes();
 
   return {
@@ -210,7 +207,6 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       );
     },
     clearRemarks: () => monaco.editor.removeAllMarkers(remarksOwner),
-    toggleTab: () => TabFocus.setTabFocusMode(!TabFocus.getTabFocusMode()),
     focus: () => editor.focus(),
     dispose() {
       disposed = true;

@@ -1,7 +1,7 @@
 'use client';
 /**
- * The editor's status line: caret position, length of the counted function, vim mode, language service state and what
- * Tab does.
+ * The editor's status line: caret position, length of the counted function, vim mode, language service state and, after
+ * a Tab, how to leave the editor.
  */
 import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
@@ -20,7 +20,7 @@ interface EditorFootProps {
 }
 
 export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
-  const { cursor, types, tabMovesFocus, editor, ready } = solution;
+  const { cursor, types, tab } = solution;
   const limit = lineLimitOf(kata.slug);
   const count = useLineCount(limit?.function ?? null, solution.language, solution.source);
   return (
@@ -33,28 +33,27 @@ export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
       <span className="flex-1 truncate text-right max-wide:invisible" data-types={types.kind}>
         {describeTypes(types)}
       </span>
-      <button
-        type="button"
-        className="tab-switch truncate"
-        aria-pressed={tabMovesFocus}
-        disabled={!ready}
-        onClick={() => editor.current?.toggleTab()}
-      >
-        <kbd translate="no">Ctrl M</kbd> Tab moves focus: <b>{tabMovesFocus ? 'on' : 'off'}</b>
-      </button>
+      <span className="tab-hint" role="status">
+        {tab !== 'indents' && (
+          <>
+            <kbd translate="no">Ctrl M</kbd> {tab === 'kept' ? 'lets Tab leave the editor' : 'lets Tab indent again'}
+          </>
+        )}
+      </span>
     </div>
   );
 }
 
-/** "27 of 30 lines", counted as the judge does. The count must stay below the limit. */
+/** "27 of 29 lines", counted as the judge does. */
 function Lines({ limit, count }: { limit: LineLimit; count: LineCount | null }) {
-  const over = count?.kind === 'counted' && count.lines >= limit.under;
+  const linesMax = limit.under - 1;
+  const over = count?.kind === 'counted' && count.lines > linesMax;
   const words =
     count?.kind === 'counted'
-      ? `${count.lines} of ${limit.under} lines`
+      ? `${count.lines} of ${linesMax} lines`
       : count?.kind === 'absent'
         ? `no ${limit.function}`
-        : `– of ${limit.under} lines`;
+        : `– of ${linesMax} lines`;
   return (
     <span
       className={`whitespace-nowrap ${over ? 'text-ochre' : ''}`}

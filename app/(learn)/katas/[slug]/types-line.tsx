@@ -20,7 +20,7 @@ export function TypesLine({ solution }: { solution: Solution }) {
   const obstacle = obstacleTo(solution);
   return (
     <p className="pane-foot types-line" role="status" title={details.join('\n') || undefined}>
-      <Info {...smallIcon} />
+      {(format || obstacle || contract) && <Info {...smallIcon} />}
       <span className="line-clamp-2">
         {format ? (
           <span className={format.problem ? 'text-ochre' : undefined}>{format.words}</span>
@@ -29,8 +29,7 @@ export function TypesLine({ solution }: { solution: Solution }) {
         ) : (
           <>
             <span className="wide:hidden">{describeTypes(solution.types)}. </span>
-            {contract && <span className="text-ochre">{contract} </span>}
-            You can submit even with type errors.
+            {contract && <span className="text-ochre">{contract}</span>}
           </>
         )}
       </span>

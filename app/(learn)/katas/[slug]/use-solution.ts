@@ -13,6 +13,7 @@ import { standInContract } from '../../../_ui/editor/contract.ts';
 import type { FormatReport } from '../../../_ui/editor/format-report.ts';
 import type { EditorHandle, EditorOptions } from '../../../_ui/editor/mount-editor.ts';
 import type { EditorSettings } from '../../../_ui/editor/settings.ts';
+import type { TabState } from '../../../_ui/editor/tab-key.ts';
 import type { TypeState } from '../../../_ui/editor/type-state.ts';
 
 export interface SolutionSettings {
@@ -41,7 +42,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
   const [sources, setSources] = useState(work.sources);
   const [prose, setProse] = useState(work.prose);
   const [cursor, setCursor] = useState<Cursor>({ line: 1, column: 1 });
-  const [tabMovesFocus, setTabMovesFocus] = useState(false);
+  const [tab, setTab] = useState<TabState>('indents');
   const [types, setTypes] = useState<TypeState>({ kind: 'starting' });
   const [format, setFormat] = useState<FormatReport | null>(null);
   const [pasteRefused, setPasteRefused] = useState(false);
@@ -96,7 +97,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
         if (!given.current) changed.current({ language: of, source });
       },
       onCursor: (line, column) => setCursor({ line, column }),
-      onTabMovesFocus: setTabMovesFocus,
+      onTab: setTab,
       onTypes: setTypes,
       onFormat: (report) => {
         setFormat(report);
@@ -139,7 +140,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
     draft,
     recovered,
     cursor,
-    tabMovesFocus,
+    tab,
     types,
     /** The result of formatting, until the next change. */
     format: format && format.source === sources[language] ? format.outcome : null,
