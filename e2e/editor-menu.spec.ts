@@ -74,6 +74,15 @@ test('vim keys edit and save, leave the workbench’s keys alone, and bring noth
   await keyboard.type('k.');
   await command('w');
   await expect.poll(() => savedSource(database, account.id)).toBe('// smuggled\n// smuggled ok\n   * od ok');
+  await command('%s/\\<OK\\|\\(od\\)/(\\1)/g');
+  await keyboard.press('Tab');
+  await keyboard.type('ggwcwone by one');
+  await keyboard.press('Escape');
+  await keyboard.type('uggwRa b');
+  await keyboard.press('Escape');
+  await keyboard.type('lr\nj0vlr-');
+  await command('w');
+  await expect.poll(() => savedSource(database, account.id)).toBe('// a b\ngled\n-- smuggled ok\n   * (od) ok');
   await command('g/odd/d');
   await expect(status).toContainText(':global isn’t supported');
   await command('map Q ismuggled');

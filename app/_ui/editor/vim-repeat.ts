@@ -4,12 +4,7 @@
  */
 import type { VimMode } from 'monaco-vim';
 import type { monaco } from './monaco.ts';
-
-/** Vim's record of the last insertion. */
-export interface MacroState {
-  isPlaying: boolean;
-  lastInsertModeChanges: { changes: unknown[] };
-}
+import type { MacroState } from './vim-library.ts';
 
 /** Call it after vim has started, so that it has the last word on each edit. */
 export function repeatInsertedText(

@@ -3,8 +3,12 @@ import { initVimMode, VimMode } from 'monaco-vim';
 import type { monaco } from './monaco.ts';
 import { refuseArrivals } from './no-paste.ts';
 import { mendAdapter } from './vim-adapter.ts';
-import { repeatInsertedText, type MacroState } from './vim-repeat.ts';
+import { addMissingKeys } from './vim-keys.ts';
+import { Vim } from './vim-library.ts';
+import { repeatInsertedText } from './vim-repeat.ts';
+import { matchCase } from './vim-search.ts';
 import { VimStatus } from './vim-status.ts';
+import { undoByCommand } from './vim-undo.ts';
 
 export interface VimOptions {
   /** An empty element for the mode, the command line and messages. */
@@ -20,22 +24,6 @@ interface VimSurroundings {
   isRewriting(): boolean;
 }
 
-interface ExParameters {
-  args?: string[];
-}
-
-/** The part of CodeMirror's vim that is used here. monaco-vim's types leave it out. */
-const { Vim } = VimMode as unknown as {
-  Vim: {
-    resetVimGlobalState_(): void;
-    getVimGlobalState_(): { macroModeState: MacroState };
-    mapclear(): void;
-    map(keys: string, toKeys: string, mode?: string): void;
-    defineEx(name: string, prefix: string, run: (vim: VimMode, parameters: ExParameters, mode?: string) => void): void;
-    handleKey(vim: VimMode, key: string): void;
-  };
-};
-
 // `mapclear` cannot remove a mapping of an ex command, so one could carry text into the next attempt. `:imap` and the
 // rest call this too.
 Vim.defineEx('map', 'map', (vim, { args: [keys, toKeys] = [] }, mode) => {
@@ -47,6 +35,12 @@ Vim.defineEx('map', 'map', (vim, { args: [keys, toKeys] = [] }, mode) => {
 // The library's `:g` throws in Monaco, and would stop halfway at the first line where its command finds nothing.
 for (const name of ['global', 'vglobal'])
   Vim.defineEx(name, name[0]!, (vim) => vim.openNotification(`:${name} isn’t supported. Try :%s or a macro`));
+
+// The library's `:y` ignores its range.
+Vim.defineEx('yank', 'y', (vim, { args = [], line = vim.getCursor().line, lineEnd = line }) => {
+  const text = vim.getRange({ line, ch: 0 }, { line: lineEnd, ch: vim.getLine(lineEnd).length });
+  Vim.getRegisterController().pushText(args[0], 'yank', `${text}\n`, true);
+});
 
 // These go straight to the model, which knows nothing of the editor's lock.
 for (const name of ['undo', 'redo'] as const) {
@@ -70,17 +64,19 @@ export function startVim(
     Vim.defineEx(name, prefix, options.onWrite);
 
   const vim = initVimMode(editor, options.status, VimStatus);
-  const unmend = mendAdapter(vim, editor, {
-    isRewriting: options.isRewriting,
-    press: (key) => Vim.handleKey(vim, key),
-  });
+  matchCase(vim);
+  const mends = [
+    mendAdapter(vim, editor, options.isRewriting),
+    addMissingKeys(vim, editor),
+    undoByCommand(vim, editor, options.isRewriting),
+  ];
   const repeating = repeatInsertedText(vim, editor, Vim.getVimGlobalState_().macroModeState);
   // Otherwise `:s` would insert text that was pasted into the command line.
   const allowPaste = options.onPasteRefused && refuseArrivals(options.status, options.onPasteRefused);
   return () => {
     allowPaste?.();
     repeating.dispose();
-    unmend();
+    for (const unmend of mends) unmend();
     vim.dispose();
   };
 }
