@@ -1,6 +1,6 @@
 /** One message of a submission's or run's event stream. */
 import { z } from 'zod';
-import { runReportSchema } from './run-report.ts';
+import { runOutcomeSchema } from './run-report.ts';
 import { ruleOutcomes, verdictSchema } from './verdict.ts';
 
 const queued = z.object({
@@ -46,6 +46,6 @@ export type SubmissionState = z.infer<typeof submissionStateSchema>;
 export const runStateSchema = z.discriminatedUnion('kind', [
   queued,
   running,
-  z.object({ kind: z.literal('done'), report: runReportSchema }),
+  z.object({ kind: z.literal('done'), report: runOutcomeSchema }),
 ]);
 export type RunState = z.infer<typeof runStateSchema>;

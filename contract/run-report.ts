@@ -1,17 +1,20 @@
 /**
- * The result of Run: one execution of the visible scenario. It is never recorded as a submission or checked against a
- * rule.
+ * The result of a run: one execution of the visible scenario, or of a counterexample's schedule. It is never recorded
+ * as a submission.
  */
 import { z } from 'zod';
 import { traceSchema } from './trace.ts';
 import {
+  counterexampleSchema,
   crashedSchema,
   exhaustedSchema,
   internalErrorSchema,
   rejectedSchema,
   remarkSchema,
+  ruleResultSchema,
   stagesSchema,
   unfinishedSchema,
+  violationSchema,
 } from './verdict.ts';
 
 const common = {
@@ -44,3 +47,33 @@ export const runReportSchema = z.discriminatedUnion('kind', [
   internalErrorSchema.extend(common),
 ]);
 export type RunReport = z.infer<typeof runReportSchema>;
+
+/** What a replayed schedule led to. A report names no other rules: in an attempt from memory they are hidden. */
+const findingSchema = z.discriminatedUnion('kind', [
+  /** The replayed rule if it broke again, or else the required rule that a verdict would open with. */
+  z.object({ kind: z.literal('broken'), title: z.string(), violation: violationSchema }),
+  crashedSchema.extend({ counterexample: counterexampleSchema.optional() }),
+  /** A rule about the source's text has no execution, and so no trace. */
+  z.object({ kind: z.literal('nothing'), trace: traceSchema.optional() }),
+]);
+export type ReplayFinding = z.infer<typeof findingSchema>;
+
+const { kata, elapsedMs } = common;
+
+const replayReportSchema = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('replayed'),
+    kata,
+    elapsedMs,
+    /** The rule that the counterexample broke, and how it did this time. Absent if the counterexample was a crash. */
+    rule: ruleResultSchema.optional(),
+    found: findingSchema,
+  }),
+  /** Today's suite cannot read the stored schedule. */
+  z.object({ kind: z.literal('unplayable'), kata }),
+]);
+export type ReplayReport = z.infer<typeof replayReportSchema>;
+
+/** What a run's row holds in the end. A replay that is rejected or exceeds a limit ends like any other run. */
+export const runOutcomeSchema = z.discriminatedUnion('kind', [runReportSchema, replayReportSchema]);
+export type RunOutcome = z.infer<typeof runOutcomeSchema>;

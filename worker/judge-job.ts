@@ -3,12 +3,14 @@ import pRetry from 'p-retry';
 import { languageSchema } from '../contract/languages.ts';
 import type { GradeRequest } from '../contract/request.ts';
 import type { JudgingJob } from '../contract/queue.ts';
-import { runReportSchema } from '../contract/run-report.ts';
+import { replayOrderSchema } from '../contract/replay.ts';
+import { runOutcomeSchema } from '../contract/run-report.ts';
 import { wellFormedJson } from '../contract/text/sanitise.ts';
 import { verdictSchema } from '../contract/verdict.ts';
 import { billed } from '../grader/judge.ts';
 import type { Judge } from '../grader/judge.ts';
 import { backoff } from './backoff.ts';
+import { playAgain } from './play-again.ts';
 import { createProgressNotes } from './progress-notes.ts';
 import type { Finished, JobInput, Records } from './records.ts';
 
@@ -57,13 +59,15 @@ export const nameOf = ({ kind, id }: JudgingJob): string => `${kind} ${id}`;
 
 /** Validates the judge's answer again: a job whose row jsonb refuses, or no page can read, would never finish. */
 async function outcomeOf(
-  job: JudgingJob,
+  job: JobInput,
   request: GradeRequest,
   judge: JobRunner['judge'],
   records: Records,
 ): Promise<Finished> {
   if (job.kind === 'run') {
-    const report = runReportSchema.parse(wellFormedJson(await judge.run(request), Infinity));
+    const order = replayOrderSchema.optional().parse(job.order);
+    const outcome = await (order ? playAgain(judge, request, order) : judge.run(request));
+    const report = runOutcomeSchema.parse(wellFormedJson(outcome, Infinity));
     if (report.kind === 'internal-error') throw new Error(`the judge failed with ${report.id}`);
     return { kind: 'run', id: job.id, report };
   }

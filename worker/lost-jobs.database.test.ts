@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach, expect, it } from 'vitest';
 import { createPrisma } from '../prisma/client.ts';
@@ -6,7 +7,12 @@ import { someAttempt } from '../prisma/testing/attempt.ts';
 import { withTestDatabase } from '../prisma/testing/database.ts';
 import { deadJudgingQueue, judgingQueue } from '../contract/queue.ts';
 import type { JudgingJob } from '../contract/queue.ts';
+import { passedWith } from '../contract/testing/verdicts.ts';
+import type { Verdict } from '../contract/verdict.ts';
+import { judgeJob } from './judge-job.ts';
 import { sendLost } from './lost-jobs.ts';
+import { createRecords } from './records.ts';
+import { takeTurn } from './take-turn.ts';
 
 let database: PrismaClient;
 let boss: PgBoss;
@@ -104,4 +110,28 @@ it('a row that is being judged or has its verdict is never sent again', async ()
   for (const state of ['running', 'done'] as const)
     await database.submission.update({ where: { id: (await waiting()).id }, data: { state } });
   expect(await look()).toBe(0);
+});
+
+it('a replay stays a replay after a failed try and the loss of its job', async () => {
+  const order = { seed: 7, replay: { seed: 9, schedule: [{ kind: 'local' }] } };
+  const code = { kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
+  const { id } = await database.run.create({ data: { accountId, ...code, report: order, createdAt: new Date(0) } });
+  const workerId = randomUUID();
+  const records = createRecords(database, workerId);
+  const tryWith = async (grade: (request: object) => Promise<Verdict>): Promise<void> => {
+    await boss.deleteAllJobs(judgingQueue);
+    await sendLost({ database, boss, now: () => new Date(3_600_000) });
+    const turn = await takeTurn('anybody', { database, workerId });
+    const judge = { grade, run: () => Promise.reject(new Error('not asked for')) };
+    await judgeJob(turn!.input!, { judge, records, workerId, log: () => {} });
+  };
+  await expect(tryWith(() => Promise.reject(new Error('ours')))).rejects.toThrow('ours');
+  await tryWith((request) => {
+    expect(request).toMatchObject(order);
+    return Promise.resolve(passedWith([]));
+  });
+  expect(await database.run.findUnique({ where: { id } })).toMatchObject({
+    state: 'done',
+    report: { kind: 'replayed' },
+  });
 });

@@ -6,7 +6,7 @@ import { findKata } from '../content/catalogue.ts';
 import { decodeText } from '../contract/text/codec.ts';
 import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
 import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '../contract/queue.ts';
-import type { RunReport } from '../contract/run-report.ts';
+import type { RunOutcome } from '../contract/run-report.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { tell } from '../records/queue.ts';
 
@@ -16,10 +16,12 @@ export interface JobInput extends JudgingJob {
   part?: string;
   language: string;
   source: string;
+  /** Set if it is a replay: its `ReplayOrder`, not yet validated. */
+  order?: unknown;
 }
 
 export type Finished =
-  { kind: 'submission'; id: string; verdict: Verdict } | { kind: 'run'; id: string; report: RunReport };
+  { kind: 'submission'; id: string; verdict: Verdict } | { kind: 'run'; id: string; report: RunOutcome };
 
 export interface Records {
   /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */
@@ -62,12 +64,21 @@ export const takingRow = (kind: JudgingJob['kind'], id: Prisma.Sql, workerId: st
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
   returning ${kind}::text as kind, kata, language, source,
-    (${attemptOf[kind]}) is not distinct from 'from-memory' as "fromMemory", pg_notify(${pagesChannel}, json_build_object(
+    (${attemptOf[kind]}) is not distinct from 'from-memory' as "fromMemory",
+    ${kind === 'run' ? Prisma.sql`report` : Prisma.sql`null::jsonb`} as "order", pg_notify(${pagesChannel}, json_build_object(
     'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
 
-export function inputOf(id: string, { kind, kata, language, source, fromMemory }: TakenRow): JobInput {
+export function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
   const part = fromMemory ? findKata(kata)?.fromMemory?.part : undefined;
-  return { kind, id, kata, language, source: decodeText(source), ...(part !== undefined && { part }) };
+  return {
+    kind,
+    id,
+    kata,
+    language,
+    source: decodeText(source),
+    ...(part !== undefined && { part }),
+    ...(order !== null && { order }),
+  };
 }
 
 const outcomeColumns = (finished: Finished): Prisma.Sql =>

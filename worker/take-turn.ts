@@ -56,7 +56,7 @@ const statement = (whose: Whose, workerId: string): Prisma.Sql => Prisma.sql`
     on conflict ("accountId") do update set "begunAt" = excluded."begunAt"
   )
   select id, retry_count as "retryCount", (select account from chosen), (select count(*) > 1 from line) as more,
-    kind, kata, language, source, "fromMemory"
+    kind, kata, language, source, "fromMemory", "order"
   from fetched left join (select * from submission union all select * from run) as taken on true`;
 
 type Row = Omit<Turn, 'input'> & (TakenRow | { kind: null });

@@ -6,6 +6,7 @@ import type { HandedIn } from '../../../contract/hand-in.ts';
 import { languageSchema } from '../../../contract/languages.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
 import { unsavedMsSchema } from '../../../contract/draft.ts';
+import { replayChoiceSchema } from '../../../contract/replay.ts';
 import { sourceLimitBytes } from '../../../contract/request.ts';
 import { encodeText } from '../../../contract/text/codec.ts';
 import { Prisma, type Attempt } from '../../../prisma/generated/client.ts';
@@ -22,6 +23,7 @@ import { countingTry } from '../limit/counting.ts';
 import { runsLimit } from '../limit/limits.ts';
 import { refused, missing } from '../refusal.ts';
 import { mayHandIn } from './policy.ts';
+import { selectOptionalReplayOrder } from './replay-order.ts';
 import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
 
 export const handInSchema = z.object({
@@ -34,6 +36,8 @@ export const handInSchema = z.object({
    */
   attempt: z.uuid().optional(),
   unsavedMs: unsavedMsSchema,
+  /** Makes a run play this counterexample instead of the visible scenario. A submission ignores it. */
+  replay: replayChoiceSchema.optional(),
 });
 export type HandIn = z.input<typeof handInSchema>;
 type Solution = z.output<typeof handInSchema>;
@@ -80,8 +84,9 @@ export async function handInFrom(
 async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<HandedIn | null> {
   const { accountId } = session;
   const input = handInSchema.safeParse(given).data;
-  const kata = input && findKata(input.kata);
-  if (input === undefined || kata === undefined || mayHandInSource(kata, input).kind === 'denied') return null;
+  if (input === undefined || input.replay) return null;
+  const kata = findKata(input.kata);
+  if (kata === undefined || mayHandInSource(kata, input).kind === 'denied') return null;
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
   const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
@@ -104,13 +109,15 @@ const isNearDeadline = ({ deadlineAt }: Attempt, at: Date): boolean =>
 
 async function createJob(
   actor: Actor,
-  { language, source, attempt: believed, unsavedMs }: Solution,
+  { language, source, attempt: believed, unsavedMs, replay }: Solution,
   { kind, kata, createdAt }: { kind: JudgingJob['kind']; kata: Kata; createdAt: Date },
 ): Promise<HandedIn> {
+  const order = kind === 'run' && replay ? await selectOptionalReplayOrder(actor, kata.slug, replay) : undefined;
+  if (order === null) return refused('That counterexample isn’t available. Submit your code to get a new one.');
   const work: Work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
   const jobIn = async (client: Prisma.TransactionClient, attempt: Attempt): Promise<NewJob> =>
     kind === 'run'
-      ? { ...work, kind }
+      ? { ...work, kind, order }
       : { ...work, kind, pastedPercent: await measureArrival(client, attempt, { text: source, unsavedMs }) };
 
   // Nearly all work goes into the open attempt that its page knows, which needs no transaction.

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { HandedIn } from '../../../contract/hand-in.ts';
 import type { Language } from '../../../contract/languages.ts';
+import type { ReplayOrder } from '../../../contract/replay.ts';
 import { encodeText } from '../../../contract/text/codec.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { sendingJob } from '../../../records/queue.ts';
@@ -16,7 +17,7 @@ export interface Work {
   createdAt: Date;
 }
 
-export type NewJob = Work & ({ kind: 'run' } | { kind: 'submission'; pastedPercent: number });
+export type NewJob = Work & ({ kind: 'run'; order?: ReplayOrder } | { kind: 'submission'; pastedPercent: number });
 
 /**
  * A query for the learner's open attempt, which finds nothing if it is not the `believed` one or the quota is used up.
@@ -53,7 +54,7 @@ function inserting(id: string, job: NewJob): Prisma.Sql {
   const values = Prisma.sql`${id}::uuid, ${job.accountId}::uuid, ${job.kata}::text, ${job.language}::text,
     ${encodeText(job.source)}::bytea, ${job.createdAt}::timestamptz`;
   return job.kind === 'run'
-    ? Prisma.sql`insert into "Run" (${columns}) select ${values}`
+    ? Prisma.sql`insert into "Run" (${columns}, report) select ${values}, ${job.order ? JSON.stringify(job.order) : null}::jsonb`
     : Prisma.sql`insert into "Submission" (${columns}, "attemptId", "pastedPercent")
         select ${values}, attempt.id, ${job.pastedPercent}::int`;
 }

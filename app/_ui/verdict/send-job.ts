@@ -2,6 +2,7 @@
 import { bodyTooLarge } from '../../../contract/access/body-limits.ts';
 import { handedInSchema, type HandedIn } from '../../../contract/hand-in.ts';
 import type { Language } from '../../../contract/languages.ts';
+import type { ReplayChoice } from '../../../contract/replay.ts';
 
 export interface JobRequest {
   kata: string;
@@ -11,6 +12,8 @@ export interface JobRequest {
   attempt?: string;
   /** How long the editor has had unsaved changes. */
   unsavedMs?: number;
+  /** Makes a run play this counterexample. */
+  replay?: ReplayChoice;
 }
 
 export type Answer = HandedIn | { kind: 'unreachable' };

@@ -3,14 +3,16 @@
 import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
 import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
+import type { RunOutcome } from '../../../../contract/run-report.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { icon } from '../../../_ui/icon.ts';
 import type { Job } from '../../../_ui/verdict/job.ts';
+import { ReplayView } from '../../../_ui/verdict/replay-view.tsx';
 import { RunView } from '../../../_ui/verdict/run-view.tsx';
 import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
-import { JobView, type LinksOf } from './job-view.tsx';
+import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
 import type { Dock } from './pane-layout.ts';
 import { SubmissionsList } from './submissions-list.tsx';
 import { Tabs } from '../../../_ui/desk/tabs.tsx';
@@ -66,7 +68,7 @@ export function VerdictPane(props: VerdictPaneProps) {
       onAgain={rest.onRunAgain}
       empty="Run executes the visible scenario once in the judge’s sandbox and prints its events. A run isn’t judged or recorded."
       render={({ state, subject }, links) =>
-        state.kind === 'done' && <RunView report={state.report} createdAt={subject.createdAt} {...links} />
+        state.kind === 'done' && <RunOutcomeView report={state.report} createdAt={subject.createdAt} {...links} />
       }
     />
   );
@@ -99,10 +101,14 @@ export function VerdictPane(props: VerdictPaneProps) {
           { name: 'submissions', label: 'Submissions', count: submissions.length, panel: list },
         ]}
         tool={<DockButton dock={rest.dock} onDock={rest.onDock} />}
-        foot={<Provenance submission={submission} />}
       />
     </section>
   );
+}
+
+function RunOutcomeView({ report, ...rest }: { report: RunOutcome; createdAt: number } & SubjectLinks) {
+  if (report.kind === 'replayed' || report.kind === 'unplayable') return <ReplayView report={report} {...rest} />;
+  return <RunView report={report} {...rest} />;
 }
 
 function DockButton({ dock, onDock }: { dock: Dock; onDock(dock: Dock): void }) {
@@ -120,26 +126,5 @@ function DockButton({ dock, onDock }: { dock: Dock; onDock(dock: Dock): void }) 
     >
       <Glyph {...icon} />
     </Button>
-  );
-}
-
-/** The inputs behind the verdict, enough to reproduce it. */
-function Provenance({ submission: { followed } }: { submission: Job<SubmissionState> }) {
-  const verdict = followed?.state.kind === 'done' ? followed.state.verdict : null;
-  return (
-    <p className="pane-foot font-mono" translate="no">
-      {verdict && verdict.suite !== '' && (
-        <>
-          <span className="grow" title={verdict.suite}>
-            suite {verdict.suite.slice(0, 7)}
-          </span>
-          {verdict.traceHash !== '' && (
-            <span className="truncate" title={verdict.traceHash}>
-              trace {verdict.traceHash.slice(0, 8).replace(/(.{4})(?=.)/g, '$1 ')}
-            </span>
-          )}
-        </>
-      )}
-    </p>
   );
 }

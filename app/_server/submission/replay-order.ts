@@ -1,0 +1,34 @@
+/** Finds the counterexample that a learner asks to play again. */
+import type { ReplayChoice, ReplayOrder } from '../../../contract/replay.ts';
+import { type Counterexample, type Verdict, verdictSchema, violationsOf } from '../../../contract/verdict.ts';
+import type { Actor } from '../account/actor.ts';
+import { listHidings } from '../attempt/hiding.ts';
+import { maySeeOldWork } from '../attempt/policy.ts';
+import { database } from '../database.ts';
+
+/**
+ * Null unless the submission is the actor's own, belongs to `kata`, is not hidden by an attempt from memory, and has
+ * that counterexample.
+ */
+export async function selectOptionalReplayOrder(
+  actor: Actor,
+  kata: string,
+  { submission, rule }: ReplayChoice,
+): Promise<ReplayOrder | null> {
+  const row = await database().submission.findUnique({
+    where: { id: submission, accountId: actor.id, kata },
+    select: { attemptId: true, verdict: true },
+  });
+  if (row === null) return null;
+  if (maySeeOldWork(await listHidings(actor), { kata, attempt: row.attemptId }).kind === 'denied') return null;
+  const verdict = verdictSchema.safeParse(row.verdict).data;
+  const counterexample = verdict && counterexampleOf(verdict, rule);
+  if (!verdict || !counterexample) return null;
+  const { seed, schedule } = counterexample;
+  return { seed: verdict.seed, part: verdict.part, replay: { seed, schedule, invariant: rule } };
+}
+
+function counterexampleOf(verdict: Verdict, rule: string | undefined): Counterexample | undefined {
+  if (rule === undefined) return verdict.kind === 'crashed' ? verdict.counterexample : undefined;
+  return violationsOf(verdict).find(({ invariant }) => invariant === rule)?.counterexample;
+}

@@ -1,0 +1,103 @@
+'use client';
+/** The answer to "Did my fix help?": what the counterexample's schedule did on the edited code, and its picture. */
+import { Check, Info, type LucideIcon } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { ofKata } from '../../../content/words/lookup.ts';
+import type { ReplayFinding, ReplayReport } from '../../../contract/run-report.ts';
+import { counted } from '../../../contract/text/counted.ts';
+import type { Trace } from '../../../contract/trace.ts';
+import type { Counterexample, Violation } from '../../../contract/verdict.ts';
+import { DiamondX } from '../diamond-x.ts';
+import { WithCode } from '../prose/with-code.tsx';
+import { Status } from '../status.tsx';
+import { CitedSentence } from './cited-sentence.tsx';
+import { EndingView, type LineLinks, Place } from './ending-view.tsx';
+import { LocalTime } from './local-time.tsx';
+import { answerOf, type ReplayAnswer } from './replay-words.ts';
+import { RunTrace } from './run-trace.tsx';
+import { withoutIdleTimers } from './up-to.ts';
+import { Execution, useTelling } from './violation-view.tsx';
+
+interface ReplayViewProps extends LineLinks {
+  report: ReplayReport;
+  createdAt: number;
+  /** Lines of the source edited since. */
+  edited: number;
+}
+
+const glyphs: Record<ReplayAnswer['tone'], LucideIcon> = { broken: DiamondX, held: Check, caution: Info };
+
+export function ReplayView({ report, createdAt, edited, ...links }: ReplayViewProps) {
+  const { tone, heading, sentence } = answerOf(report);
+  return (
+    <div data-run={report.kind}>
+      <div className="verdict-head">
+        <h2>
+          <Status tone={tone} glyph={glyphs[tone]}>
+            {heading}
+          </Status>
+        </h2>
+        <p className="text-12 text-ink-3">
+          a run, not a verdict, at <LocalTime ms={createdAt} />
+          {edited > 0 && `; ${counted(edited, 'line')} edited since`}
+        </p>
+      </div>
+      <p className="explain mt-2">
+        <WithCode>{sentence}</WithCode>
+      </p>
+      {report.kind === 'replayed' && <Found kata={report.kata} found={report.found} {...links} />}
+    </div>
+  );
+}
+
+function Found({ kata, found, ...links }: { kata: string; found: ReplayFinding } & LineLinks) {
+  switch (found.kind) {
+    case 'broken':
+      return <Broken kata={kata} title={found.title} violation={found.violation} {...links} />;
+    case 'crashed':
+      return (
+        <>
+          <EndingView ending={found} {...links} />
+          {found.counterexample && <UpToTheThrow kata={kata} counterexample={found.counterexample} />}
+        </>
+      );
+    case 'nothing':
+      return found.trace && found.trace.events.length > 0 && <Unbroken kata={kata} trace={found.trace} />;
+  }
+}
+
+const name = 'The new execution';
+
+function Broken({
+  kata,
+  title,
+  violation,
+  ...links
+}: { kata: string; title: string; violation: Violation } & LineLinks) {
+  const { invariant, message, line, counterexample } = violation;
+  const [active, setActive] = useState<number | null>(null);
+  const telling = useTelling(kata, counterexample);
+  return (
+    <article className="mt-4">
+      <h3 className="text-14 text-shu">
+        <WithCode>{title}</WithCode>
+      </h3>
+      <p className="explain mt-2">
+        <CitedSentence message={message} told={telling.told} onActive={setActive} />
+      </p>
+      {line !== undefined && <Place line={line} {...links} />}
+      <Execution rule={invariant} {...{ name, counterexample, telling, active, setActive }} />
+    </article>
+  );
+}
+
+function UpToTheThrow({ kata, counterexample }: { kata: string; counterexample: Counterexample }) {
+  const [active, setActive] = useState<number | null>(null);
+  const telling = useTelling(kata, counterexample);
+  return <Execution {...{ name, counterexample, telling, active, setActive }} />;
+}
+
+function Unbroken({ kata, trace }: { kata: string; trace: Trace }) {
+  const shown = useMemo(() => withoutIdleTimers(ofKata(kata, { trace }).trace).trace, [kata, trace]);
+  return <RunTrace trace={shown} heading={name} />;
+}

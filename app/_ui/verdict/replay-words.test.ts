@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import type { ReplayFinding } from '../../../contract/run-report.ts';
+import { failedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
+import type { RuleResult } from '../../../contract/verdict.ts';
+import { answerOf } from './replay-words.ts';
+
+const answer = (outcome: RuleResult['outcome'] | 'crash', found: ReplayFinding) =>
+  answerOf({
+    kind: 'replayed',
+    kata: 'logical-clocks',
+    elapsedMs: 1,
+    rule: outcome === 'crash' ? undefined : ruleThat(outcome, 'asked'),
+    found,
+  });
+const breaks = (id: string): ReplayFinding => ({
+  kind: 'broken',
+  title: id,
+  violation: failedWith([], [id]).violations[0]!,
+});
+const throws: ReplayFinding = { kind: 'crashed', error: 'Error: no' };
+const nothing: ReplayFinding = { kind: 'nothing' };
+
+it.each([
+  ['It still breaks', 'broken', 'broken', breaks('asked')],
+  ['Another rule breaks', 'broken', 'held', breaks('other')],
+  ['Your code threw', 'broken', 'held', throws],
+  ['It holds here', 'held', 'held', nothing],
+  ['Can’t tell', 'caution', 'not-reached', nothing],
+  ['It still throws', 'broken', 'crash', throws],
+  ['A rule breaks', 'broken', 'crash', breaks('other')],
+  ['It no longer throws here', 'held', 'crash', nothing],
+] as const)('answers “%s” in the tone %s', (heading, tone, outcome, found) => {
+  expect(answer(outcome, found)).toMatchObject({ heading, tone });
+});
+
+it('says that one schedule is not a pass', () => {
+  expect(answer('held', nothing).sentence).toBe(
+    '“Title of asked” held this time. One schedule isn’t a pass: submit to try them all.',
+  );
+});
+
+it('does not credit a rule that the new execution never reached', () => {
+  expect(answer('not-reached', breaks('other')).sentence).toContain('never put “Title of asked” to the test');
+});
+
+it('says what to do about a schedule that the suite can no longer read', () => {
+  expect(answerOf({ kind: 'unplayable', kata: 'logical-clocks' }).sentence).toContain('Submit your code');
+});

@@ -1,0 +1,53 @@
+/** Answers "Did my fix help?" from a replay's report. No answer may sound like a pass. */
+import type { ReplayReport } from '../../../contract/run-report.ts';
+import type { Tone } from '../status.tsx';
+
+export interface ReplayAnswer {
+  tone: Extract<Tone, 'broken' | 'held' | 'caution'>;
+  heading: string;
+  /** Code is in backticks. */
+  sentence: string;
+}
+
+type Replayed = Extract<ReplayReport, { kind: 'replayed' }>;
+
+const noPass = 'One schedule isn’t a pass: submit to try them all.';
+
+export function answerOf(report: ReplayReport): ReplayAnswer {
+  if (report.kind === 'unplayable')
+    return {
+      tone: 'caution',
+      heading: 'Can’t play this counterexample',
+      sentence: 'The kata has changed since that verdict. Submit your code to get a new one.',
+    };
+  const { rule, found } = report;
+  switch (found.kind) {
+    case 'crashed':
+      return { tone: 'broken', heading: rule ? 'Your code threw' : 'It still throws', sentence: sameSchedule };
+    case 'broken':
+      if (found.violation.invariant === rule?.id)
+        return { tone: 'broken', heading: 'It still breaks', sentence: sameSchedule };
+      return {
+        tone: 'broken',
+        heading: rule ? 'Another rule breaks' : 'A rule breaks',
+        sentence: `${whatChanged(rule)} But your code breaks the rule below.`,
+      };
+    case 'nothing':
+      if (rule?.outcome === 'not-reached')
+        return { tone: 'caution', heading: 'Can’t tell', sentence: `${whatChanged(rule)} Submit to find out.` };
+      return {
+        tone: 'held',
+        heading: rule ? 'It holds here' : 'It no longer throws here',
+        sentence: `${whatChanged(rule)} ${noPass}`,
+      };
+  }
+}
+
+const sameSchedule = 'The judge tried the same counterexample on the code in your editor.';
+
+function whatChanged(rule: Replayed['rule']): string {
+  if (rule === undefined) return 'Your code got through this schedule without an error.';
+  return rule.outcome === 'held'
+    ? `“${rule.title}” held this time.`
+    : `The execution took another course, and never put “${rule.title}” to the test.`;
+}
