@@ -1,11 +1,15 @@
 import type { Page } from '@playwright/test';
 import { paidTwice, paidTwiceCited } from '../content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '../content/katas/raft-election/words/testing/two-leaders.ts';
+import { findRule } from '../content/kata-files/read-rules.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
+import { newestOf } from './harness/attempts.ts';
 import { brokenRule, failedVerdict, verdictShowing } from './harness/failed-verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { correct, mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
+import { passMinutes, tellOf } from './harness/time.ts';
 import { Workbench } from './harness/workbench.ts';
 
 /**
@@ -25,13 +29,15 @@ const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promi
   address: async ({ store }, provide) => provide(await store(failedVerdict, brokenRule)),
 });
 
+const { title } = (await findRule('logical-clocks', brokenRule))!;
+
 const current = (page: Page) => page.getByRole('listitem').and(page.locator('[aria-current=step]'));
 
 execution(
   'a learner steps through what broke, by keys, and a link opens the same moment',
   async ({ signedIn: page, address }) => {
     await page.goto(`${address}?at=99`);
-    await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
     await expect(current(page)).toContainText('Receives a message');
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
     await takeScreenshots(page, 'execution', expectAccessible, { thorough: true });
@@ -59,27 +65,95 @@ execution(
   },
 );
 
-execution(
-  'V leads from the workbench to what broke, and back to all that was written',
-  async ({ signedIn: page, address }) => {
-    const workbench = new Workbench(page);
-    await workbench.open();
-    await workbench.typeLine('// v is a letter here');
-    await expect(workbench.text).toContainText('// v is a letter here');
-    await page.keyboard.press('Control+3');
-    await page.keyboard.press('v');
-    await expect(page).toHaveURL(address);
-    await page.getByRole('link', { name: 'Lamport and vector clocks' }).click();
-    await expect(workbench.text).toContainText('// v is a letter here');
-  },
-);
+test('in an attempt the viewer keeps the clock, Esc returns to the code, and one key tries the fix', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  const workbench = new Workbench(page);
+  const { keyboard } = page;
+  const input = workbench.editor.getByRole('textbox', { name: 'Your solution' });
+  const back = page.getByRole('button', { name: 'Back to my code' });
+  await workbench.open('/katas/logical-clocks', 'timed');
+  const verdict = await workbench.judge(mutant('receive-does-not-tick.ts').source, 'failed');
+  const address = await verdict.getByRole('link', { name: 'Step through' }).first().getAttribute('href');
+  await verdict.getByRole('button', { name: 'Did my fix help?' }).first().click();
+  const replay = workbench.verdict.locator('[data-run=replayed]');
+  await expect(replay.getByRole('heading', { level: 2 })).toHaveText('It still breaks');
+  await expect(workbench.verdict.getByRole('tabpanel')).toBeFocused();
+
+  await workbench.paste(correct);
+  await workbench.typeLine('// v is a letter here');
+  await keyboard.press('Alt+p');
+  await expect(replay).toContainText('One schedule isn’t a pass');
+  await expect(replay.getByRole('table')).toBeVisible();
+  await expect(input).toBeFocused();
+  await takeScreenshots(page, 'workbench-replay', expectAccessible);
+  expect(await database.submission.count({ where: { accountId: account.id } })).toBe(1);
+
+  await keyboard.press('Control+3');
+  await keyboard.press('v');
+  await expect(page.getByRole('timer')).toContainText('left of 20:00');
+  await expect(current(page)).toBeVisible();
+  await takeScreenshots(page, 'execution-in-attempt', expectAccessible);
+  await page.getByRole('button', { name: 'Export' }).click();
+  await keyboard.press('Escape');
+  await expect(back).toBeVisible();
+  await keyboard.press('Escape');
+  await expect(input).toBeFocused();
+  await workbench.expectCaret(2, 1);
+  await keyboard.press('Control+Z');
+  await workbench.expectCaret(1, 22);
+
+  await keyboard.press('Control+3');
+  await keyboard.press('v');
+  await expect(back).toBeVisible();
+  await page.goBack();
+  await expect(workbench.verdict.getByRole('tabpanel')).toBeFocused();
+
+  // The execution's own page, as a new tab or the home page opens it.
+  await workbench.expectSaved('saved');
+  await page.goto(address!);
+  await expect(page.getByRole('timer')).toContainText('left of 20:00');
+  await expect(async () => {
+    await keyboard.press('Escape');
+    await expect(page).toHaveURL('/katas/logical-clocks', { timeout: 1000 });
+  }).toPass();
+  await expect(workbench.text).toContainText('// v is a letter here');
+});
+
+test('the deadline submits the last words typed, although the viewer is open', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/logical-clocks', 'timed');
+  await workbench.judge(mutant('receive-does-not-tick.ts').source, 'failed');
+  await workbench.expectSaved('saved');
+  await page.route('**/api/drafts/*', (route) => route.abort());
+  await workbench.typeLine('// last words');
+  await page.keyboard.press('Control+3');
+  await page.keyboard.press('v');
+  await expect(page.getByRole('button', { name: 'Back to my code' })).toBeVisible();
+
+  const { id } = await newestOf(database, account);
+  await passMinutes(database, id, 20);
+  await page.unrouteAll();
+  await tellOf(database, id);
+  await expect(page.getByRole('timer')).toContainText('last draft submitted', { timeout: 60_000 });
+  const last = await database.submission.findFirstOrThrow({ where: { attemptId: id, by: 'deadline' } });
+  expect(Buffer.from(last.source).toString()).toContain('// last words');
+  await page.keyboard.press('Escape');
+  await expect(workbench.text).toContainText('// last words');
+});
 
 execution('an instructor fills the screen with it, without a keyboard', async ({ signedIn: page, address }) => {
   await page.goto(address);
   await page.getByRole('button', { name: 'View', exact: true }).click();
   await page.getByRole('button', { name: 'Full screen' }).click();
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeHidden();
-  await expect(page.getByRole('heading', { name: brokenRule })).toBeVisible();
+  await expect(page.getByRole('heading', { name: title })).toBeVisible();
   await page.getByRole('button', { name: 'Back one step' }).click();
   // Ticks 1 and 2 are not causes, so the step skips them.
   await expect(page.getByText('tick 0', { exact: true })).toBeVisible();

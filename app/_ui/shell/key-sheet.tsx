@@ -20,7 +20,9 @@ import { Modal } from './modal.tsx';
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
   const id = useId();
   const afterPass = path.endsWith('/passed');
-  const inWorkbench = path.startsWith('/katas/') && !afterPass;
+  // In an attempt, the viewer covers the workbench without changing the address.
+  const inViewer = document.querySelector('.viewer') !== null;
+  const inWorkbench = path.startsWith('/katas/') && !afterPass && !inViewer;
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[26rem]">
       <div className="p-5">
@@ -30,7 +32,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
         {inWorkbench && <Section title="Diagram" keys={diagram} />}
         {(inWorkbench || /^\/submissions\/[^/]+$/.test(path)) && <Section title="Verdict" keys={verdict} />}
         {afterPass && <Section title="Solutions" keys={solutions} />}
-        {path.includes('/executions/') && <Section title="Execution" keys={viewer} />}
+        {inViewer && <Section title="Execution" keys={viewer} />}
         {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
         {path.includes('/rules/') && <Section title="Rule" keys={rule} />}
         {path.startsWith('/reviews/') && <Section title="Reviews" keys={reviews} />}

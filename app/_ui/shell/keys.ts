@@ -15,6 +15,7 @@ export const everywhere: readonly KeyHelp[] = [
 export const workbench: readonly KeyHelp[] = [
   { keys: ['Ctrl', '↵'], does: 'Submit' },
   { keys: ['Ctrl', "'"], does: 'Run the visible scenario' },
+  { keys: ['Alt', 'P'], does: 'Play the counterexample on your edited code' },
   { keys: ['Shift', 'Alt', 'F'], does: 'Format your code' },
   { keys: ['Alt', 'Z'], does: 'Toggle word wrap' },
   { keys: ['Ctrl', 'M'], does: 'Toggle whether Tab indents or moves focus' },
@@ -36,6 +37,7 @@ export const viewer: readonly KeyHelp[] = [
   { keys: ['T'], does: 'Rotate the diagram' },
   { keys: ['L'], does: 'Copy a link to this event' },
   { keys: ['F'], does: 'Toggle full screen' },
+  { keys: ['Esc'], does: 'In an attempt: back to your code' },
 ];
 
 export const reviews: readonly KeyHelp[] = [

@@ -11,7 +11,7 @@ import { CitedSentence } from '../verdict/cited-sentence.tsx';
 import type { Execution } from './execution.ts';
 
 /** The parts of a rule that the viewer shows. */
-export type RuleShown = Pick<RuleWords, 'title' | 'source'>;
+export type RuleShown = Pick<RuleWords, 'title'> & Partial<Pick<RuleWords, 'source'>>;
 
 interface ClaimProps {
   execution: Execution;
@@ -24,13 +24,8 @@ export const Claim = memo(function Claim({ execution, rule, onPick }: ClaimProps
   return (
     <section className="claim" aria-labelledby="claim">
       <div className="min-w-0">
-        <h1 id="claim">{headOf(execution)}</h1>
-        {rule && (
-          <p className="claim-rule">
-            <WithCode>{rule.title}</WithCode>.{' '}
-            <span className="text-ink-3">{rule.source.replace(/^the /, 'The ')}</span>
-          </p>
-        )}
+        <h1 id="claim">{headOf(execution, rule)}</h1>
+        {rule?.source && <p className="claim-rule">{rule.source.replace(/^the /, 'The ')}</p>}
       </div>
       <p className="explain" tabIndex={-1}>
         {sentenceOf(execution, onPick)}
@@ -39,7 +34,7 @@ export const Claim = memo(function Claim({ execution, rule, onPick }: ClaimProps
   );
 });
 
-function headOf(execution: Execution) {
+function headOf(execution: Execution, rule: RuleShown | null) {
   switch (execution.kind) {
     case 'violation': {
       const { invariant, bonus } = execution.violation;
@@ -47,9 +42,15 @@ function headOf(execution: Execution) {
         <>
           <span className="status text-shu">
             <DiamondX {...icon} />
-            <span className="invariant" translate="no">
-              {invariant}
-            </span>
+            {rule ? (
+              <span>
+                <WithCode>{rule.title}</WithCode>
+              </span>
+            ) : (
+              <span className="invariant" translate="no">
+                {invariant}
+              </span>
+            )}
           </span>
           {bonus && <span className="tag">bonus</span>}
         </>

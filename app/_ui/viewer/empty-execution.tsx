@@ -1,18 +1,25 @@
 'use client';
 /** An execution in which nothing happened, as when a submission threw before the first event. */
 import { EmptyRing } from '../empty-ring.tsx';
-import { Claim } from './claim.tsx';
+import type { AttemptFrame } from './attempt-frame.tsx';
+import { Claim, type RuleShown } from './claim.tsx';
+import type { Execution } from './execution.ts';
 import { useCopyLink } from './use-copy-link.ts';
-import { ViewerBar } from './viewer-bar.tsx';
-import type { ViewerProps } from './viewer.tsx';
+import { type Crumb, ViewerBar } from './viewer-bar.tsx';
 
-const address = () => window.location.href;
+interface EmptyExecutionProps {
+  execution: Execution;
+  rule: RuleShown | null;
+  crumbs: readonly Crumb[];
+  attempt?: AttemptFrame;
+  path?: string;
+}
 
-export function EmptyExecution({ execution, rule, crumbs }: Pick<ViewerProps, 'execution' | 'rule' | 'crumbs'>) {
-  const { copied, copyLink } = useCopyLink(address);
+export function EmptyExecution({ execution, rule, crumbs, attempt, path = '' }: EmptyExecutionProps) {
+  const { copied, copyLink } = useCopyLink(() => new URL(path, window.location.href).href);
   return (
     <div className="app viewer">
-      <ViewerBar crumbs={crumbs} title="Execution" copied={copied} onCopy={copyLink}>
+      <ViewerBar crumbs={crumbs} attempt={attempt} title="Execution" copied={copied} onCopy={copyLink}>
         {null}
       </ViewerBar>
       <Claim execution={execution} rule={rule} onPick={() => undefined} />

@@ -1,7 +1,13 @@
 /** The executions in a verdict, and their names in the viewer's address. */
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { type Counterexample, type Verdict, type Violation, violationsOf } from '../../../contract/verdict.ts';
+import {
+  type Counterexample,
+  harmFirst,
+  type Verdict,
+  type Violation,
+  violationsOf,
+} from '../../../contract/verdict.ts';
 import type { Execution as Taken } from '../take-along/execution.ts';
 
 export type Execution =
@@ -25,9 +31,9 @@ export function executionOf(verdict: Verdict, name: string): Execution | null {
   return verdict.kind === 'passed' && name === sampleName ? { kind: 'sample', trace: verdict.sample } : null;
 }
 
-/** The name of the execution to open first: the worst violation, or the crash. Null if nothing failed. */
+/** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
 export function firstExecution(verdict: Verdict): string | null {
-  if (verdict.kind === 'failed') return verdict.violations[0]?.invariant ?? null;
+  if (verdict.kind === 'failed') return harmFirst(violationsOf(verdict))[0]?.invariant ?? null;
   return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
 }
 

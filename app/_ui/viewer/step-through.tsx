@@ -1,32 +1,65 @@
 'use client';
-/** Links a verdict to the viewer: a button beside each execution, and V for the most important one. */
-import { StepForward } from 'lucide-react';
+/** The buttons beside each execution in a verdict, and V for the one that the verdict opens with. */
+import { RotateCw, StepForward } from 'lucide-react';
 import { useRouter } from 'next/navigation';
+import { createContext, use, type MouseEvent } from 'react';
 import type { Verdict } from '../../../contract/verdict.ts';
-import { buttonClass } from '../button.tsx';
+import { Button, buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import { Link, useLinkStatus } from '../link.tsx';
 import { useKeys } from '../shell/use-keys.ts';
-import { executionPath, firstExecution } from './execution.ts';
+import { executionPath, firstExecution, sampleName } from './execution.ts';
+
+/** What an attempt's workbench does with an execution of the verdict that it shows. Each takes the execution's name. */
+export interface ExecutionCommands {
+  view(name: string): void;
+  replay(name: string): void;
+  canReplay: boolean;
+}
+
+/** Null outside an attempt. There is no code to replay on, and the viewer is a page of its own. */
+export const InAttempt = createContext<ExecutionCommands | null>(null);
 
 interface StepThroughProps {
   /** The submission's id. */
   submission: string;
   /** The execution's name in the viewer's address. */
   name: string;
-  /** Whether V opens this execution. */
+  /** Whether the keys choose this execution. */
   first: boolean;
 }
 
 export function StepThrough({ submission, name, first }: StepThroughProps) {
+  const commands = use(InAttempt);
+  const viewHere = (event: MouseEvent) => {
+    // With a modifier, the link opens a new tab or window as usual.
+    if (!commands || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    commands.view(name);
+  };
   return (
-    <Link
-      className={buttonClass({}, 'mt-3')}
-      href={executionPath(submission, name)}
-      aria-keyshortcuts={first ? 'v' : undefined}
-    >
-      <Face first={first} />
-    </Link>
+    <div className="mt-3 flex flex-wrap gap-2">
+      <Link
+        className={buttonClass()}
+        href={executionPath(submission, name)}
+        aria-keyshortcuts={first ? 'v' : undefined}
+        onClick={viewHere}
+      >
+        <Face first={first} />
+      </Link>
+      {commands && name !== sampleName && (
+        <Button
+          look="ghost"
+          title="Play this counterexample on the code in the editor"
+          aria-keyshortcuts={first ? 'Alt+P' : undefined}
+          disabled={!commands.canReplay}
+          onClick={() => commands.replay(name)}
+        >
+          <RotateCw {...smallIcon} />
+          Did my fix help? {first && <kbd translate="no">Alt P</kbd>}
+        </Button>
+      )}
+    </div>
   );
 }
 
@@ -44,6 +77,8 @@ function Face({ first }: { first: boolean }) {
 /** `verdict`: null while there is none. */
 export function useStepThroughKey(submission: string | undefined, verdict: Verdict | null): void {
   const router = useRouter();
+  const commands = use(InAttempt);
   const first = verdict && firstExecution(verdict);
-  useKeys({ v: submission && first ? () => router.push(executionPath(submission, first)) : undefined });
+  const view = commands?.view ?? ((name: string) => router.push(executionPath(submission ?? '', name)));
+  useKeys({ v: submission && first ? () => view(first) : undefined });
 }

@@ -5,23 +5,26 @@ import { useCallback, useEffect, useRef } from 'react';
 /** Long enough that a held key writes once: browsers refuse more than 100 writes in 30 s. */
 const restMs = 350;
 
-/** Returns a function that gives the current event's address, for sharing. */
-export function useAddress(cursor: number): () => string {
+/**
+ * Returns a function that gives the current event's address, for sharing. With the `path` of the execution's own page,
+ * it leaves this page's address alone.
+ */
+export function useAddress(cursor: number, path?: string): () => string {
   const first = useRef(cursor);
   const latest = useRef(cursor);
   useEffect(() => {
     latest.current = cursor;
     // An address without an event stays short until the first step.
-    if (first.current === cursor) return;
+    if (first.current === cursor || path !== undefined) return;
     first.current = -1;
     const timer = setTimeout(() => window.history.replaceState(null, '', addressOf(cursor)), restMs);
     return () => clearTimeout(timer);
-  }, [cursor]);
-  return useCallback(() => addressOf(latest.current).href, []);
+  }, [cursor, path]);
+  return useCallback(() => addressOf(latest.current, path).href, [path]);
 }
 
-function addressOf(cursor: number): URL {
-  const address = new URL(window.location.href);
+function addressOf(cursor: number, path = ''): URL {
+  const address = new URL(path, window.location.href);
   address.searchParams.set('at', String(cursor));
   return address;
 }

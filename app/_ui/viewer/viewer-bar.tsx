@@ -1,11 +1,12 @@
 'use client';
-/** The viewer's top bar: breadcrumbs, menus and the link to this step. */
+/** The viewer's top bar: breadcrumbs or an attempt's clock, menus and the link to this step. */
 import { Check, ChevronLeft, ChevronRight, Link2, X } from 'lucide-react';
 import { Fragment, memo, type ReactNode } from 'react';
 import { Button } from '../button.tsx';
 import { icon, smallIcon } from '../icon.ts';
 import { Link } from '../link.tsx';
 import { Brand } from '../shell/brand.tsx';
+import { type AttemptFrame, BackToCode } from './attempt-frame.tsx';
 
 export interface Crumb {
   title: string;
@@ -17,36 +18,27 @@ interface ViewerBarProps {
   crumbs: readonly Crumb[];
   /** This page. */
   title: string;
+  /** Replaces the breadcrumbs. */
+  attempt?: AttemptFrame;
   copied: 'no' | 'yes' | 'refused';
   onCopy(): void;
   /** The bar's other controls. */
   children: ReactNode;
 }
 
-export const ViewerBar = memo(function ViewerBar({ crumbs, title, copied, onCopy, children }: ViewerBarProps) {
-  const [first] = crumbs;
+export const ViewerBar = memo(function ViewerBar(props: ViewerBarProps) {
+  const { crumbs, title, attempt, copied, onCopy, children } = props;
   return (
     <header className="topbar viewer-bar">
-      <Brand compact />
-      <nav className="crumbs grow" aria-label="Breadcrumb">
-        {first && (
-          <Link href={first.href} className="flex items-center gap-1 truncate wide:hidden">
-            <ChevronLeft {...icon} />
-            <span className="truncate">{first.title}</span>
-          </Link>
-        )}
-        {crumbs.map((crumb) => (
-          <Fragment key={crumb.href}>
-            <Link href={crumb.href} className="truncate max-wide:hidden">
-              {crumb.title}
-            </Link>
-            <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />
-          </Fragment>
-        ))}
-        <span aria-current="page" className="max-wide:sr-only">
-          {title}
-        </span>
-      </nav>
+      {attempt ? (
+        <>
+          <BackToCode onBack={attempt.onBack} />
+          <span className="grow" />
+          {attempt.timer}
+        </>
+      ) : (
+        <Trail crumbs={crumbs} title={title} />
+      )}
       {children}
       <Button className="copy-link" title="Copy link, L" onClick={onCopy}>
         {copied === 'no' ? (
@@ -67,3 +59,31 @@ export const ViewerBar = memo(function ViewerBar({ crumbs, title, copied, onCopy
     </header>
   );
 });
+
+function Trail({ crumbs, title }: Pick<ViewerBarProps, 'crumbs' | 'title'>) {
+  const [first] = crumbs;
+  return (
+    <>
+      <Brand compact />
+      <nav className="crumbs grow" aria-label="Breadcrumb">
+        {first && (
+          <Link href={first.href} className="flex items-center gap-1 truncate wide:hidden">
+            <ChevronLeft {...icon} />
+            <span className="truncate">{first.title}</span>
+          </Link>
+        )}
+        {crumbs.map((crumb) => (
+          <Fragment key={crumb.href}>
+            <Link href={crumb.href} className="truncate max-wide:hidden">
+              {crumb.title}
+            </Link>
+            <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />
+          </Fragment>
+        ))}
+        <span aria-current="page" className="max-wide:sr-only">
+          {title}
+        </span>
+      </nav>
+    </>
+  );
+}

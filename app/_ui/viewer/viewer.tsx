@@ -5,8 +5,10 @@ import { ofKata } from '../../../content/words/lookup.ts';
 import { Picture } from '../space-time/picture.tsx';
 import { count } from '../verdict/words.ts';
 import { Announcer } from './announcer.tsx';
+import type { AttemptFrame } from './attempt-frame.tsx';
 import { CallTable } from './call-table.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
+import { EmptyExecution } from './empty-execution.tsx';
 import { type Execution, shownOf, takenAlong, upToTheBreak } from './execution.ts';
 import { narrationOf } from './narration.ts';
 import { type Front, Peek } from './peek.tsx';
@@ -34,9 +36,17 @@ export interface ViewerProps {
   crumbs: readonly Crumb[];
   /** The index of the first event to show; null for the violation. */
   at: number | null;
+  /** Set during an attempt at this kata. */
+  attempt?: AttemptFrame;
+  /** The path of the execution's own page, if the viewer covers another one. */
+  path?: string;
 }
 
-export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps) {
+export function Viewer(props: ViewerProps) {
+  return shownOf(props.execution).trace.events.length === 0 ? <EmptyExecution {...props} /> : <Steps {...props} />;
+}
+
+function Steps({ execution, kata, suite, rule, crumbs, at, attempt, path }: ViewerProps) {
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
@@ -58,7 +68,7 @@ export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps
       />
     );
   }, [execution, kata, suite, look, moves]);
-  const { copied, copyLink } = useCopyLink(useAddress(cursor));
+  const { copied, copyLink } = useCopyLink(useAddress(cursor, path));
 
   useViewerKeys(
     {
@@ -93,7 +103,7 @@ export function Viewer({ execution, kata, suite, rule, crumbs, at }: ViewerProps
       data-calls={calls !== null || undefined}
       data-full={isFull || undefined}
     >
-      <ViewerBar crumbs={crumbs} title={title} copied={copied} onCopy={copyLink}>
+      <ViewerBar {...{ crumbs, title, attempt, copied }} onCopy={copyLink}>
         {menus}
       </ViewerBar>
       <Claim execution={execution} rule={rule} onPick={moves.to} />

@@ -29,9 +29,11 @@ interface EditorPaneProps {
   /** The starter for the current language. */
   starter: string;
   tabs: EditorTabs;
+  /** Whether the viewer is open over it. */
+  covered: boolean;
 }
 
-export function EditorPane({ solution, kata, starter, tabs }: EditorPaneProps) {
+export function EditorPane({ solution, kata, starter, tabs, covered }: EditorPaneProps) {
   const { language, editor, ready } = solution;
   const [asking, setAsking] = useState(false);
   const [wasReset, setWasReset] = useState<Language | null>(null);
@@ -48,7 +50,7 @@ export function EditorPane({ solution, kata, starter, tabs }: EditorPaneProps) {
   };
   const inCode = shown === 'code';
   const beginning = solution.pasteOff ? 'signatures' : 'starter';
-  const { settings, changeSettings, format, vimRef } = useEditorMenu(solution, inCode);
+  const { settings, changeSettings, format, vimRef } = useEditorMenu(solution, inCode && !covered);
   const canUndoReset = wasReset === language && solution.source === starter;
   const resetWords = canUndoReset ? 'Undo reset' : kata.prose === 'argument' ? 'Reset' : `Reset to ${beginning}`;
   const resetting = canUndoReset

@@ -1,15 +1,19 @@
 'use client';
-/** Run, submit, show the argument and jump to a line. Each command also brings the right pane to the front. */
+/** Run, submit, replay, step through, show the argument and jump to a line. Each brings its pane to the front. */
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { ReplayChoice } from '../../../../contract/replay.ts';
 import type { Front } from '../../../_ui/desk/desk.tsx';
-import { useShortcuts } from '../../../_ui/desk/use-shortcuts.ts';
+import { useCaughtKeys, useShortcuts } from '../../../_ui/desk/use-shortcuts.ts';
 import { unsavedFor } from '../../../_ui/draft/draft-sync.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
+import { crashName, firstExecution } from '../../../_ui/viewer/execution.ts';
+import type { ExecutionCommands } from '../../../_ui/viewer/step-through.tsx';
 import type { EditorTabs } from './editor-pane.tsx';
 import type { LinksOf } from './job-view.tsx';
 import type { PaneName } from './panes.tsx';
 import type { BenchState } from './use-bench.ts';
+import { useViewing } from './use-viewing.ts';
 import type { VerdictTab } from './verdict-pane.tsx';
 
 export function useBenchCommands(kata: string, bench: BenchState, front: Front<PaneName>) {
@@ -20,8 +24,13 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const argumentField = useRef<HTMLTextAreaElement>(null);
   const promptBody = useRef<HTMLDivElement>(null);
   const verdictBody = useRef<HTMLDivElement>(null);
-  const canRun = active !== null && solution.ready && !jobs.isRunning;
-  const canSubmit = active !== null && solution.ready && !jobs.isSubmitting;
+  /** What the last run played, if that was a counterexample. */
+  const replayed = useRef<ReplayChoice | undefined>(undefined);
+  const viewing = useViewing();
+  const viewed = active && viewing.viewed;
+  const isAtCode = active !== null && solution.ready && viewed === null;
+  const canRun = isAtCode && !jobs.isRunning;
+  const canSubmit = isAtCode && !jobs.isSubmitting;
 
   const work = () => ({
     kata,
@@ -33,8 +42,9 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const showResult = (name: VerdictTab) => {
     setTab(name);
     front.showNow('verdict');
-    // In a small window that hides the editor, so the focus needs a new place.
-    if (document.activeElement?.checkVisibility() === false) verdictBody.current?.focus();
+    // That hides a button in another tab, and in a small window the editor, so the focus needs a new place.
+    const focused = document.activeElement;
+    if (focused === document.body || focused?.checkVisibility() === false) verdictBody.current?.focus();
   };
   const submit = () => {
     if (!canSubmit) return;
@@ -43,12 +53,26 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
     jobs.submit(work());
     showResult('verdict');
   };
-  const run = () => {
+  const play = (replay?: ReplayChoice) => {
     if (!canRun) return;
-    jobs.run(work());
+    replayed.current = replay;
+    jobs.run({ ...work(), replay });
     showResult('run');
   };
+  const run = () => play();
+  const judged = judgedIn(jobs);
+  const executions: ExecutionCommands | null = active &&
+    judged && {
+      view: (name) => viewing.open({ ...judged, name }),
+      replay: (name) => play({ submission: judged.submission, rule: name === crashName ? undefined : name }),
+      canReplay: canRun,
+    };
+  const replayFirst = () => {
+    const first = judged && firstExecution(judged.verdict);
+    if (first) executions?.replay(first);
+  };
   const focusPane = (index: number) => {
+    viewing.close();
     front.showNow((['prompt', 'code', 'verdict'] as const)[index]!);
     [promptBody, editor, verdictBody][index]?.current?.focus();
   };
@@ -57,11 +81,20 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
     front.showNow('code');
     argumentField.current?.focus();
   };
+  const backToCode = () => {
+    setEditorTab('code');
+    focusPane(1);
+  };
   const editorTabs: EditorTabs = { shown: editorTab, onShow: setEditorTab, argumentField };
   useShortcuts({ submit, run, focusPane });
+  useCaughtKeys({ 'Alt+p': replayFirst });
   return {
     canRun,
     run,
+    runAgain: () => play(replayed.current),
+    executions,
+    viewed,
+    backToCode,
     canSubmit,
     submit,
     tab,
@@ -75,6 +108,11 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
 }
 
 export type BenchCommands = ReturnType<typeof useBenchCommands>;
+
+/** The verdict that the workbench shows, with its submission's id. */
+function judgedIn({ submission: { followed } }: BenchState['jobs']) {
+  return followed?.state.kind === 'done' ? { submission: followed.subject.id, verdict: followed.state.verdict } : null;
+}
 
 /** Maps the lines of a job's source to the editor's current text. */
 function linksInto({ solution, active }: BenchState, front: Front<PaneName>): LinksOf {

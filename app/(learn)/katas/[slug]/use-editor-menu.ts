@@ -6,7 +6,7 @@ import { useVim } from '../../../_ui/editor/use-vim.ts';
 import { useCaughtKeys } from '../../../_ui/desk/use-shortcuts.ts';
 import type { Solution } from './use-solution.ts';
 
-/** `inCode` is false while the pane shows the argument instead. */
+/** `inCode` is false while the pane shows the argument instead, or the viewer covers it. */
 export function useEditorMenu({ mounted, ready, draft }: Solution, inCode: boolean) {
   const [settings, changeSettings] = useEditorSettings();
   useEffect(() => mounted?.configure(settings), [mounted, settings]);

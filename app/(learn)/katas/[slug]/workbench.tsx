@@ -9,8 +9,10 @@ import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
 import { Desk, useFront } from '../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../_ui/desk/pane-switch.tsx';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
+import { InAttempt } from '../../../_ui/viewer/step-through.tsx';
 import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './bench-buttons.tsx';
+import { BenchViewer } from './bench-viewer.tsx';
 import { EditorPane } from './editor-pane.tsx';
 import { Panes, useSidePane, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
@@ -43,21 +45,26 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
     flushSync(ending.close);
     commands.showArgument();
   };
+  const { viewed } = commands;
   return (
-    <div className="app">
-      <Desk
-        head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
-        tabs={tabsOf(bench)}
-        front={front}
-        side={{ panes: ['prompt', 'verdict'], current: side }}
-        className="flex flex-col"
-        foot={active && <ActionBar {...buttons} />}
-      >
-        <BenchPanes page={page} bench={bench} commands={commands} front={front.pane} side={side} />
-      </Desk>
+    <InAttempt value={commands.executions}>
+      {active && viewed && <BenchViewer viewed={viewed} active={active} onBack={commands.backToCode} />}
+      {/* Invisible rather than removed, so that each pane keeps its size and its place. */}
+      <div className={viewed ? 'app invisible print:hidden' : 'app'} inert={viewed !== null}>
+        <Desk
+          head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
+          tabs={tabsOf(bench)}
+          front={front}
+          side={{ panes: ['prompt', 'verdict'], current: side }}
+          className="flex flex-col"
+          foot={active && <ActionBar {...buttons} />}
+        >
+          <BenchPanes page={page} bench={bench} commands={commands} front={front.pane} side={side} />
+        </Desk>
+      </div>
       {active && <TabTitle attempt={active.attempt} clock={active.clock} followed={bench.jobs.submission.followed} />}
       <AttemptDialogs kata={kata} extraMinutes={extraMinutes} bench={bench} ending={ending} onArgue={argue} />
-    </div>
+    </InAttempt>
   );
 }
 
@@ -99,6 +106,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       kata={kata}
       starter={page.starters[solution.language] ?? ''}
       tabs={commands.editorTabs}
+      covered={commands.viewed !== null}
     />
   ) : (
     <StartPanel page={page} controls={controls} onOvertime={bench.continueInOvertime} />
@@ -116,7 +124,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       schedules={kata.schedules}
       linksOf={commands.linksOf}
       onSubmitAgain={commands.submit}
-      onRunAgain={commands.run}
+      onRunAgain={commands.runAgain}
       dock={dock}
       onDock={setDock}
       bodyRef={commands.verdictBody}

@@ -1,19 +1,32 @@
 'use client';
 /** Opens the viewer at the event that the address names, even after going back to the page. */
-import { useSearchParams } from 'next/navigation';
+import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import { EmptyExecution } from '../../../../../../_ui/viewer/empty-execution.tsx';
+import type { PageAttempt } from '../../../../../../_ui/attempt/page-attempt.ts';
+import { Timer } from '../../../../../../_ui/attempt/timer.tsx';
+import { useServerClock } from '../../../../../../_ui/attempt/use-countdown.ts';
 import { type Execution, shownOf } from '../../../../../../_ui/viewer/execution.ts';
 import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
 
-/** `json` is the execution as one string, because React would serialise 50,000 events value by value. */
-export function OpenedViewer({ json, ...rest }: Omit<ViewerProps, 'execution' | 'at'> & { json: string }) {
+interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'suite' | 'rule' | 'crumbs'> {
+  /** The execution as one string, because React would serialise 50,000 events value by value. */
+  json: string;
+  /** The author's attempt at this kata, if its clock is running. */
+  running: PageAttempt | null;
+}
+
+export function OpenedViewer({ json, running, ...rest }: OpenedViewerProps) {
   const execution = useMemo(() => JSON.parse(json) as Execution, [json]);
-  const { events } = shownOf(execution).trace;
   const address = useSearchParams();
   // Read once: from here on the address follows the viewer.
-  const [at] = useState(() => askedEvent(address.get('at'), events.length));
-  if (events.length === 0) return <EmptyExecution execution={execution} rule={rest.rule} crumbs={rest.crumbs} />;
-  return <Viewer execution={execution} at={at} {...rest} />;
+  const [at] = useState(() => askedEvent(address.get('at'), shownOf(execution).trace.events.length));
+  const router = useRouter();
+  const clock = useServerClock(running?.id ?? null, running?.serverNow ?? 0);
+  // This page hears no news of the attempt, so its timer says nothing about the draft.
+  const attempt = running && {
+    timer: <Timer attempt={running} clock={clock} drafted={false} />,
+    onBack: () => router.push(`/katas/${rest.kata}`),
+  };
+  return <Viewer execution={execution} at={at} attempt={attempt ?? undefined} {...rest} />;
 }

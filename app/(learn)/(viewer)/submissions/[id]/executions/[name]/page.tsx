@@ -13,6 +13,7 @@ import { HiddenPage } from '../../../../../attempts/_history/hidden-page.tsx';
 import { executionTitle } from '../../../../../submissions/titles.ts';
 import { crumbsOf } from './crumbs.ts';
 import { OpenedViewer } from './opened-viewer.tsx';
+import { selectRunning } from './select-running.ts';
 
 type Params = Promise<{ id: string; name: string }>;
 
@@ -41,9 +42,10 @@ export default async function ExecutionPage({ params }: { params: Params }) {
   const verdict = submission?.state.kind === 'done' ? submission.state.verdict : null;
   const execution = verdict && executionOf(verdict, decodeURIComponent(name));
   if (!submission || !verdict || !execution) notFound();
-  const [rule, learner] = await Promise.all([
+  const [rule, learner, running] = await Promise.all([
     execution.kind === 'violation' ? findRule(submission.kata, execution.violation.invariant) : undefined,
     selectWorkOwner(actor, submission.owner),
+    selectRunning(actor, submission),
   ]);
   return (
     <OpenedViewer
@@ -52,6 +54,7 @@ export default async function ExecutionPage({ params }: { params: Params }) {
       suite={verdict.suite}
       rule={rule ? { title: rule.title, source: rule.source } : null}
       crumbs={crumbsOf(submission, learner)}
+      running={running}
     />
   );
 }

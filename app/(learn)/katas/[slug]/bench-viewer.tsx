@@ -1,0 +1,38 @@
+'use client';
+/** The viewer over the workbench, with the attempt's clock. */
+import { useEffect, useMemo } from 'react';
+import { rulesOf } from '../../../../contract/verdict.ts';
+import { Timer } from '../../../_ui/attempt/timer.tsx';
+import { focusMain } from '../../../_ui/attempt/use-arrival-focus.ts';
+import type { ActiveAttempt } from '../../../_ui/desk/attempt-bar.tsx';
+import { executionOf, executionPath } from '../../../_ui/viewer/execution.ts';
+import { Viewer } from '../../../_ui/viewer/viewer.tsx';
+import type { Viewed } from './use-viewing.ts';
+
+interface BenchViewerProps {
+  viewed: Viewed;
+  active: ActiveAttempt;
+  onBack(): void;
+}
+
+/** Render it before the workbench, so that the link to the main content finds the viewer's. */
+export function BenchViewer({ viewed: { submission, verdict, name }, active, onBack }: BenchViewerProps) {
+  const execution = useMemo(() => executionOf(verdict, name), [verdict, name]);
+  useEffect(focusMain, []);
+  if (execution === null) return null;
+  const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />;
+  return (
+    <div className="viewer-cover">
+      <Viewer
+        execution={execution}
+        kata={verdict.kata}
+        suite={verdict.suite}
+        rule={rulesOf(verdict)?.find(({ id }) => id === name) ?? null}
+        crumbs={[]}
+        at={null}
+        attempt={{ timer, onBack }}
+        path={executionPath(submission, name)}
+      />
+    </div>
+  );
+}
