@@ -177,7 +177,7 @@ test('Back shows the sentence that was saved last, and once it was handed in, th
   signedIn: page,
 }) => {
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
-  const field = page.getByRole('textbox', { name: 'Your sentence' });
+  const field = page.getByRole('textbox', { name: 'Your explanation' });
   await page.goto('/explanations/raft-election');
   await expect(field).toBeEditable();
   await field.fill(sentence);

@@ -23,7 +23,7 @@ const writeAll = (page: Page) => writeAnalysis(page, goodGithubAnalysis);
 
 test('an explanation of two sentences is refused, and one of one sentence is taken', async ({ signedIn: page }) => {
   await page.goto('/explanations/raft-election');
-  const field = page.getByRole('textbox', { name: 'Your sentence' });
+  const field = page.getByRole('textbox', { name: 'Your explanation' });
   await field.fill('A leader needs a majority. No node votes twice in a term.');
   await expect(page.locator('[data-count]')).toHaveText('2 sentences, 12 words (6–60 allowed)');
   await page.getByRole('button', { name: /Submit/ }).click();
@@ -154,7 +154,7 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   account,
 }) => {
   const path = '/explanations/raft-election';
-  const field = (of: Page) => of.getByRole('textbox', { name: 'Your sentence' });
+  const field = (of: Page) => of.getByRole('textbox', { name: 'Your explanation' });
   await page.goto(path);
   await expect(field(page)).toBeEditable();
   await context.setOffline(true);

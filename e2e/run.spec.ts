@@ -1,4 +1,4 @@
-import { correct, inLocalEvent, starter } from './harness/sources.ts';
+import { correct, inLocalEvent } from './harness/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -59,11 +59,11 @@ test('a solution that prints megabytes passes, and its run shows how the output 
   await workbench.judge(source, 'passed');
 });
 
-test('a run of what is not written yet says what it threw, and where', async ({ workbench }) => {
-  await workbench.paste(starter);
+test('a run of code that throws says what it threw, and where', async ({ workbench }) => {
+  const { source, line } = inLocalEvent("throw new Error('boom');");
+  await workbench.paste(source);
   await workbench.page.keyboard.press(`Control+'`);
   const report = await workbench.expectRun('crashed');
-  await expect(report).toContainText('simulate is not written yet');
-  const line = starter.split('\n').findIndex((text) => text.includes('simulate is not written yet')) + 1;
+  await expect(report).toContainText('boom');
   await expect(report.getByRole('button', { name: `line ${line}` })).toBeVisible();
 });
