@@ -137,9 +137,9 @@ test('the deadline submits the last words typed, although the viewer is open', a
   await page.keyboard.press('v');
   await expect(page.getByRole('button', { name: 'Back to my code' })).toBeVisible();
 
-  const { id } = await newestOf(database, account);
-  await passMinutes(database, id, 20);
+  const { id, deadlineAt } = await newestOf(database, account);
   await page.unrouteAll();
+  await passMinutes(database, id, (deadlineAt!.getTime() - Date.now() - 2000) / 60_000);
   await tellOf(database, id);
   await expect(page.getByRole('timer')).toContainText('last draft submitted', { timeout: 60_000 });
   const last = await database.submission.findFirstOrThrow({ where: { attemptId: id, by: 'deadline' } });

@@ -68,7 +68,7 @@ const unchanging = ['.view-lines', '.margin-view-overlays', '[aria-label=Prompt]
 /** Checks WCAG 2.2 A and AA as far as a program can, and names the offending elements. */
 export async function expectAccessible(page: Page, thorough = true): Promise<void> {
   // A pane that is hidden for lack of room needs a switch that brings it back.
-  if ((await page.locator('.pane-behind').filter({ visible: false }).count()) > 0)
+  if ((await page.locator('.pane-behind:not([inert] *)').filter({ visible: false }).count()) > 0)
     await expect(page.locator('.pane-switch:visible')).toHaveCount(1);
   // After a change of colour scheme, a button's background fades and briefly has too little contrast.
   await page.evaluate(() => {

@@ -9,14 +9,17 @@ import type { Trace } from '../../../contract/trace.ts';
 import type { Counterexample, Violation } from '../../../contract/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { WithCode } from '../prose/with-code.tsx';
+import { SpaceTime } from '../space-time/space-time.tsx';
 import { Status } from '../status.tsx';
 import { CitedSentence } from './cited-sentence.tsx';
-import { EndingView, type LineLinks, Place } from './ending-view.tsx';
+import { EndingView, type LineLinks } from './ending-view.tsx';
+import { EventTable } from './event-table.tsx';
+import { Execution, useTelling } from './execution.tsx';
+import { Fold } from './fold.tsx';
 import { LocalTime } from './local-time.tsx';
 import { answerOf, type ReplayAnswer } from './replay-words.ts';
-import { RunTrace } from './run-trace.tsx';
 import { withoutIdleTimers } from './up-to.ts';
-import { Execution, useTelling } from './violation-view.tsx';
+import { Pointers } from './violation-view.tsx';
 
 interface ReplayViewProps extends LineLinks {
   report: ReplayReport;
@@ -74,7 +77,7 @@ function Broken({
   violation,
   ...links
 }: { kata: string; title: string; violation: Violation } & LineLinks) {
-  const { invariant, message, line, counterexample } = violation;
+  const { invariant, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
   return (
@@ -85,7 +88,7 @@ function Broken({
       <p className="explain mt-2">
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
-      {line !== undefined && <Place line={line} {...links} />}
+      <Pointers violation={violation} {...links} />
       <Execution rule={invariant} {...{ name, counterexample, telling, active, setActive }} />
     </article>
   );
@@ -99,5 +102,24 @@ function UpToTheThrow({ kata, counterexample }: { kata: string; counterexample: 
 
 function Unbroken({ kata, trace }: { kata: string; trace: Trace }) {
   const shown = useMemo(() => withoutIdleTimers(ofKata(kata, { trace }).trace).trace, [kata, trace]);
-  return <RunTrace trace={shown} heading={name} />;
+  const [active, setActive] = useState<number | null>(null);
+  return (
+    <>
+      <figure className="mt-3">
+        <SpaceTime title={name} trace={shown} active={active} onActive={setActive} list={false} />
+      </figure>
+      <div className="verdict-folds">
+        <Fold title="Events as a table" aside={counted(shown.events.length, 'event')}>
+          <div className="scroll-sideways" tabIndex={0} role="region" aria-label={`${name}, as a table`}>
+            <EventTable
+              caption={name}
+              trace={shown}
+              marked={new Set(active === null ? [] : [active])}
+              onPoint={setActive}
+            />
+          </div>
+        </Fold>
+      </div>
+    </>
+  );
 }

@@ -49,8 +49,7 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
   return (
     <InAttempt value={commands.executions}>
       {active && viewed && <BenchViewer viewed={viewed} active={active} onBack={commands.backToCode} />}
-      {/* Invisible rather than removed, so that each pane keeps its size and its place. */}
-      <div className={viewed ? 'app invisible print:hidden' : 'app'} inert={viewed !== null}>
+      <div className="app" inert={viewed !== null}>
         <Desk
           head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
           tabs={tabsOf(bench)}
