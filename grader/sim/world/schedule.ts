@@ -125,6 +125,11 @@ export interface Observer<M, D> {
   /** Makes a node's instance; throws what the submission throws. */
   create(node: number, environment: object): Instance<M>;
   afterStep(step: Step<M, D>): boolean;
+  /**
+   * Whether the running node crashes just before this save. Its step then ends there: the handler's later messages and
+   * saves are lost, and a crash follows as the next step.
+   */
+  crashesBeforeSaving?(node: number, state: D): boolean;
   /** A message reached a node that is played by the judge instead of the submission. */
   scripted(flight: Flight<M, D>): void;
   /** One of the schedule's moments has come. */

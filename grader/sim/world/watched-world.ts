@@ -3,7 +3,7 @@
  * reading its message or state, so that nodes run with the same stack as usual.
  */
 import type { Sights } from '../../../contract/judge-session.ts';
-import type { Flight, Observer, Protocol } from './schedule.ts';
+import type { Observer, Protocol } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 import { World } from './world.ts';
 
@@ -32,8 +32,11 @@ export class WatchedWorld<M, D> extends World<M, D> {
   }
 
   override send(slot: Slot<M, D>, to: number, message: M): void {
+    const nth = this.step.sent.length;
     super.send(slot, to, message);
-    this.#sights.set(this.step.sent.at(-1) as Flight<M, D>, new this.realm.Error());
+    // A node that has crashed in this step sends nothing.
+    const flight = this.step.sent[nth];
+    if (flight !== undefined) this.#sights.set(flight, new this.realm.Error());
   }
 
   override save(slot: Slot<M, D>, state: D): void {

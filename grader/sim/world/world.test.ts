@@ -28,7 +28,7 @@ type Make = (environment: Environment, log: (line: string) => void) => Partial<I
 
 const calm = { delayMinMs: 5, delayMaxMs: 5, loss: 0, duplication: 0, spike: 0, spikeMs: 0 };
 
-function play(make: Make, changes: Partial<WorldSchedule<number>> = {}) {
+function play(make: Make, changes: Partial<WorldSchedule<number>> = {}, fatalSave?: number) {
   const lines: string[] = [];
   const schedule: WorldSchedule<number> = {
     ids: [0, 1],
@@ -53,6 +53,7 @@ function play(make: Make, changes: Partial<WorldSchedule<number>> = {}) {
         lines.push(`${step.at} node ${step.node} ${step.kind}`);
       return true;
     },
+    crashesBeforeSaving: (_node, state) => state === fatalSave,
     scripted: () => undefined,
     moment: () => undefined,
   };
@@ -104,6 +105,22 @@ describe('the network', () => {
     const network = { ...calm, loss: 1 };
     expect(play(counting, { network, calmAt: 0, endAt: 30 }).lines).toHaveLength(3);
   });
+});
+
+test('a node that crashes between two saves keeps the first, and sends nothing after the crash', () => {
+  const saving: Make = ({ id, disk, send }, log) => ({
+    start() {
+      if (id !== 0) return;
+      if (disk.load() !== null) return log(`finds ${disk.load()}`);
+      for (const state of [1, 2, 3]) {
+        disk.save(state);
+        send(1, state);
+      }
+    },
+    receive: (_from, message) => log(`got ${message}`),
+  });
+  const { lines } = play(saving, { faults: [{ kind: 'restart', at: 9, node: 0 }] }, 2);
+  expect(lines).toEqual(['0 node 0 crash', '5 node 1 got 1', '9 node 0 finds 1']);
 });
 
 describe('a node', () => {

@@ -52,6 +52,8 @@ export class World<M, D> implements Host<M, D> {
   #patient = false;
   /** A handler has returned, and the observer has not yet inspected its node. */
   #returned = false;
+  /** Set if the node has crashed in the running handler: its disk at that moment. */
+  #cutShort: { disk: D | null } | null = null;
   /** The last timer's callback, which is blamed for a flood. */
   #lastCallback: unknown = undefined;
 
@@ -116,6 +118,7 @@ export class World<M, D> implements Host<M, D> {
 
   /** Sends a node's message. Only its environment may call this. */
   send(slot: Slot<M, D>, to: number, message: M): void {
+    if (this.#cutShort !== null) return;
     const { index, disk } = slot;
     const flight: Flight<M, D> = { what: 'deliver', id: this.#flights++, from: index, to, message, disk };
     if (this.step.sent === nothing) this.step.sent = this.#outbox = [flight];
@@ -138,6 +141,9 @@ export class World<M, D> implements Host<M, D> {
 
   /** Writes a node's state to its disk. Only its environment may call this. */
   save(slot: Slot<M, D>, state: D): void {
+    if (this.#cutShort === null && this.#observer.crashesBeforeSaving?.(slot.index, state) === true)
+      this.#cutShort = { disk: slot.disk };
+    // A handler cannot be stopped halfway, so it must still read what it writes. `#crashWithin` takes that back.
     slot.disk = state;
   }
 
@@ -161,6 +167,7 @@ export class World<M, D> implements Host<M, D> {
   #reset(schedule: WorldSchedule<D>, scripted: readonly boolean[]): void {
     this.#patient = false;
     this.#returned = false;
+    this.#cutShort = null;
     this.schedule = schedule;
     this.#queue.clear();
     this.#wire.reset(schedule);
@@ -308,7 +315,16 @@ export class World<M, D> implements Host<M, D> {
     this.guard.active = -1;
     const misuse = this.guard.verdict();
     if (misuse !== null) return { kind: 'misused', ...misuse };
+    if (this.#cutShort !== null) return this.#crashWithin(this.#cutShort.disk);
     return this.#observer.afterStep(this.step) ? null : stopped;
+  }
+
+  /** Ends a step in which the node crashed, with what was on its disk by then. */
+  #crashWithin(disk: D | null): Ending | null {
+    const { node } = this.step;
+    this.#cutShort = null;
+    (this.slots[node] as Slot<M, D>).disk = disk;
+    return this.#observer.afterStep(this.step) ? this.#inflict({ kind: 'crash', at: this.now, node }) : stopped;
   }
 
   /** Called when a handler has thrown, either its own error or the guard's refusal. */
