@@ -284,4 +284,61 @@ export default mutants({
     bug: 'The timeout is drawn from a range of 5 ms.',
     edits: [['150 + 150 * this.environment.random()', '200 + 5 * this.environment.random()']],
   },
+  'asks-again-after-its-candidacy': {
+    of: 'ticker.ts',
+    killedBy: 'candidacy-starts-new-term',
+    bug: 'A node goes on asking for votes after it has become a follower.',
+    edits: [["this.state === 'Candidate' && now >= this.askAgainAt", 'now >= this.askAgainAt']],
+  },
+  'lonely-leader-retires': {
+    of: 'leads-while-heard.ts',
+    killedBy: 'election-not-late',
+    bug: 'A leader that has had no majority for two seconds steps down, and starts no election timer.',
+    edits: [
+      ['TIMEOUT_MS = 300', 'TIMEOUT_MS = 2_000'],
+      ['return this.becomeFollower();', "return void (this.state = 'Follower');"],
+    ],
+  },
+  'ticks-22-ms-apart': {
+    of: 'ticker.ts',
+    killedBy: 'election-not-late',
+    bug: 'The clock is polled every 22 ms, so that an election can be 2 ms late.',
+    edits: [
+      ['TICK_MS = 10', 'TICK_MS = 22'],
+      ['HEARTBEAT_MS = 45', 'HEARTBEAT_MS = 30'],
+    ],
+  },
+  'follower-never-draws': {
+    of: 'class-with-fields.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'Only a candidate draws its timeout; a follower always waits 200 ms.',
+    edits: [
+      [
+        '150 + 150 * this.environment.random()',
+        "this.state === 'Candidate' ? 150 + 150 * this.environment.random() : 200",
+      ],
+    ],
+  },
+  'heartbeat-sets-a-fixed-deadline': {
+    of: 'ticker.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'After a heartbeat, the election is always due 200 ms later.',
+    edits: [
+      [
+        ["this.state = 'Follower';", 'this.postponeElection();'],
+        ["this.state = 'Follower';", 'this.electionAt = this.env.now() + 200;'],
+      ],
+    ],
+  },
+  'first-timeout-fixed': {
+    of: 'ticker.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'After every start, the election is due 200 ms later.',
+    edits: [
+      [
+        ['this.postponeElection();', 'this.env.setTimer(TICK_MS, this.tick);'],
+        ['this.electionAt = 200;', 'this.env.setTimer(TICK_MS, this.tick);'],
+      ],
+    ],
+  },
 });

@@ -152,4 +152,24 @@ export default mutants({
       ],
     ],
   },
+  'silent-peer-given-up': {
+    of: 'leads-while-heard.ts',
+    killedBy: 'heartbeat-interval',
+    bug: 'A leader stops sending heartbeats to a peer that has been silent for five seconds.',
+    edits: [
+      [
+        ['for (const peer of this.env.peers)', "  this.env.send(peer, { type: 'AppendEntries'"],
+        [
+          'for (const peer of this.env.peers.filter((one) => this.env.now() - this.heardAt.get(one)! < 5_000))',
+          "  this.env.send(peer, { type: 'AppendEntries'",
+        ],
+      ],
+    ],
+  },
+  'heartbeats-18-ms-apart': {
+    of: 'closures.ts',
+    killedBy: 'heartbeat-interval',
+    bug: 'Heartbeats are 18 ms apart, which is more than the regular and the extra ones together.',
+    edits: [['() => 50, beat', '() => 18, beat']],
+  },
 });

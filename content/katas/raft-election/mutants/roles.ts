@@ -95,4 +95,10 @@ export default mutants({
       ],
     ],
   },
+  'lonely-leader-stands-at-once': {
+    of: 'leads-while-heard.ts',
+    killedBy: 'leader-leads-on',
+    bug: 'A leader that has lost its majority starts the next election without waiting.',
+    edits: [['return this.becomeFollower();', 'return this.becomeCandidate();']],
+  },
 });

@@ -28,4 +28,18 @@ export default mutants({
       ["this.state = 'Candidate';", "this.state = 'candidate';"],
     ],
   },
+  'log-follows-in-a-second-save': {
+    of: 'class-with-fields.ts',
+    killedBy: 'state-well-formed',
+    bug: 'Term and vote are saved without the log first, and then with it.',
+    edits: [
+      [
+        'private save(): void {',
+        [
+          'private save(): void {',
+          '  this.environment.disk.save({ currentTerm: this.currentTerm, votedFor: this.votedFor, log: [] });',
+        ],
+      ],
+    ],
+  },
 });

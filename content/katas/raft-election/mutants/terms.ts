@@ -194,4 +194,19 @@ export default mutants({
     bug: 'A candidate resets its timer on the heartbeat of its own term, but does not become a follower.',
     edits: [["node.state = 'Follower';", "if (node.state !== 'Candidate') node.state = 'Follower';"]],
   },
+  'disk-wiped-before-it-is-rewritten': {
+    of: 'class-with-fields.ts',
+    killedBy: 'term-never-falls',
+    bug: 'A starting node formats its disk, and then writes back what it had loaded.',
+    edits: [
+      [
+        'this.log = saved?.log ?? [];',
+        [
+          'this.log = saved?.log ?? [];',
+          'environment.disk.save({ currentTerm: 0, votedFor: null, log: this.log });',
+          'this.save();',
+        ],
+      ],
+    ],
+  },
 });

@@ -239,4 +239,22 @@ export default mutants({
     bug: 'A candidate that asks once more after it was granted the vote is refused.',
     edits: [['state.votedFor === null || state.votedFor === message.candidateId', 'state.votedFor === null']],
   },
+  'vote-cleared-in-a-save-of-its-own': {
+    of: 'class-with-fields.ts',
+    killedBy: 'vote-kept-within-term',
+    bug: 'A higher term is adopted in two saves: first the cleared vote, then the term.',
+    edits: [['this.currentTerm = term;', ['this.votedFor = null;', 'this.save();', 'this.currentTerm = term;']]],
+  },
+  'own-vote-saved-before-the-term': {
+    of: 'class-with-fields.ts',
+    killedBy: 'vote-kept-within-term',
+    bug: 'A candidate saves its vote for itself under the old term, and then the new term.',
+    edits: [['this.currentTerm += 1;', ['this.votedFor = this.id;', 'this.save();', 'this.currentTerm += 1;']]],
+  },
+  'term-saved-before-the-vote-is-cleared': {
+    of: 'class-with-fields.ts',
+    killedBy: 'saved-vote-is-of-saved-term',
+    bug: 'A higher term is adopted in two saves: first the term, then the cleared vote.',
+    edits: [['this.currentTerm = term;', ['this.currentTerm = term;', 'this.save();']]],
+  },
 });

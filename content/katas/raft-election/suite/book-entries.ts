@@ -31,6 +31,9 @@ export interface NodeBook {
   /** What last reset the election timer. */
   reset: Entry;
   resetCause: string;
+  /** The last reset that the node had to make. It differs after a candidate steps down, which may keep its timer. */
+  firmReset: Entry;
+  firmCause: string;
   /** When this node last sent AppendEntries to each peer, by index, in its present leadership. */
   beats: number[];
   pausedAt: number;
@@ -39,7 +42,23 @@ export interface NodeBook {
   heardTerm: number;
   /** The delays between consecutive elections with no other timer reset between them. */
   rounds: number[];
+  /** How long it waited before each of its other elections, in all its lives, and what had reset its timer. */
+  waits: { cause: string; ms: number }[];
   crash: Entry | null;
+  /** Set from a crash between two saves until the node has restarted. */
+  tear: Tear | null;
+}
+
+/** Why a node cannot safely restart from a state that it saved halfway through an event. */
+export type Flaw = 'older-term' | 'lost-log' | 'lost-vote' | 'stray-vote';
+
+/** An event that a crash cut short, between two saves. */
+export interface Tear extends Entry {
+  flaw: Flaw;
+  saved: RaftDisk;
+  /** The node's term and vote before the event. */
+  term: number;
+  vote: number;
 }
 
 /** One event of a node, before it goes into the books. */
@@ -60,6 +79,8 @@ export interface Turn {
   election: boolean;
   /** This event makes the node leader of its term. */
   wins: boolean;
+  /** The node crashes between two saves of this event. */
+  cutShort: boolean;
   /** How the reported state violates the contract's types, or null. */
   malformed: string | null;
   /** If the state is malformed, the raw term, vote and role for the trace. */
@@ -80,4 +101,6 @@ export interface Vote extends Entry {
 
 export interface Leadership extends Entry {
   node: number;
+  /** How many votes it held when it won. */
+  votes: number;
 }

@@ -7,6 +7,7 @@ import type { Entry, NodeBook, Turn, Vote, Leadership } from './book-entries.ts'
 import { forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
 import { nodeBook, recordFault } from './node-book.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
+import { size } from './rules/rule.ts';
 
 /** The books of one execution. Nodes are given by index unless a method says id. */
 export class Books {
@@ -57,15 +58,16 @@ export class Books {
     return this.#twice.get(voteKey(term, voter));
   }
 
-  /** How many nodes voted for this node in a term, itself included. */
-  votesFor({ id }: NodeBook, term: number): number {
-    const votedFor = ({ index }: NodeBook) =>
-      this.vote(term, index)?.candidate === id || this.twice(term, index)?.[1].candidate === id;
-    return this.nodes.filter(votedFor).length;
+  /** How many votes for its term a node holds once this turn's reply is counted, its own included. */
+  votesHeld(turn: Turn): number {
+    const { node, term, election } = turn;
+    const own = election || this.vote(term, node.index)?.candidate === node.id;
+    return (term === node.term ? size(this.grantsWith(turn)) : 0) + Number(own);
   }
 
-  recordLeader(term: number, node: number, { event, at }: Entry): void {
-    if (!this.#leaders.has(term)) this.#leaders.set(term, { node, event, at });
+  /** `votes` is how many the leader holds. */
+  recordLeader(term: number, node: number, { event, at }: Entry, votes: number): void {
+    if (!this.#leaders.has(term)) this.#leaders.set(term, { node, event, at, votes });
   }
 
   /** Records a turn, after the rules have seen it. */
@@ -77,6 +79,7 @@ export class Books {
         node.up = true;
         node.paused = false;
         node.grants = 0;
+        node.tear = null;
         forgetRounds(node);
         resetTimer(turn, turn.kind === 'start' ? 'it started' : 'it restarted');
         break;
@@ -87,9 +90,11 @@ export class Books {
       default:
         return recordFault(turn, turn.kind);
     }
-    if (turn.wins) node.beats.fill(-Infinity);
+    if (turn.wins) {
+      node.beats.fill(-Infinity);
+      this.recordLeader(turn.term, node.index, turn, this.votesHeld(turn));
+    }
     this.#recordMessages(turn);
-    if (turn.role === 'Leader') this.recordLeader(turn.term, node.index, turn);
     node.term = turn.term;
     node.vote = turn.vote;
     node.role = turn.role;
@@ -114,13 +119,13 @@ export class Books {
       const { to, message } = sent[index] as Flight<RaftMessage, RaftDisk>;
       switch (message.type) {
         case 'RequestVote':
-          this.recordVote(message.term, node.index, node.id, turn);
+          if (asksAsCandidate(turn, message)) this.recordVote(message.term, node.index, node.id, turn);
           break;
         case 'RequestVoteReply':
           if (message.granted) this.recordVote(message.term, node.index, (this.nodes[to] as NodeBook).id, turn);
           break;
         case 'AppendEntries':
-          this.recordLeader(message.term, node.index, turn);
+          this.recordLeader(message.term, node.index, turn, 0);
           node.beats[to] = at;
           break;
         case 'AppendEntriesReply':
@@ -130,5 +135,9 @@ export class Books {
     if (turn.election) this.recordVote(turn.term, node.index, node.id, turn);
   }
 }
+
+/** Whether a RequestVote stands for its sender's own vote. One from a follower's leftover timer does not. */
+export const asksAsCandidate = ({ role, term }: Turn, request: RaftMessage): boolean =>
+  role !== 'Follower' && request.term === term;
 
 const voteKey = (term: number, voter: number): number => term * 16 + voter;

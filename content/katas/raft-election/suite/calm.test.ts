@@ -48,7 +48,7 @@ test('a leader without peers may have nothing left to do, from before the calm o
 test('the very first event of the calm may break the rule', () => {
   expect(found('after(200, this.lead); after(3_000, this.follow); after(3_200, this.lead);')).toEqual({
     'leader-stays':
-      'Node 4 led term 1 and everyone followed it at 385 ms. Nothing failed after that, but node 4 became a follower at 3000 ms.',
+      'Node 4 became leader of term 1 at 200 ms, and everyone followed it by 385 ms. Nothing failed after that, but node 4 became a follower at 3000 ms.',
   });
 });
 

@@ -36,19 +36,19 @@ export class Calm {
    * Call before each turn and at the schedule's end. Once `quietAt` has passed, notes the state that the last turn
    * left.
    */
-  until(at: number, last: Turn): void {
+  until(at: number): void {
     const { quietAt } = this.#watch;
     if (this.#quiet || at < quietAt) return;
     this.#quiet = true;
     const connected = this.#connected();
-    if (connected) this.#watch.settle({ event: last.event, at: quietAt }, connected);
+    if (connected) this.#watch.settle(quietAt, connected);
   }
 
   /** Call after the books record a turn. Returns the rule that it broke, 'seen' if the watch is over, or null. */
   look(turn: Turn): Broken | 'seen' | null {
     if (!this.#quiet) return null;
     const connected = this.#connected();
-    const seen = connected && this.#watch.look(turn, connected);
+    const seen = connected && this.#watch.look(turn, connected, this.#books);
     if (seen === null || seen === 'seen') return seen;
     const { id } = this.#liveness.rule === partitionMajorityElects.id ? partitionMajorityElects : leaderStays;
     return { id, found: seen };
@@ -56,7 +56,7 @@ export class Calm {
 
   /** Call at the schedule's end. Returns the broken rule if no leader emerged. */
   missed(last: Turn, endAt: number): Broken | null {
-    this.until(endAt, last);
+    this.until(endAt);
     const connected = this.#connected();
     const found = connected && this.#watch.missed(last, connected);
     return found && { id: this.#liveness.rule, found };

@@ -25,6 +25,8 @@ test.each([
   ['every-late-vote-starts-heartbeats', /only .* ms after the previous one/],
   ['logs-compared-as-arrays', /compared as numbers, not as text/],
   ['vote-forgotten-at-restart', /^Node 0 started at .* ms with no vote in term \d+, but its disk has a vote for node/],
+  ['last-answer-counts', /it answered an older request, and it does not cancel the vote that had arrived at/],
+  ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\.$/],
   ['role-in-lower-case', /^Node 0’s state is "candidate", not "Follower", "Candidate" or "Leader"/],
 ])('%s', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
@@ -39,4 +41,28 @@ test('an election that comes late cites the valid reset, the invalid one and the
   expect(refused?.message?.type).toBe('RequestVote');
   expect(missed!.at - reset!.at).toBeGreaterThan(320);
   expect(violatedAt).toBe(trace.events.length - 1);
+});
+
+test('a crash between two saves shows the first save, the crash, and a restart without the vote', async () => {
+  const [first] = await verdictOn('vote-cleared-in-a-save-of-its-own');
+  expect(first?.message).toMatch(/^Node 0 saved term 1 with no vote at .* and crashed before its next save\./);
+  const [voted, saved, crash, restart] = first!.counterexample.trace.events.slice(-4);
+  expect(voted?.state).toMatchObject({ currentTerm: 1, votedFor: 0 });
+  expect(saved?.ledger).toMatchObject({ cutShort: true, disk: { currentTerm: 1, votedFor: null } });
+  expect(saved?.sent).toBeUndefined();
+  expect(crash).toMatchObject({ kind: 'crash', at: saved?.at });
+  expect(restart).toMatchObject({ kind: 'restart', state: { currentTerm: 1, votedFor: null } });
+});
+
+test('two leaders come last as the harm, and their diagram has both', async () => {
+  const violations = await verdictOn('duplicate-votes-counted');
+  expect(violations.map(({ invariant, harm }) => [invariant, harm])).toEqual([
+    ['leader-has-majority', undefined],
+    ['single-leader-per-term', true],
+  ]);
+  const { trace, causes } = violations[1]!.counterexample;
+  const [one, other] = causes.map((event) => trace.events[event]!);
+  expect([one?.state.state, other?.state.state]).toEqual(['Leader', 'Leader']);
+  expect(one?.state.currentTerm).toBe(other?.state.currentTerm);
+  expect(one?.node).not.toBe(other?.node);
 });

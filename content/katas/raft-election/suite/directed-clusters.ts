@@ -18,7 +18,8 @@ interface Directed {
   calmAt?: number;
 }
 
-function cluster({
+/** A cluster of the submission's nodes, which must have a leader once its faults have stopped. */
+export function cluster({
   size,
   seed,
   commonDraws = 0,
@@ -57,7 +58,7 @@ const strike = (on: Trigger['on'], then: Trigger['then'], forMs: number, times =
 });
 
 /** Each direction of every link between the two sides of a cluster. */
-const linksAcross = (size: number, side: (node: number) => boolean): { node: number; to: number }[] =>
+export const linksAcross = (size: number, side: (node: number) => boolean): { node: number; to: number }[] =>
   range(size).flatMap((node) => range(size).flatMap((to) => (side(node) === side(to) ? [] : [{ node, to }])));
 
 /** A calm network, every size of cluster; 2 and 4 have majorities of 2 and 3. */

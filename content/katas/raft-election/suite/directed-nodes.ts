@@ -6,11 +6,11 @@ import type { LogEnd, Manners, Move, RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 
 const silent: Manners = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
-const generous: Manners = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };
+export const generous: Manners = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };
 const slow: Manners = { ...generous, delayMaxMs: 900 };
-const saved: RaftDisk = { term: 4, vote: -1, log: [1, 2, 4] };
+export const saved: RaftDisk = { term: 4, vote: -1, log: [1, 2, 4] };
 
-interface Directed {
+export interface Directed {
   size?: number;
   seed: number;
   endAt: number;
@@ -21,7 +21,16 @@ interface Directed {
   faults?: readonly WorldFault[];
 }
 
-function node({ size = 3, seed, endAt, disk, manners = silent, moves = [], faults = [] }: Directed): RaftSchedule {
+/** Node 0 among scripted peers, which by default never answer. */
+export function node({
+  size = 3,
+  seed,
+  endAt,
+  disk,
+  manners = silent,
+  moves = [],
+  faults = [],
+}: Directed): RaftSchedule {
   return {
     world: {
       ids: range(size),
@@ -44,8 +53,8 @@ function node({ size = 3, seed, endAt, disk, manners = silent, moves = [], fault
 const move =
   (type: Move['type']) =>
   (at: number, from: number, termOffset = 0, log: Move['log'] = 'equal'): Move => ({ at, from, type, termOffset, log });
-const request = move('RequestVote');
-const heartbeat = move('AppendEntries');
+export const request = move('RequestVote');
+export const heartbeat = move('AppendEntries');
 const refusal = move('Refusal');
 
 /** Peer 1 leads the next term, with a heartbeat every 50 ms. */
@@ -54,7 +63,8 @@ const leaderUntil = (end: number): Move[] =>
 
 /** The node crashes, and restarts 5 ms later. */
 const crashAt = (at: number): WorldFault[] => lasting({ kind: 'crash', at, node: 0 }, at + 5);
-const crashesEvery = (ms: number, count: number): WorldFault[] => range(count).flatMap((n) => crashAt(ms * (n + 1)));
+export const crashesEvery = (ms: number, count: number): WorldFault[] =>
+  range(count).flatMap((n) => crashAt(ms * (n + 1)));
 
 const basics: Directed[] = [
   // Alone: one election after another, and no two timeouts the same.

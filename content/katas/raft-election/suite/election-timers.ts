@@ -21,7 +21,10 @@ export function recordTimers(turn: Turn): void {
   const { node, at } = turn;
   if (turn.election) {
     if (node.resetCause === electionCause) node.rounds.push(at - node.reset.at);
-    else forgetRounds(node);
+    else {
+      if (node.role === 'Follower') node.waits.push({ cause: node.resetCause, ms: at - node.reset.at });
+      forgetRounds(node);
+    }
     resetTimer(turn, electionCause);
     if (turn.role === 'Leader') node.electableBy = Infinity;
     return;
@@ -62,6 +65,6 @@ export function resetTimer(turn: Turn, cause: string): void {
   const { node, at } = turn;
   node.electableFrom = at + electionMinMs;
   node.electableBy = at + electionMaxMs;
-  node.reset = turn;
-  node.resetCause = cause;
+  node.reset = node.firmReset = turn;
+  node.resetCause = node.firmCause = cause;
 }

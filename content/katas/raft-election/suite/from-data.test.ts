@@ -14,6 +14,7 @@ const mended = inProcessGuest(solution);
 /** A sample that covers each kind of schedule. All mutants would take too long. */
 const sample = [
   'vote-forgotten-at-restart',
+  'vote-cleared-in-a-save-of-its-own',
   'votes-for-everyone',
   'logs-compared-as-arrays',
   'candidate-never-tries-again',

@@ -10,6 +10,7 @@ import { asData } from './as-data.ts';
 import type { Broken } from './broken.ts';
 import { directedClusters, splits, typicalClusters } from './directed-clusters.ts';
 import { directedNodes } from './directed-nodes.ts';
+import { directedTimers } from './directed-timers.ts';
 import { fromData } from './from-data.ts';
 import { type Observed, Player } from './player.ts';
 import * as answers from './rules/answers.ts';
@@ -26,6 +27,7 @@ import { seededCluster, seededNode } from './seeded.ts';
 import { shorterSchedules } from './shorter.ts';
 import { smallerSchedules } from './smaller.ts';
 import { reElectionOf, toldOf, traceOf } from './trace.ts';
+import { twoLeaders } from './two-leaders.ts';
 import { visible } from './visible.ts';
 
 /**
@@ -64,10 +66,18 @@ const liveness = [live.leaderElected, live.leaderStays, live.partitionMajorityEl
 
 /** The player checks rules event by event, so the observation already holds their findings. */
 const asInvariant = (
-  { id, title, explanation, source }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source'>,
+  { id, title, explanation, source, harm }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source' | 'harm'>,
   reached: (observed: Observed) => boolean,
 ) =>
-  invariant<Observed>({ id, title, explanation, source, reached, check: ({ findings }) => findings.get(id) ?? null });
+  invariant<Observed>({
+    id,
+    title,
+    explanation,
+    source,
+    ...(harm && { harm }),
+    reached,
+    check: ({ findings }) => findings.get(id) ?? null,
+  });
 
 const invariants = [
   ...rules.map((rule) => asInvariant(rule, ({ happened }) => isReached(rule, happened))),
@@ -127,14 +137,14 @@ export default defineSuite({
       ...plan,
       id: 'one-node',
       title: 'One node among peers that the judge plays',
-      directed: directedNodes,
+      directed: [...directedNodes, ...directedTimers],
       seeded: seededNode,
     }),
     scenario({
       ...plan,
       id: 'cluster',
       title: 'A cluster of nodes under faults, then calm',
-      directed: [...directedClusters, ...splits],
+      directed: [...directedClusters, ...twoLeaders, ...splits],
       seeded: seededCluster,
       typical: typicalClusters,
     }),

@@ -1,8 +1,10 @@
 /** How one node's book begins, and how faults change it. */
 import { faults, type NodeFaultKind } from '../../../../contract/faults.ts';
-import type { NodeBook, Turn } from './book-entries.ts';
+import type { Entry, NodeBook, Turn } from './book-entries.ts';
 import { catchUpMs } from './election-timers.ts';
 import type { RaftDisk } from './protocol.ts';
+
+const beginning: Entry = { event: 0, at: 0 };
 
 /** A node's book before it starts: a follower that is down, with the term, vote and log on its disk. */
 export function nodeBook(ids: readonly number[], index: number, disk: RaftDisk | null, scripted: boolean): NodeBook {
@@ -20,14 +22,18 @@ export function nodeBook(ids: readonly number[], index: number, disk: RaftDisk |
     grants: 0,
     electableFrom: 0,
     electableBy: Infinity,
-    reset: { event: 0, at: 0 },
+    reset: beginning,
     resetCause: 'it started',
+    firmReset: beginning,
+    firmCause: 'it started',
     beats: ids.map(() => -Infinity),
     pausedAt: 0,
     resumedAt: -Infinity,
     heardTerm: -1,
     rounds: [],
+    waits: [],
     crash: null,
+    tear: null,
   };
 }
 

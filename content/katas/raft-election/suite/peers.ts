@@ -181,7 +181,7 @@ export class Director {
     });
     if (supporters.length < books.majority || !supporters.includes(peer)) return false;
     for (const { index } of supporters) books.recordVote(term, index, peer.id, entry);
-    books.recordLeader(term, peer.index, entry);
+    books.recordLeader(term, peer.index, entry, supporters.length);
     return true;
   }
 

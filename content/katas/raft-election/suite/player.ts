@@ -11,7 +11,8 @@ import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Ending, Flight, Instance, Observer, Step } from '../../../../grader/sim/world/schedule.ts';
 import { WatchedWorld } from '../../../../grader/sim/world/watched-world.ts';
 import { World } from '../../../../grader/sim/world/world.ts';
-import type { Entry, NodeBook, Turn, Details } from './book-entries.ts';
+import { downMs, Saves } from './between-saves.ts';
+import type { Entry, NodeBook, Tear, Turn, Details } from './book-entries.ts';
 import { Books } from './books.ts';
 import { type Broken, Calm } from './calm.ts';
 import { createNode } from './create-node.ts';
@@ -71,6 +72,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #books!: Books;
   #stage!: Stage;
   #triggers!: Triggers;
+  #saves!: Saves;
   #calm: Calm | null = null;
   #instances: (Instance<RaftMessage> | null)[] = [];
   #findings = new Map<string, Finding>();
@@ -127,10 +129,12 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
     const turn = this.#unchanged(step);
+    const tear = this.#saves.end(turn);
+    if (tear !== null) return this.#cutShort(turn, step, tear);
     readTurn(turn, this.#instances[step.node] ?? null, this.#subject);
     if (this.#watched !== null) this.#see(turn, step, this.#watched);
     const books = this.#books;
-    if (turn.event > 0) this.#calm?.until(turn.at, this.#happened[turn.event - 1] as Turn);
+    if (turn.event > 0) this.#calm?.until(turn.at);
     const rules = turn.malformed === null ? this.#rulesFor(turn) : this.#rulesOfForm;
     const anyBroken = this.#brokenAt !== Infinity;
     for (let index = 0; index < rules.length; index++) {
@@ -153,6 +157,11 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     return this.#watchCalm(turn) && turn.at <= this.#brokenAt + goOnMs && turn.event <= this.#brokenAfter + goOnEvents;
   }
 
+  crashesBeforeSaving(node: number, state: RaftDisk): boolean {
+    const { slots, step } = this.#world;
+    return this.#saves.crashesBefore(state, slots[node]?.disk ?? null, step, this.#books.nodes[node] as NodeBook);
+  }
+
   scripted(flight: Flight<RaftMessage, RaftDisk>): void {
     this.#stage.hear(flight, this.#entry());
   }
@@ -173,6 +182,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#books = new Books(world.ids, world.disks, scripted, this.#happened);
     this.#stage = new Stage(schedule, this.#books, this.#world);
     this.#triggers = new Triggers(schedule.triggers);
+    this.#saves = new Saves();
     this.#calm = liveness && new Calm(world, liveness, this.#books);
     this.#instances = world.ids.map(() => null);
     this.#findings = new Map();
@@ -238,6 +248,19 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     const sights = this.#sights;
     if (sights !== null && (step.kind === 'receive' || step.kind === 'timer')) sights.set(turn, sights.get(step));
     this.#details.set(turn, { timers: world.timersOf(step.node), console: this.#subject.printed() });
+  }
+
+  /** Records an event that did not finish. No rule judges it, but one judges the restart. */
+  #cutShort(turn: Turn, step: Step<RaftMessage, RaftDisk>, tear: Tear): true {
+    if (this.#watched !== null) this.#see(turn, step, this.#watched);
+    this.#happened.push(turn);
+    logTurn(this.#log, turn);
+    this.#books.record(turn);
+    turn.node.tear = tear;
+    // The faults have not stopped after all.
+    this.#calm = null;
+    this.#world.inject({ kind: 'restart', at: turn.at + downMs, node: turn.node.index });
+    return true;
   }
 
   #unchanged(step: Step<RaftMessage, RaftDisk>): Turn {

@@ -39,8 +39,8 @@ test('every event of three hundred schedules is pinned: the same seed gives the 
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "159961abb2ef83ef",
-      31202,
+      "e25ffb992eba0b9d",
+      29786,
     ]
   `);
   expect(judge(solution)).toEqual(result);
@@ -60,7 +60,7 @@ describe('a counterexample is what a person can hold in mind', () => {
     const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
     const { message, counterexample } = violationOf(source, 'one-vote-per-term');
     expect(message).toMatch(
-      /^Node 0 voted for node \d at .* ms, crashed at .* ms, and voted for node \d at .* ms, both in term \d/,
+      /^Node 0 voted for (itself|node \d) at .* ms, crashed at .* ms, and voted for node \d at .* ms, both in term \d/,
     );
     expect(counterexample.trace.events.length).toBeLessThanOrEqual(8);
     expect(counterexample.causes).toHaveLength(3);

@@ -74,6 +74,10 @@ function shownDetails(details: Details | undefined): Pick<TraceEvent, 'timers' |
 const logEnd = ({ log }: RaftDisk): Record<string, number> =>
   log.length === 0 ? {} : { lastLogIndex: log.length, lastLogTerm: log.at(-1)! };
 
+/** The field that a complaint about a node's state names first. */
+const fieldIn = (complaint: string): string =>
+  /\b(id|log|state|currentTerm|votedFor)\b/.exec(complaint)?.[0] ?? 'state';
+
 function traceEvent(event: Turn, votes: Votes, arrivals: ReadonlyMap<number, number[]>): TraceEvent {
   const { disk, received } = event;
   const message = (flight: Flight<RaftMessage, RaftDisk>): TraceMessage => {
@@ -99,6 +103,8 @@ function traceEvent(event: Turn, votes: Votes, arrivals: ReadonlyMap<number, num
           ? null
           : { currentTerm: disk.term, votedFor: disk.vote === -1 ? null : disk.vote, ...logEnd(disk) },
       votes: { ...votes },
+      ...(event.cutShort && { cutShort: true }),
+      ...(event.malformed !== null && { malformed: fieldIn(event.malformed) }),
     },
   };
 }

@@ -27,6 +27,7 @@ export function unchangedTurn(
     role,
     election: false,
     wins: false,
+    cutShort: false,
     malformed: null,
     reported: null,
   };

@@ -4,6 +4,7 @@
  */
 import { bringsBack, takesDown } from '../../../../contract/faults.ts';
 import type { Turn } from './book-entries.ts';
+import { asksAsCandidate } from './books.ts';
 import type { RaftDisk } from './protocol.ts';
 
 /** Ids of nodes. */
@@ -46,13 +47,14 @@ export function votesAfter(
 }
 
 /** Records the votes that the turn gave, by a reply or by standing for election. */
-function cast({ given }: Voter, { node, sent, election, term }: Turn, ids: readonly number[]): void {
+function cast({ given }: Voter, turn: Turn, ids: readonly number[]): void {
+  const { node, sent, election, term } = turn;
   const vote = (inTerm: number, candidate: number): void => {
     const before = given.get(inTerm) ?? [];
     if (!before.includes(candidate)) given.set(inTerm, [...before, candidate]);
   };
   for (const { to, message } of sent) {
-    if (message.type === 'RequestVote') vote(message.term, node.id);
+    if (message.type === 'RequestVote' && asksAsCandidate(turn, message)) vote(message.term, node.id);
     if (message.type === 'RequestVoteReply' && message.granted) vote(message.term, ids[to] as number);
   }
   if (election) vote(term, node.id);

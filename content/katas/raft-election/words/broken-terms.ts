@@ -1,11 +1,12 @@
 /** Labels for broken rules about terms, the disk and the contents of messages. */
-import { bringsBack } from '../../../../contract/faults.ts';
+import { bringsBack, takesDown } from '../../../../contract/faults.ts';
+import type { TraceMessage } from '../../../../contract/trace.ts';
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inLine, member } from '../../../words/reading.ts';
 import { logEndInWords } from './logs.ts';
 import { purposeOf, termOf } from './messages.ts';
-import { leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
-import { diskOf, unsaved } from './standing.ts';
+import { earlierWhere, leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
+import { diskOf, isCutShort, unsaved } from './standing.ts';
 
 const roles: ReadonlySet<unknown> = new Set(['Follower', 'Candidate', 'Leader']);
 
@@ -50,13 +51,34 @@ export const brokenTerms: Breaches<Moment> = {
     const whom = disk?.vote === selfOf(moment) ? 'itself' : `node ${inLine(disk?.vote, 5)}`;
     return breach('wrong on disk', 'wrong vote on disk:', `for ${whom}, term ${disk?.term ?? '–'}`);
   },
-  'state-well-formed': ({ event: { state } }) =>
-    roles.has(state.state)
-      ? breach('log changed', 'its log has changed')
-      : breach('invalid state', `state is ${inLine(JSON.stringify(state.state), 15)}`),
+  'state-well-formed': invalidState,
   'messages-well-formed': malformed,
   'candidacy-starts-new-term': falseStart,
 };
+
+/** The rules that a restart breaks if the node crashed between two saves, each with what the node then lacks. */
+const halfSaves: Readonly<Record<string, string>> = {
+  'state-well-formed': 'its log is lost',
+  'term-never-falls': 'its term is lost',
+  'vote-kept-within-term': 'its vote is lost',
+  'saved-vote-is-of-saved-term': 'a vote it never cast',
+};
+
+/** Null unless the rule was broken by restarting after a crash between two saves. */
+export function restartsHalfSaved(rule: string, moment: Moment): Breach | null {
+  if (!Object.hasOwn(halfSaves, rule) || !bringsBack(moment.event.kind)) return null;
+  const last = earlierWhere(moment, ({ event }) => !takesDown(event.kind));
+  return isCutShort(last?.event) ? breach('half saved', 'restarts half saved:', halfSaves[rule]!) : null;
+}
+
+/** Older traces do not name the field. */
+function invalidState({ event: { state, ledger } }: Moment): Breach {
+  const field = ledger?.malformed ?? (roles.has(state.state) ? 'log' : 'state');
+  if (field === 'log') return breach('wrong log', 'starts with a wrong log');
+  if (field === 'id') return breach('wrong id', 'starts with a wrong id');
+  if (field === 'currentTerm' || field === 'votedFor') return breach('invalid state', `${field} is invalid`);
+  return breach('invalid state', `state is ${inLine(JSON.stringify(state.state), 15)}`);
+}
 
 /** Detects a message sent in another node's name. The trace shows no other defect of a message. */
 function malformed(moment: Moment): Breach {
@@ -73,10 +95,21 @@ function falseStart(moment: Moment): Breach {
   const before = `was in term ${was?.term ?? '–'}`;
   if (event.kind === 'start' || bringsBack(event.kind))
     return breach(`now in term ${is.term}`, `comes up in term ${is.term},`, before);
+  const request = event.sent?.find((one) => purposeOf(one) === 'asks');
+  if (request && termOf(request) !== is.term)
+    return breach('wrong term', `asks in term ${termOf(request) ?? '–'}`, `while in term ${is.term ?? '–'}`);
+  if (is.term === was?.term) {
+    if (request && is.role !== 'candidate') return breach('not candidate', 'asks for votes as', standsAs(is));
+    if (was.role !== 'candidate') return breach('no new term', 'no new term, yet', standsAs(is));
+    return wrongLog(request);
+  }
+  if (is.role === 'follower') return breach('no election', `${before}, now`, standsAs(is));
   const [unasked] = leftOut(moment, 'asks');
   if (unasked !== undefined) return breach(`not asked: ${unasked}`, `does not ask node ${unasked}:`, standsAs(is));
   if (is.term !== (was?.term ?? 0) + 1) return breach('wrong term', `${before}, now`, standsAs(is));
   if (is.vote !== selfOf(moment)) return breach('no self-vote', 'no vote for itself, yet', standsAs(is));
-  const { body } = event.sent?.find((one) => purposeOf(one) === 'asks') ?? {};
-  return breach('wrong log', 'wrong log in request:', logEndInWords(body) ?? 'no entry');
+  return wrongLog(request);
 }
+
+const wrongLog = (request: TraceMessage | undefined): Breach =>
+  breach('wrong log', 'wrong log in request:', logEndInWords(request?.body) ?? 'no entry');

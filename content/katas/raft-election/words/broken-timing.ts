@@ -17,18 +17,20 @@ export const neverALeader = (): Breach => breach('no leader', 'no leader after t
 
 export const brokenTiming: Breaches<Moment> = {
   'election-not-early': (moment) => {
-    const reset = resetOf(moment);
+    const reset = firstCited(moment);
     if (!reset) return breach('too early', 'election on startup:', standsAs(moment.is));
     return breach('too early', 'candidate too early:', sinceReset(moment, reset));
   },
   'election-not-late': (moment) => {
-    const reset = resetOf(moment);
+    const reset = firstCited(moment);
     if (!reset) return breach('no election', 'no election after this');
     const stands = moment.is.term !== moment.was?.term && moment.is.role !== 'follower';
     if (stands) return breach('too late', 'candidate too late:', sinceReset(moment, reset));
     return breach('no election', 'no election in the', `${mostWithoutElection} ms after ${resetInWords(reset)}`);
   },
   'election-timeout-drawn-anew': (moment) => {
+    const reset = firstCited(moment);
+    if (reset) return breach('same timeout', 'same timeout as ever:', sinceReset(moment, reset));
     const gaps = gapsBetweenElections(moment);
     if (gaps.length === 0) return null;
     const [least, most] = [Math.min(...gaps), Math.max(...gaps)];
@@ -36,6 +38,11 @@ export const brokenTiming: Breaches<Moment> = {
     return breach('same timeout', `always ${apart} apart:`, standsAs(moment.is));
   },
   'heartbeat-interval': (moment) => {
+    // The sentence about a gap cites the heartbeat before it, which may be the last to only one of the peers.
+    const cited = firstCited(moment);
+    if (cited) return breach('too late', 'heartbeat overdue:', `${gap(cited, moment)} since the last`);
+    const to = sentTo(moment, 'beats');
+    if (new Set(to).size < to.length) return breach('too many', 'several heartbeats', 'to one node at once');
     const last = earlierWhere(moment, beats);
     if (!beats(moment)) return last && breach('no heartbeat', 'no heartbeat', `for ${gap(last, moment)}`);
     if (last && moment.event.at - last.event.at < leastBetweenHeartbeats)
@@ -55,8 +62,8 @@ const beats = (moment: Moment): boolean => sentTo(moment, 'beats').length > 0;
 
 const gap = (from: Moment, to: Moment): string => inMilliseconds(to.event.at - from.event.at);
 
-/** The event that reset the election timer, which the sentence cites first. */
-function resetOf({ scene, index }: Moment): Moment | null {
+/** The earlier event that the sentence cites first. For an election, it is the one that reset the timer. */
+function firstCited({ scene, index }: Moment): Moment | null {
   const [first] = scene.causes;
   return first === undefined || first === index ? null : momentAt(scene, first);
 }
@@ -67,6 +74,7 @@ function resetInWords({ event, was, is }: Moment): string {
   if (event.kind === 'start' || bringsBack(event.kind)) return 'starting';
   if (was?.role === 'leader' && is.role !== 'leader') return 'leading';
   if (event.message && purposeOf(event.message) === 'beats') return 'heartbeat';
+  if (was?.role === 'candidate' && is.role === 'follower') return 'yielding';
   if (event.message && purposeOf(event.message) === 'asks') return 'its vote';
   return 'last one';
 }

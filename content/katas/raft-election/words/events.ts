@@ -7,10 +7,11 @@ import { purposeOf, termOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, standsInShort, won } from './moment.ts';
 import { changeInShort, changes, leads, receives } from './receives.ts';
 import { said } from './said.ts';
-import { diskOf, unsaved } from './standing.ts';
+import { diskOf, isCutShort, unsaved } from './standing.ts';
 
 export function electionEvent(moment: Moment): EventWords {
   const words = wordsFor(moment);
+  if (isCutShort(moment.event)) return savesHalf(moment, words.deed);
   const due = postponedUntil(moment);
   if (due !== null) {
     const reset = `resets timer to ${Math.round(due)} ms`;
@@ -114,8 +115,16 @@ function timerFires(moment: Moment): EventWords {
   return said('A timer fires', changed.join(', ') || 'no change', label, changeInShort(moment));
 }
 
-function goesDown({ event }: Moment, verb: string, label: string): EventWords {
+/** An event that a crash cut short shows only what the node had saved by then. */
+function savesHalf(moment: Moment, deed: string): EventWords {
+  const label = [`saves term ${moment.is.term ?? '–'} with`, voteOf(moment)];
+  return said(deed, label.join(' '), label, 'first save');
+}
+
+function goesDown({ scene, index, event }: Moment, verb: string, label: string): EventWords {
   const [deed, lost] = [capitalised(verb), unsaved(event)];
+  if (isCutShort(before(scene, index)))
+    return said(deed, 'memory lost, before its next save', [`${label} before`, 'its next save'], label);
   if (lost.term) return said(deed, 'memory lost; its term was not on disk', [`${label}, term unsaved`], 'term unsaved');
   if (lost.vote) return said(deed, 'memory lost; its vote was not on disk', [`${label}, vote unsaved`], 'vote unsaved');
   return said(deed, 'memory lost', [label], label);

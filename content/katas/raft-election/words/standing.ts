@@ -33,6 +33,9 @@ export function diskOf({ ledger }: TraceEvent): Pick<Standing, 'term' | 'vote'> 
   return isObject(disk) ? { term: numberIn(disk, 'currentTerm'), vote: disk.votedFor } : { term: 0, vote: null };
 }
 
+/** Whether the node crashed between two saves of this event. */
+export const isCutShort = (event: TraceEvent | undefined): boolean => event?.ledger?.cutShort === true;
+
 /** Whether a crash would lose the vote, and whether it would lose the term. */
 export function unsaved(event: TraceEvent): { vote: boolean; term: boolean } {
   const [memory, disk] = [standingOf(event), diskOf(event)];

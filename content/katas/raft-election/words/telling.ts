@@ -3,7 +3,7 @@ import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
 import { before, type Scene } from '../../../words/scene.ts';
 import type { KataTelling } from '../../../words/telling.ts';
 import { brokenRoles } from './broken-roles.ts';
-import { brokenTerms } from './broken-terms.ts';
+import { brokenTerms, restartsHalfSaved } from './broken-terms.ts';
 import { brokenTiming } from './broken-timing.ts';
 import { electionEvent } from './events.ts';
 import { electionMessage, purposeOf, termOf } from './messages.ts';
@@ -27,7 +27,10 @@ export function electionTelling(base: Scene): KataTelling {
         ? grantedAgain
         : electionMessage(message, foreign.has(message.id)),
     remarks: networkRemarks(trace, names),
-    breach: (rule, index) => (Object.hasOwn(breaches, rule) ? breaches[rule]!(momentAt(scene, index)) : null),
+    breach(rule, index) {
+      const moment = momentAt(scene, index);
+      return restartsHalfSaved(rule, moment) ?? (Object.hasOwn(breaches, rule) ? breaches[rule]!(moment) : null);
+    },
   };
 }
 

@@ -5,7 +5,8 @@ import { article, Name, name, receives, replyTo, type Rule, sends, when } from '
 export const everyRequestAnswered: Rule = {
   id: 'every-request-answered',
   title: 'Every request is answered exactly once, in the event that receives it',
-  explanation: 'This includes stale requests: the reply is how an old leader or candidate learns of the new term.',
+  explanation:
+    'A candidate cannot win without replies, and a refusal is how an old leader or candidate learns of the new term.',
   source: 'Contract; Ongaro & Ousterhout 2014, §5.1',
   on: ['request-vote-received', 'append-entries-received', 'vote-reply-sent', 'append-reply-sent'],
   reached: (turn) => receives(turn, 'RequestVote', 'AppendEntries'),
@@ -38,7 +39,8 @@ export const everyRequestAnswered: Rule = {
 export const replyCarriesCurrentTerm: Rule = {
   id: 'reply-carries-current-term',
   title: 'A reply carries the receiver’s own, updated term',
-  explanation: 'That is how a stale sender learns that it is stale. An AppendEntries for the current term succeeds.',
+  explanation:
+    'The sender relies on that term to tell a fresh reply from an old one, and to learn that its own term is over. A heartbeat for the current term succeeds, so that the leader knows who follows it.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (results: currentTerm, for the sender to update itself)',
   on: ['vote-reply-sent', 'append-reply-sent'],
   reached: (turn) => sends(turn, 'RequestVoteReply', 'AppendEntriesReply'),
@@ -61,7 +63,8 @@ export const replyCarriesCurrentTerm: Rule = {
 export const messagesWellFormed: Rule = {
   id: 'messages-well-formed',
   title: 'Messages say who sent them and carry no entries',
-  explanation: 'candidateId and leaderId are the sender’s own id; in this kata entries is always empty.',
+  explanation:
+    'A voter records its vote under candidateId, so a wrong id gives the vote to another node. Entries belong to log replication, which this kata leaves out.',
   source: 'Contract',
   on: ['request-vote-sent', 'append-entries-sent'],
   reached: (turn) => sends(turn, 'RequestVote', 'AppendEntries'),

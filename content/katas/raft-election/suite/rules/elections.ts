@@ -13,7 +13,7 @@ export const candidacyStartsNewTerm: Rule = {
   id: 'candidacy-starts-new-term',
   title: 'A candidate starts a new term, votes for itself and asks every peer',
   explanation:
-    'In a single event, the candidate increments its term by exactly one, votes for itself and asks every peer for a vote, giving the index and term of its own last entry. It may ask again within its term.',
+    'Each election needs a term of its own, because nodes vote once per term. Voters decide by the request alone, so it must come from a candidate and give its true term and log.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and Figure 2 (candidates)',
   on: ['start', 'election', 'request-vote-sent', 'role-changed'],
   reached: ({ election }) => election,
@@ -63,7 +63,8 @@ const electing = (turn: Turn) => turn.sent.find((flight) => flight.message.type 
 export const electionNotEarly: Rule = {
   id: 'election-not-early',
   title: 'No election sooner than 150 ms after the timer was reset',
-  explanation: 'A follower that hears from its leader, or has just granted its vote, waits at least that long.',
+  explanation:
+    'A heartbeat or a vote means that a leader exists, or soon will. A node that stands too soon afterwards deposes that leader for no reason.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['election'],
   reached: ({ election }) => election,
@@ -73,7 +74,7 @@ export const electionNotEarly: Rule = {
     if (isStart(turn.kind))
       return finding`${Name(node)} started an election ${when(turn, electing(turn))}, in the same event in which it ${turn.kind}ed. It must wait at least ${electionMinMs} ms, even in a single-node cluster.`;
     if (node.role === 'Leader' || turn.at >= node.electableFrom - epsilon) return null;
-    return finding`${Name(node)}’s election timer was reset ${when(node.reset)}, when ${node.resetCause}; ${when(turn, electing(turn))}, only ${milliseconds(turn.at - (node.electableFrom - electionMinMs))} later, it started an election. The minimum is ${electionMinMs} ms.`;
+    return finding`${Name(node)}’s election timer was reset ${when(node.firmReset)}, when ${node.firmCause}; ${when(turn, electing(turn))}, only ${milliseconds(turn.at - node.firmReset.at)} later, it started an election. The minimum is ${electionMinMs} ms.`;
   },
 };
 
@@ -81,7 +82,7 @@ export const electionNotLate: Rule = {
   id: 'election-not-late',
   title: 'An election starts within 320 ms of the last timer reset',
   explanation:
-    'A refused vote, a stale message or a higher term alone does not reset the timer. Otherwise, one candidate that cannot win could block everyone else’s elections.',
+    'The cluster has no leader until some node stands. If refusals, stale messages or higher terms postponed the timer, one candidate that cannot win could block every election.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and §9.3; contract',
   on: ['overdue'],
   reached: ({ election }) => election,
@@ -99,15 +100,17 @@ export const electionNotLate: Rule = {
  * Names the last valid reset of the timer, the probable invalid one, and the time at which the election was overdue.
  */
 function late(node: NodeBook, now: Turn | { at: number }, books: Books): Finding {
-  const after = milliseconds(now.at - (node.electableBy - electionMaxMs));
+  const after = milliseconds(now.at - node.reset.at);
+  const allowed = milliseconds(node.electableBy - node.reset.at);
+  const maximum = `The maximum is ${node.resumedAt > node.reset.at ? `${allowed}, pauses included` : allowed}.`;
   const temptation = temptationOf(node, books.happened);
   const then = 'event' in now ? when(now, temptation) : `at ${milliseconds(now.at)}`;
   const missed =
     'event' in now && now.election ? 'it only started its next election' : 'it still had not started an election';
   const reset = when(node.reset);
   if (temptation === undefined)
-    return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}; ${missed} ${then}, ${after} later. The maximum is ${electionMaxMs} ms.`;
-  return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}. ${resetsNothing(temptation, books)} ${when(temptation, temptation)}, which must not reset the timer, but ${missed} ${then}, ${after} after the reset. The maximum is ${electionMaxMs} ms.`;
+    return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}; ${missed} ${then}, ${after} later. ${maximum}`;
+  return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}. ${resetsNothing(temptation, books)} ${when(temptation, temptation)}, which must not reset the timer, but ${missed} ${then}, ${after} after the reset. ${maximum}`;
 }
 
 /** "It refused node 1 a vote". */
@@ -134,21 +137,40 @@ function resetsNothing(turn: Turn, { nodes, happened }: Books): string {
  */
 const roundsMin = 8;
 const spreadMinMs = 5;
+/** A follower's waits are compared for each cause of a reset. That gives chance more tries, so it takes more waits. */
+const waitsMin = 11;
 
 export const timeoutDrawnAnew: Rule = {
   id: 'election-timeout-drawn-anew',
   title: 'Each election timeout is a fresh random value',
-  explanation: 'Two candidates that split a vote once would split it forever if their delays never changed.',
+  explanation:
+    'Nodes that wait equally long stand at the same time and split the vote. Only a new random timeout keeps that from happening again and again.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['election'],
   // The node ended with enough rounds for its last election to be checked.
   reached: ({ node }) => node.rounds.length > roundsMin,
   check(turn) {
     const { node } = turn;
-    if (!turn.election || node.rounds.length < roundsMin) return null;
+    if (!turn.election) return null;
+    if (node.role === 'Follower') return sameWaits(turn);
+    if (node.rounds.length < roundsMin) return null;
     const low = Math.min(...node.rounds);
     const high = Math.max(...node.rounds);
     if (high - low >= spreadMinMs) return null;
-    return finding`${Name(node)} started ${node.rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${milliseconds(low)}${high - low < 0.1 ? '' : ` to ${milliseconds(high)}`} after the previous one. Pick a new random timeout each time.`;
+    return finding`${Name(node)} started ${node.rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${between(low, high)} after the previous one. Pick a new random timeout each time.`;
   },
 };
+
+/** Followers that always wait equally long all stand at once, because one heartbeat resets all their timers. */
+function sameWaits(turn: Turn): Finding | null {
+  const { node } = turn;
+  if (node.waits.length < waitsMin - 1) return null;
+  const earlier = node.waits.filter(({ cause }) => cause === node.resetCause).map(({ ms }) => ms);
+  const waits = [...earlier, turn.at - node.reset.at];
+  const [low, high] = [Math.min(...waits), Math.max(...waits)];
+  if (waits.length < waitsMin || high - low >= spreadMinMs) return null;
+  return finding`${Name(node)}’s election timer was reset ${when(node.reset)}, when ${node.resetCause}, and it started an election ${when(turn, electing(turn))}. It has waited ${between(low, high)} after all ${waits.length} such resets. A follower must also pick a new random timeout each time.`;
+}
+
+const between = (low: number, high: number): string =>
+  high - low < 0.1 ? milliseconds(low) : `${milliseconds(low)} to ${milliseconds(high)}`;

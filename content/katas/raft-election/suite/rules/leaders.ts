@@ -2,6 +2,7 @@ import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import type { NodeBook, Turn, Vote } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { beatMaxMs } from '../election-timers.ts';
+import { beatsTo, floodOf } from './flood.ts';
 import { lastOf } from './looking-back.ts';
 import { milliseconds, Name, name, type Rule, when } from './rule.ts';
 
@@ -12,7 +13,8 @@ export const singleLeaderPerTerm: Rule = {
   id: 'single-leader-per-term',
   title: 'At most one leader per term',
   explanation:
-    'This is election safety, which everything else depends on. A node claims leadership by reporting it or by sending AppendEntries.',
+    'Two leaders would each accept writes and tell the others to store them, so the nodes’ data would diverge. Everything else in Raft relies on this never happening.',
+  harm: true,
   source: 'Ongaro & Ousterhout 2014, Figure 3 and §5.2',
   on: ['append-entries-sent', 'win'],
   reached: (turn) => turn.wins && beatOf(turn) !== undefined,
@@ -22,31 +24,38 @@ export const singleLeaderPerTerm: Rule = {
     const first = books.leader(claimed);
     if (first === undefined || first.node === turn.node.index) return null;
     const other = books.nodes[first.node] as NodeBook;
+    // A peer that the judge plays has no events to draw. A node that rivals it has also broken a rule of its own.
+    if (other.scripted) return null;
+    const won = books.happened[first.event] as Turn;
+    const claim = when(turn, beatOf(turn) ?? turn);
+    if (won.role !== 'Leader' || won.term !== claimed || turn.role !== 'Leader')
+      return finding`${Name(other)} ${claims(won, claimed)} ${when(first)}, and ${name(turn.node)} ${claims(turn, claimed)} ${claim}.`;
     // Two majorities share a voter. If one voted for both leaders, that is the explanation.
     const both = books.nodes.find((voter) => {
       const votes = books.twice(claimed, voter.index)?.map(({ candidate }) => candidate);
       return votes?.includes(other.id) === true && votes.includes(turn.node.id);
     });
     const votes = both && books.twice(claimed, both.index);
-    if (both && votes) {
+    if (both && votes?.some(({ candidate, event }) => candidate === other.id && event <= first.event)) {
       const whom = ({ candidate }: Vote) => (candidate === both.id ? 'itself' : `node ${candidate}`);
-      return finding`${Name(both)} voted twice in term ${claimed}, for ${whom(votes[0])} ${when(votes[0])} and for ${whom(votes[1])} ${when(votes[1])}. As a result, ${name(other)} became leader ${when(first)}, and so did ${name(turn.node)} ${when(turn, beatOf(turn) ?? turn)}.`;
+      return finding`${Name(both)} voted twice in term ${claimed}, for ${whom(votes[0])} ${when(votes[0])} and for ${whom(votes[1])} ${when(votes[1])}. As a result, ${name(other)} became leader ${when(first)}, and so did ${name(turn.node)} ${claim}.`;
     }
-    const claim = when(turn, beatOf(turn) ?? turn);
-    const earlier = books.votesFor(other, claimed);
-    const later = books.votesFor(turn.node, claimed) + Number(turn.election);
-    if (earlier < books.majority && later >= books.majority)
-      return finding`${Name(other)} became leader of term ${claimed} ${when(first)} with ${earlier} of ${books.nodes.length} votes. So there were two leaders when ${name(turn.node)} was properly elected ${claim}.`;
-    const how = later < books.majority ? ` with ${later} of ${books.nodes.length} votes` : '';
-    return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and ${name(turn.node)} also claimed to lead that term ${claim}${how}.`;
+    const tally = (votes: number) => (votes < books.majority ? `, with ${votes} of ${books.nodes.length} votes` : '');
+    const [earlier, later] = [tally(first.votes), tally(books.votesHeld(turn))];
+    return finding`${Name(other)} became leader of term ${claimed} ${when(first)}${earlier}, and so did ${name(turn.node)} ${claim}${later}.`;
   },
 };
+
+const claims = ({ role, term }: Turn, claimed: number): string =>
+  role === 'Leader' && term === claimed
+    ? `became leader of term ${claimed}`
+    : `sent a heartbeat as if it led term ${claimed}`;
 
 export const heartbeatOnWinning: Rule = {
   id: 'heartbeat-on-winning',
   title: 'A new leader sends heartbeats immediately',
   explanation:
-    'The winner sends AppendEntries to every peer in the same event in which it wins. Until then, other nodes keep starting their own elections.',
+    'The other nodes learn of the win only from a heartbeat. Until it arrives their timers keep running, and one of them may start a new election.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['win'],
   reached: (turn) => turn.wins && beatOf(turn) !== undefined,
@@ -64,31 +73,28 @@ export const heartbeatOnWinning: Rule = {
   },
 };
 
-/** Heartbeats at least this far apart to one peer, in virtual milliseconds. */
-const beatMinMs = 20;
 /** Floating-point sums of delays may fall short by less than this. */
 const epsilon = 1e-6;
 
 export const heartbeatInterval: Rule = {
   id: 'heartbeat-interval',
-  title: 'Heartbeats every 40 to 60 ms',
+  title: 'A leader sends each peer a heartbeat every 40 to 60 ms',
   explanation:
-    'Heartbeats must arrive before a follower’s 150 ms run out, without flooding the network. More than one per peer in 20 ms is a flood.',
+    'A follower that hears nothing for 150 ms may start an election, so heartbeats must keep coming, even to a silent peer. Far more than that only floods the network.',
   source: 'Contract',
-  on: ['leading'],
+  on: ['leading', 'win'],
   reached: (turn) => turn.role === 'Leader' && !turn.wins && beatOf(turn) !== undefined,
   check(turn, books) {
     const { node, at } = turn;
-    if (node.role !== 'Leader' || !node.up || node.paused) return null;
+    if (!turn.wins && (node.role !== 'Leader' || !node.up || node.paused)) return null;
     for (let index = 0; index < books.nodes.length; index++) {
       const peer = books.nodes[index] as NodeBook;
       if (peer === node) continue;
-      const last = node.beats[peer.index] as number;
-      if (last === -Infinity) continue;
-      if (at > dueAt(node, last) + epsilon && turn.kind !== 'resume')
-        return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} at ${milliseconds(last)} and still had not sent another ${when(turn)}, ${milliseconds(at - last)} later. The maximum is ${beatMaxMs} ms.`;
+      const last = turn.wins ? -Infinity : (node.beats[peer.index] as number);
+      if (last !== -Infinity && at > dueAt(node, last) + epsilon && turn.kind !== 'resume')
+        return lateBeat(turn, peer, books);
       if (turn.sent.length === 0) continue;
-      const flood = floodOf(turn, peer, last);
+      const flood = floodOf(turn, peer, last, books.happened);
       // `deposedLeaderSilent` reports a timer that an earlier leadership left running.
       if (flood !== null) return sentOutOfOffice(turn, books) ? null : flood;
     }
@@ -99,20 +105,12 @@ export const heartbeatInterval: Rule = {
     for (const peer of books.nodes) {
       const last = node.beats[peer.index] as number;
       if (peer === node || last === -Infinity || at <= dueAt(node, last) + epsilon) continue;
-      const beat = happened.findLast((turn) => turn.node === node && beatsTo(peer.index, turn) > 0) as Turn;
+      const beat = lastBeat(node, peer, happened);
       return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} ${when(beat)} and still had not sent another at ${milliseconds(at)}, ${milliseconds(at - last)} later. The maximum is ${beatMaxMs} ms.`;
     }
     return null;
   },
 };
-
-function floodOf(turn: Turn, peer: NodeBook, last: number): Finding | null {
-  const sent = beatsTo(peer.index, turn);
-  if (sent > 1)
-    return finding`${Name(turn.node)} sent ${sent} AppendEntries to ${name(peer)} in one event, ${when(turn, lastBeatTo(peer.index, turn))}.`;
-  if (sent === 0 || turn.at - last >= beatMinMs - epsilon) return null;
-  return finding`${Name(turn.node)} sent AppendEntries to ${name(peer)} ${when(turn, lastBeatTo(peer.index, turn))}, only ${milliseconds(turn.at - last)} after the previous one. The minimum is ${beatMinMs} ms.`;
-}
 
 /** Whether a node has sent heartbeats since it started while it was not leader. */
 const sentOutOfOffice = ({ node }: Turn, { happened }: Books): boolean =>
@@ -124,20 +122,21 @@ const sentOutOfOffice = ({ node }: Turn, { happened }: Books): boolean =>
  */
 const dueAt = (node: NodeBook, last: number): number => Math.max(last, node.resumedAt) + beatMaxMs;
 
-function beatsTo(peer: number, { sent }: Turn): number {
-  let beats = 0;
-  for (const { to, message } of sent) if (to === peer && message.type === 'AppendEntries') beats++;
-  return beats;
-}
+/** The turn of a node's last AppendEntries to a peer. There must be one. */
+const lastBeat = (node: NodeBook, peer: NodeBook, happened: readonly Turn[]): Turn =>
+  happened.findLast((turn) => turn.node === node && beatsTo(peer.index, turn) > 0) as Turn;
 
-const lastBeatTo = (peer: number, { sent }: Turn) =>
-  sent.findLast(({ to, message }) => to === peer && message.type === 'AppendEntries');
+function lateBeat(turn: Turn, peer: NodeBook, { happened }: Books): Finding {
+  const last = lastBeat(turn.node, peer, happened);
+  const next = beatsTo(peer.index, turn) > 0 ? 'the next only' : 'still had not sent another';
+  return finding`${Name(turn.node)}, leader of term ${turn.node.term}, sent AppendEntries to ${name(peer)} ${when(last)} and ${next} ${when(turn)}, ${milliseconds(turn.at - last.at)} later. The maximum is ${beatMaxMs} ms.`;
+}
 
 export const deposedLeaderSilent: Rule = {
   id: 'deposed-leader-silent',
   title: 'Only a leader sends AppendEntries',
   explanation:
-    'Every AppendEntries claims leadership of its term, so a node that has stepped down, or never won, must not send one.',
+    'Every heartbeat claims to come from the leader of its term. Followers believe it, so they follow a node that does not lead, and put off electing one that does.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['append-entries-sent'],
   reached: ({ kind, role }, before) => kind === 'receive' && before.role === 'Leader' && role !== 'Leader',

@@ -1,7 +1,8 @@
 import { finding } from '../../../../../grader/check/finding.ts';
 import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Network } from '../../../../../grader/sim/world/schedule.ts';
-import type { Entry, NodeBook, Turn } from '../book-entries.ts';
+import type { NodeBook, Turn } from '../book-entries.ts';
+import type { Books } from '../books.ts';
 import { beatMaxMs, heartbeatCause } from '../election-timers.ts';
 import { milliseconds, Name, name, when } from './rule.ts';
 
@@ -12,14 +13,16 @@ export const watchedMs = 400;
 export const leaderElected = {
   id: 'leader-elected',
   title: 'Once faults stop, a connected majority has a leader',
-  explanation: 'Randomised timeouts resolve split votes quickly, and 6,000 ms allows for twenty timeouts.',
+  explanation:
+    'A cluster without a leader can do no work. Random timeouts resolve split votes quickly, and 6,000 ms allows for twenty of them.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
 };
 
 export const leaderStays = {
   id: 'leader-stays',
   title: 'On a healthy network, the leader and term do not change',
-  explanation: 'Heartbeats arrive well before any timeout, so no node has a reason to start an election.',
+  explanation:
+    'The cluster stalls during every election. While heartbeats arrive well before any timeout, no node has a reason to start one.',
   source: 'Ongaro & Ousterhout 2014, §5.6; contract',
 };
 
@@ -42,7 +45,7 @@ export class Watch {
   readonly #everyone: string;
   /** From this time on, nothing from before the calm can disturb a leader that everyone follows. */
   readonly quietAt: number;
-  #settled: (Entry & { leader: NodeBook; term: number }) | null = null;
+  #settled: { at: number; leader: NodeBook; term: number } | null = null;
 
   constructor(calmAt: number, { delayMaxMs, spikeMs }: Network, rule: string) {
     this.#everyone = rule === partitionMajorityElects.id ? 'everyone on its side' : 'everyone';
@@ -54,8 +57,8 @@ export class Watch {
     this.quietAt = calmAt + Math.max(stragglersMs, heartbeatAndAnswerMs);
   }
 
-  /** Notes whether everyone follows one leader. The books have been in their current state since the given entry. */
-  settle({ event, at }: Entry, connected: readonly NodeBook[]): void {
+  /** Notes whether everyone follows one leader. The books have been in their current state since `at`. */
+  settle(at: number, connected: readonly NodeBook[]): void {
     if (this.#settled !== null) return;
     const leader = connected.find((node) => node.role === 'Leader');
     if (
@@ -63,19 +66,22 @@ export class Watch {
       connected.every((node) => node.term === leader.term && (node === leader || node.role === 'Follower')) &&
       heard(leader, connected)
     )
-      this.#settled = { event, at, leader, term: leader.term };
+      this.#settled = { at, leader, term: leader.term };
   }
 
   /** Call after the books record a turn. Returns a finding, 'seen' if the watch is over, or null. */
-  look(turn: Turn, connected: readonly NodeBook[]): Finding | 'seen' | null {
+  look(turn: Turn, connected: readonly NodeBook[], books: Books): Finding | 'seen' | null {
     if (!connected.includes(turn.node)) return null;
     const settled = this.#settled;
     if (settled === null) {
-      this.settle(turn, connected);
+      this.settle(turn.at, connected);
       return null;
     }
     if (turn.term !== settled.term || turn.election || settled.leader.role !== 'Leader') {
-      return finding`${Name(settled.leader)} led term ${settled.term} and ${this.#everyone} followed it ${when(settled)}. Nothing failed after that, but ${turn.election ? `${name(turn.node)} started an election` : `${name(turn.node)} ${turn.term === settled.term ? 'became' : `went to term ${turn.term} as`} a ${turn.role.toLowerCase()}`} ${when(turn, turn)}.`;
+      const won = books.happened.findLast(
+        ({ node, wins, term }) => wins && node === settled.leader && term === settled.term,
+      );
+      return finding`${Name(settled.leader)} became leader of term ${settled.term} ${when(won as Turn)}, and ${this.#everyone} followed it by ${milliseconds(settled.at)}. Nothing failed after that, but ${turn.election ? `${name(turn.node)} started an election` : `${name(turn.node)} ${turn.term === settled.term ? 'became' : `went to term ${turn.term} as`} a ${turn.role.toLowerCase()}`} ${when(turn, turn)}.`;
     }
     return turn.at >= settled.at + watchedMs ? 'seen' : null;
   }
@@ -97,7 +103,7 @@ export class Watch {
     const state = leader
       ? `node ${leader.id} led term ${leader.term}, but not every node followed it`
       : `there was no leader, and the term had reached ${Math.max(...connected.map(({ term }) => term))}`;
-    return finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. The last event, ${when(last)}, did not change that.`;
+    return finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. ${Name(last.node)}’s last event, ${when(last)}, did not change that.`;
   }
 }
 

@@ -10,7 +10,7 @@ export const leaderStoodForElection: Rule = {
   id: 'leader-stood-for-election',
   title: 'Every leader was a candidate in its term, even a lone node',
   explanation:
-    'Only a candidate becomes leader: it has raised its term by one and voted for itself. A candidate that has stepped down must stand again, in the next term.',
+    'Votes are given to a candidate, for one term. A node that has stepped down has accepted another outcome, and must stand again in a new term before it can lead.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['win'],
   reached: ({ wins }) => wins,
@@ -25,18 +25,19 @@ export const leaderStoodForElection: Rule = {
 
 export const leaderLeadsOn: Rule = {
   id: 'leader-leads-on',
-  title: 'A leader that hears from a majority stays leader',
+  title: 'A leader gives up its term only for good reason, and only to become a follower',
   explanation:
-    'Only a higher term deposes a leader. It may also step down if it has not heard from a majority for an election timeout. Anything else costs the cluster its leader for no reason.',
+    'Each needless change of leader stalls the cluster. Only a higher term deposes a leader, although it may step down after an election timeout without hearing from a majority.',
   source: 'Ongaro & Ousterhout 2014, §5.1; Ongaro 2014, §6.2; contract',
   on: ['role-changed', 'election'],
   reached: (turn, before) => before.role === 'Leader' && receives(turn, 'AppendEntriesReply'),
   check(turn, books) {
     const { node } = turn;
     if (node.role !== 'Leader' || (turn.role === 'Leader' && !turn.election)) return null;
-    if (turn.term < node.term || !ownDoing(turn) || !hearsMajority(turn, books)) return null;
+    if (turn.term < node.term || !ownDoing(turn)) return null;
     if (turn.election)
-      return finding`${Name(node)} led term ${node.term} and had not lost its majority, but it started an election for term ${turn.term} ${when(turn, turn)}. A leader has no election timer.`;
+      return finding`${Name(node)} led term ${node.term} until it started an election for term ${turn.term} ${when(turn, turn)}. A leader has no election timer. If it loses its majority, it may become a follower, and then waits for a whole timeout.`;
+    if (!hearsMajority(turn, books)) return null;
     return finding`${Name(node)} led term ${node.term}, and a majority, itself included, had answered it within the last ${electionMinMs} ms, but it became a ${turn.role.toLowerCase()} ${when(turn, turn)}, ${occasionOf(turn, books)}. Only a higher term, or an election timeout without a majority, makes a leader step down.`;
   },
 };
@@ -45,7 +46,7 @@ export const candidateStands: Rule = {
   id: 'candidate-stands',
   title: 'A node stays a candidate until the election is decided or times out',
   explanation:
-    'A candidate wins, learns that another node leads its term or a higher one, or times out and immediately starts the next election. Stepping down after a refusal, or to wait again, wastes votes and time.',
+    'One refusal or rival does not decide an election: a majority may still be on its way. A candidate that gives up wastes those votes, and the cluster waits longer for a leader.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['role-changed'],
   reached: (turn, before) => before.role === 'Candidate' && (turn.election || receives(turn, 'RequestVoteReply')),

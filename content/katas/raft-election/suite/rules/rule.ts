@@ -41,9 +41,12 @@ export type Occasion =
 export interface Rule {
   /** Kebab case. */
   id: string;
+  /** A verdict's headline: what must hold. */
   title: string;
-  /** Why the rule exists, for readers of the suite. */
+  /** Why it matters, for the learner who broke it. */
   explanation: string;
+  /** Breaking it is damage that a user would see. */
+  harm?: true;
   /** The paper's section, or the sentence of the contract. */
   source: string;
   /** The rule can only be broken by a turn that has one of these. */

@@ -1,16 +1,18 @@
 import { finding } from '../../../../../grader/check/finding.ts';
+import { halfSaved } from './half-saved.ts';
 import { Name, type Rule, when } from './rule.ts';
 
 export const stateWellFormed: Rule = {
   id: 'state-well-formed',
-  title: 'A node’s id, term, vote, role and log match the contract’s types',
+  title: 'A node reports its id, term, vote, role and log as the contract says',
   explanation:
-    'The judge reads them after every event. The log holds what was on disk: nothing in this kata appends to it.',
+    'The judge reads these fields to follow the election. The log must be the one from disk, because votes depend on where it ends.',
   source: 'Contract',
-  on: ['malformed'],
+  on: ['malformed', 'start'],
   reached: () => true,
   check(turn) {
-    if (turn.malformed === null) return null;
+    const half = halfSaved(turn, 'lost-log');
+    if (half !== null || turn.malformed === null) return half;
     return finding`${Name(turn.node)}’s ${turn.malformed}, ${when(turn, turn)}.`;
   },
 };

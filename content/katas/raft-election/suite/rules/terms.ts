@@ -1,5 +1,6 @@
 import { finding } from '../../../../../grader/check/finding.ts';
 import type { NodeBook } from '../book-entries.ts';
+import { halfSaved } from './half-saved.ts';
 import { hearsMajority } from './looking-back.ts';
 import { anySent, article, Name, name, receives, type Rule, when } from './rule.ts';
 
@@ -7,14 +8,14 @@ export const termNeverFalls: Rule = {
   id: 'term-never-falls',
   title: 'A node’s term never decreases',
   explanation:
-    'Terms are Raft’s clock. A node saves every term it adopts, and restores the saved term after a restart.',
+    'Terms are Raft’s clock. A node that returns to an older term no longer knows its vote there, and can vote again or follow a deposed leader.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
-  on: ['term-changed'],
+  on: ['term-changed', 'start'],
   reached: ({ kind, received }, before) =>
     kind === 'restart' ? before.term > 0 : received !== null && received.message.term < before.term,
   check(turn) {
     const { node } = turn;
-    if (turn.term >= node.term) return null;
+    if (turn.term >= node.term) return halfSaved(turn, 'older-term');
     if (turn.kind === 'restart' && node.crash)
       return finding`${Name(node)} was in term ${node.term} when it crashed ${when(node.crash)}, and came back ${when(turn)} in term ${turn.term}.`;
     return finding`${Name(node)} went from term ${node.term} back to term ${turn.term} ${when(turn, turn)}.`;
@@ -25,7 +26,7 @@ export const durableBeforeSend: Rule = {
   id: 'durable-before-send',
   title: 'Term and vote are on disk before a message depends on them',
   explanation:
-    'A node that crashes right after sending must still remember what it said. So it saves its term before any message, its vote before a grant, and its vote for itself before a RequestVote.',
+    'A message is a promise. A node that sends first and crashes before it saves forgets that promise, and can vote again in the same term. Two leaders may follow.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state: updated on stable storage before responding to RPCs)',
   on: anySent,
   reached: ({ sent }) => sent.length > 0,
@@ -54,7 +55,7 @@ export const higherTermAdopted: Rule = {
   id: 'higher-term-adopted',
   title: 'A higher term turns any node into a follower',
   explanation:
-    'On any request or reply with a higher term, even one it refuses, a node adopts the term, becomes a follower and clears its vote.',
+    'A higher term means that the cluster has moved on. It is how an old leader or candidate learns to stop, so it counts in every request and reply, even a refused one.',
   source: 'Ongaro & Ousterhout 2014, §5.1',
   on: ['higher-term'],
   reached: ({ received }, before) => received !== null && received.message.term > before.term,
@@ -78,7 +79,8 @@ export const higherTermAdopted: Rule = {
 export const olderTermRefused: Rule = {
   id: 'older-term-refused',
   title: 'A message from an older term changes nothing',
-  explanation: 'A request from an older term is refused, and no stale request or reply changes the term, vote or role.',
+  explanation:
+    'Messages can arrive long after their election is over. A node that acts on one may follow a deposed leader, or give away a vote that it has already used.',
   source: 'Ongaro & Ousterhout 2014, §5.1 and Figure 2',
   on: ['older-term'],
   reached: ({ received }, before) => received !== null && received.message.term < before.term,
@@ -111,7 +113,8 @@ export const olderTermRefused: Rule = {
 export const candidateYields: Rule = {
   id: 'candidate-yields-to-leader',
   title: 'A candidate that hears from the leader of its term follows it',
-  explanation: 'Another node has won this term, so staying a candidate only disrupts the cluster.',
+  explanation:
+    'Another node has already won this term. A candidate that carries on times out, starts a new term and deposes a healthy leader.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['append-entries-received'],
   reached: (turn, before) =>

@@ -2,8 +2,9 @@ import { takesDown } from '../../../../../contract/faults.ts';
 import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import type { NodeBook, Turn } from '../book-entries.ts';
-import type { Books } from '../books.ts';
+import { asksAsCandidate, type Books } from '../books.ts';
 import { grantsVote } from '../protocol.ts';
+import { halfSaved } from './half-saved.ts';
 import { lastOf, presentLife } from './looking-back.ts';
 import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, size, when } from './rule.ts';
 
@@ -24,7 +25,7 @@ export const oneVotePerTerm: Rule = {
     for (const flight of turn.sent) {
       const { message } = flight;
       const candidate =
-        message.type === 'RequestVote'
+        message.type === 'RequestVote' && asksAsCandidate(turn, message)
           ? node.id
           : message.type === 'RequestVoteReply' && message.granted
             ? (books.nodes[flight.to] as NodeBook).id
@@ -32,11 +33,11 @@ export const oneVotePerTerm: Rule = {
       if (candidate === -1) continue;
       const first = books.vote(message.term, node.index);
       if (first === undefined || first.candidate === candidate) continue;
-      const whom = (id: number) => (id === node.id ? 'itself' : `node ${id}`);
+      const [once, again] = [whom(first.candidate, books.happened[first.event]), whom(candidate, turn)];
       const between = node.crash !== null && node.crash.event > first.event ? node.crash : null;
       if (between)
-        return finding`${Name(node)} voted for ${whom(first.candidate)} ${when(first)}, crashed ${when(between)}, and voted for ${whom(candidate)} ${when(turn, flight)}, both in term ${message.term}: after the restart it had forgotten its vote.`;
-      return finding`${Name(node)} voted for ${whom(first.candidate)} ${when(first)} and for ${whom(candidate)} ${when(turn, flight)}, both in term ${message.term}.`;
+        return finding`${Name(node)} voted for ${once} ${when(first)}, crashed ${when(between)}, and voted for ${again} ${when(turn, flight)}, both in term ${message.term}: after the restart it had forgotten its vote.`;
+      return finding`${Name(node)} voted for ${once} ${when(first)} and for ${again} ${when(turn, flight)}, both in term ${message.term}.`;
     }
     return null;
   },
@@ -46,7 +47,7 @@ export const voteKeptWithinTerm: Rule = {
   id: 'vote-kept-within-term',
   title: 'A vote is forgotten only when the term increases',
   explanation:
-    'votedFor belongs to a term. Stepping down within the term, or restarting, must leave it unchanged, or the node is free to vote twice.',
+    'A node that forgets its vote, by stepping down or by restarting, is free to vote again in the same term. Two candidates can then both reach a majority.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state)',
   on: ['start', 'vote-changed'],
   reached: (turn, before) =>
@@ -55,7 +56,7 @@ export const voteKeptWithinTerm: Rule = {
     const { node } = turn;
     if (isStart(turn.kind)) {
       const kept = turn.disk?.vote ?? -1;
-      if (turn.term !== (turn.disk?.term ?? 0) || turn.vote === kept) return null;
+      if (turn.term !== (turn.disk?.term ?? 0) || turn.vote === kept) return halfSaved(turn, 'lost-vote');
       return finding`${Name(node)} started ${when(turn)} with ${said(turn.vote)} in term ${turn.term}, but its disk has ${said(kept)}.`;
     }
     if (turn.term !== node.term || node.vote === -1 || turn.vote === node.vote) return null;
@@ -69,16 +70,16 @@ export const savedVoteIsOfSavedTerm: Rule = {
   id: 'saved-vote-is-of-saved-term',
   title: 'The saved vote belongs to the saved term',
   explanation:
-    'Clear the vote when saving a new term. If the previous term’s vote stays on disk, a restarted node believes it has already voted and refuses everyone else.',
+    'A restarted node believes its disk. If the disk pairs a term with another term’s vote, the node refuses candidates that it should vote for, and elections stall.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (votedFor: candidate that received vote in current term)',
   on: [...anySent, 'term-changed', 'start'],
   reached: ({ disk }, { disk: old }) => disk !== null && old !== null && old.vote !== -1 && disk.term > old.term,
   check(turn, books) {
     const { node, disk, term } = turn;
+    if (node.tear !== null) return halfSaved(turn, 'stray-vote');
     if (disk === null || disk.term !== term || disk.vote === -1 || disk.vote === turn.vote) return null;
     if (books.vote(term, node.index)?.candidate === disk.vote) return null;
-    const whom = disk.vote === node.id ? 'itself' : `node ${disk.vote}`;
-    return finding`${Name(node)}’s disk said ${when(turn, disk)} that it had voted for ${whom} in term ${term}. It had not: that vote is from an earlier term.`;
+    return finding`${Name(node)}’s disk said ${when(turn, disk)} that it had voted for ${disk.vote === node.id ? 'itself' : `node ${disk.vote}`} in term ${term}. It had not cast that vote in that term.`;
   },
 };
 
@@ -86,7 +87,7 @@ export const voteNeedsUpToDateLog: Rule = {
   id: 'vote-needs-up-to-date-log',
   title: 'No vote for a candidate whose log is behind',
   explanation:
-    'The last term decides, then the last index. A leader whose log is behind would overwrite entries that a majority holds.',
+    'In full Raft, a leader makes every log match its own. A leader whose log is behind would overwrite entries that a majority has already stored.',
   source: 'Ongaro & Ousterhout 2014, §5.4.1',
   on: ['request-vote-received'],
   reached: (turn, before) => freeVoteAsked(turn, before) === 'behind',
@@ -101,9 +102,9 @@ export const voteNeedsUpToDateLog: Rule = {
 
 export const voteGrantedWhenFree: Rule = {
   id: 'vote-granted-when-free',
-  title: 'An unused vote goes to an up-to-date candidate, and is repeated on request',
+  title: 'An up-to-date candidate gets a free vote, and gets it again if it asks again',
   explanation:
-    'A node that has not voted in the term grants the first request from a candidate whose log is at least as up to date, equal logs included, and repeats the grant when the candidate asks again: its first reply may have been lost.',
+    'Every needless refusal can cost the cluster an election. If equal logs are refused, nobody ever wins; and a candidate may ask again because the first reply was lost.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (RequestVote receiver, 2)',
   on: ['request-vote-received'],
   reached: (turn, before) => freeVoteAsked(turn, before) === 'up-to-date',
@@ -128,7 +129,7 @@ export const leaderHasMajority: Rule = {
   id: 'leader-has-majority',
   title: 'A leader holds the votes of a majority, its own included',
   explanation:
-    'A vote counts once per node, and only if it is for the current term and arrives while the node is a candidate in that term. A majority is three of four nodes, or two of two.',
+    'Only one candidate per term can have more than half the cluster behind it. Count a vote twice, count an old one, or settle for half, and a second node can win too.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['win'],
   reached: ({ wins }) => wins,
@@ -155,7 +156,7 @@ function countedWrongly(turn: Turn, { happened, nodes }: Books): { what: string;
     const { from, message } = reply.received as NonNullable<Turn['received']>;
     const sender = Name(nodes[from] as NodeBook);
     if (!message.granted)
-      return { what: `${sender} refused ${name(turn.node)} its vote`, reply, but: 'which does not count as a vote' };
+      return { what: `${sender}’s refusal reached ${name(turn.node)}`, reply, but: 'but does not count as a vote' };
     const what = `${sender}’s vote for term ${message.term} reached ${name(turn.node)}`;
     if (message.term < turn.term) return { what, reply, but: `but does not count in term ${turn.term}` };
     const sameGrant = ({ received }: Turn) =>
@@ -170,7 +171,7 @@ export const wonElectionTaken: Rule = {
   id: 'won-election-taken',
   title: 'A candidate with a majority becomes leader immediately',
   explanation:
-    'The event that brings the deciding vote makes the candidate leader. A cluster of one has its majority when its election starts.',
+    'The voters have spent their votes, so nobody else can win this term. Until the winner takes over, the cluster has no leader. A lone node’s own vote is already a majority.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['vote-reply-received', 'election'],
   reached: ({ wins }) => wins,
@@ -189,17 +190,26 @@ export const wonElectionTaken: Rule = {
 };
 
 /**
- * A peer may refuse an older request and then grant its vote. A node that keeps only each peer's first answer misses
- * that vote.
+ * A peer's refusal of an older request may arrive before or after its vote. A node that keeps only each peer's first or
+ * last answer loses that vote.
  */
 function secondThoughts(turn: Turn, books: Books): string {
-  const refusal = lastOf(turn.node, books.happened, ({ received }) => {
-    if (received === null || received.message.type !== 'RequestVoteReply' || received.message.granted) return false;
-    return received.message.term === turn.term && ((books.grantsWith(turn) >> received.from) & 1) === 1;
+  const answerIn = ({ received }: Turn) =>
+    received?.message.type === 'RequestVoteReply' && received.message.term === turn.term ? received : null;
+  const refusal = lastOf(turn.node, books.happened, (one) => {
+    const answer = answerIn(one);
+    return answer !== null && !answer.message.granted && ((books.grantsWith(turn) >> answer.from) & 1) === 1;
   });
   if (!refusal?.received) return '';
-  const voter = name(books.nodes[refusal.received.from] as NodeBook);
-  return ` A refusal from ${voter} had arrived at ${milliseconds(refusal.at)}; it answered an older request, and the vote that followed counts.`;
+  const { from } = refusal.received;
+  const votedBefore = lastOf(turn.node, books.happened, (one) => {
+    const answer = answerIn(one);
+    return one.event < refusal.event && answer?.from === from && answer.message.granted;
+  });
+  const outcome = votedBefore
+    ? `it does not cancel the vote that had arrived at ${milliseconds(votedBefore.at)}`
+    : 'the vote that followed counts';
+  return ` A refusal from ${name(books.nodes[from] as NodeBook)} had arrived at ${milliseconds(refusal.at)}; it answered an older request, and ${outcome}.`;
 }
 
 /** A node that uses ids as indexes loses votes only if an id is not a valid index. */
@@ -245,6 +255,12 @@ function comparison(one: LogEnd, other: LogEnd): string {
   const [mine, its] = terms ? [one.lastLogTerm, other.lastLogTerm] : [one.lastLogIndex, other.lastLogIndex];
   const asText = mine < its !== String(mine) < String(its) ? ', compared as numbers, not as text' : '';
   return `${terms ? 'The last term decides, regardless of the index' : 'With equal last terms, the last index decides'}${asText}.`;
+}
+
+/** Whom a node voted for in a turn. Standing for election is a vote for itself, even if its votedFor disagrees. */
+function whom(candidate: number, turn: Turn | undefined): string {
+  if (candidate !== turn?.node.id) return `node ${candidate}`;
+  return turn.vote === candidate ? 'itself' : 'itself, by standing for election,';
 }
 
 const said = (vote: number): string => (vote === -1 ? 'no vote' : `a vote for node ${vote}`);

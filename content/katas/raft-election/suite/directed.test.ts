@@ -1,0 +1,82 @@
+/** The directed schedules alone, which are the same for every seed, must find what they are for. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { silent } from '../../../../grader/kit/log.ts';
+import { subjectOf } from '../../../../grader/kit/subject.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { applied, mutantOf } from '../../../testing/mutants.ts';
+import { node } from './directed-nodes.ts';
+import { directedTimers, extremeSeeds } from './directed-timers.ts';
+import { Player } from './player.ts';
+import { electionNotLate, timeoutDrawnAnew } from './rules/elections.ts';
+import { heartbeatInterval, singleLeaderPerTerm } from './rules/leaders.ts';
+import { leaderLeadsOn } from './rules/roles.ts';
+import type { Rule } from './rules/rule.ts';
+import { durableBeforeSend } from './rules/terms.ts';
+import { leaderHasMajority, voteKeptWithinTerm } from './rules/votes.ts';
+import type { RaftSchedule } from './schedule.ts';
+import { twoLeaders } from './two-leaders.ts';
+
+const solution = readFileSync(new URL('../solutions/class-with-fields.ts', import.meta.url), 'utf8');
+
+function played(source: string, rules: readonly Rule[], schedules: readonly RaftSchedule[]) {
+  const subject = subjectOf(inProcessGuest(source));
+  return schedules.map((schedule) => new Player(rules).play(schedule, subject, silent));
+}
+
+/** The rules for the causes are there because an execution ends soon after the first broken rule. */
+const electsTwoLeaders = (source: string): boolean =>
+  played(source, [durableBeforeSend, voteKeptWithinTerm, leaderHasMajority, singleLeaderPerTerm], twoLeaders).some(
+    ({ findings }) => findings.has(singleLeaderPerTerm.id),
+  );
+
+test.each([
+  'duplicate-votes-counted',
+  'grant-never-saved',
+  'self-vote-not-saved',
+  'vote-forgotten-at-restart',
+  'vote-cleared-in-a-save-of-its-own',
+  'votes-for-everyone',
+  'votes-kept-across-candidacies',
+  'votes-of-older-terms-counted',
+])('%s elects two leaders', async (name) => {
+  expect(electsTwoLeaders((await mutantOf('raft-election', name)).source)).toBe(true);
+});
+
+test.each(['150 + 150 * ', '300 - 150 * ', '150 + 30 * ', '290 + 30 * '])(
+  'a node without a disk elects two leaders if its timeout is %srandom()',
+  (timeout) => {
+    const source = applied(
+      [
+        ['environment.disk.load()', 'null'],
+        ['150 + 150 * ', timeout],
+      ],
+      solution,
+    );
+    expect(electsTwoLeaders(source)).toBe(true);
+  },
+);
+
+test.each([
+  'ticks-22-ms-apart',
+  'follower-never-draws',
+  'heartbeat-sets-a-fixed-deadline',
+  'first-timeout-fixed',
+  'lonely-leader-retires',
+  'lonely-leader-stands-at-once',
+  'silent-peer-given-up',
+])('%s breaks its rule', async (name) => {
+  const { source, invariant } = await mutantOf('raft-election', name);
+  const rules = [electionNotLate, timeoutDrawnAnew, leaderLeadsOn, heartbeatInterval];
+  expect(played(source, rules, directedTimers).flatMap(({ findings }) => [...findings.keys()])).toContain(invariant);
+});
+
+test.each([
+  [extremeSeeds.high, 300],
+  [extremeSeeds.low, 150],
+])('with seed %i, the first four timeouts are within a millisecond of %i ms', (seed, extremeMs) => {
+  const [{ happened } = { happened: [] }] = played(solution, [], [node({ seed, endAt: 4 * extremeMs + 4 })]);
+  const offsets = happened.slice(1).map(({ at }, index) => Math.abs(at - happened[index]!.at - extremeMs));
+  expect(offsets).toHaveLength(4);
+  expect(Math.max(...offsets)).toBeLessThan(1);
+});

@@ -1,0 +1,66 @@
+/** Right nodes with odd habits that the prompt permits. Each is a solution with a few edits, and must pass. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { byDepth } from '../../../../contract/testing/depth.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { applied, type Edit } from '../../../testing/mutants.ts';
+import suite from './index.ts';
+
+const plain = 'class-with-fields.ts';
+const nextHeartbeat = 'this.heartbeatTimer = this.environment.setTimer(50, () => this.heartbeat());';
+const sendsHeartbeat =
+  "this.environment.send(peer, { type: 'AppendEntries', term: this.currentTerm, leaderId: this.id, entries: [] })";
+
+/** Runs `action` at this interval from the start, while the node leads. */
+const whileLeading = (intervalMs: number, action: string): Edit => [
+  'start(): void {',
+  `start(): void {
+    const again = () => {
+      if (this.state === 'Leader') ${action};
+      this.environment.setTimer(${intervalMs}, again);
+    };
+    again();`,
+];
+
+const habits: [habit: string, solution: string, edits: Edit[]][] = [
+  ['runs one heartbeat interval from its start', plain, [whileLeading(50, 'this.heartbeat()'), [nextHeartbeat, '']]],
+  [
+    'adds an extra heartbeat every 20 ms',
+    plain,
+    [whileLeading(20, `for (const peer of this.environment.peers) ${sendsHeartbeat}`)],
+  ],
+  [
+    'announces its win, and then starts its heartbeats with another',
+    plain,
+    [['this.heartbeat();', `for (const peer of this.environment.peers) ${sendsHeartbeat}; this.heartbeat();`]],
+  ],
+  ['polls its clock every millisecond', 'ticker.ts', [['TICK_MS = 10', 'TICK_MS = 1']]],
+  [
+    'polls its clock every 20 ms, and draws up to 300 ms',
+    'ticker.ts',
+    [
+      ['TICK_MS = 10', 'TICK_MS = 20'],
+      ['HEARTBEAT_MS = 45', 'HEARTBEAT_MS = 39'],
+      ['150 * this.env.random()', 'Math.floor(151 * this.env.random())'],
+    ],
+  ],
+  ['draws its timeouts from only 150–180 ms', plain, [['150 * this.environment', '30 * this.environment']]],
+  [
+    'saves before and after each change, and saves a new term before it votes in it',
+    plain,
+    [
+      ['this.currentTerm += 1;', 'this.save(); this.currentTerm += 1; this.votedFor = null; this.save();'],
+      ['this.currentTerm = term;', 'this.save(); this.currentTerm = term;'],
+      ['this.log = saved?.log ?? [];', 'this.log = saved?.log ?? []; this.save(); this.save();'],
+    ],
+  ],
+  ['steps down after five seconds without a majority', 'leads-while-heard.ts', [['= 300', '= 5_000']]],
+];
+
+test.each(habits)('a node passes if it %s', (_habit, solution, edits) => {
+  const source = applied(edits, readFileSync(new URL(`../solutions/${solution}`, import.meta.url), 'utf8'));
+  // The directed schedules come first, and there are fewer than 200.
+  const session = suite.open(inProcessGuest(source), { seed: 7301, schedules: byDepth(200, 2_000) });
+  session.explore(Infinity);
+  expect(session.conclude()).toMatchObject({ kind: 'explored', violations: [] });
+});
