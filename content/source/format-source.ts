@@ -2,7 +2,7 @@
  * Formats a solution in the starters' style, with the Prettier that the judge counts lines with. Runs in the editor's
  * worker.
  */
-import type { Language } from '../../contract/languages.ts';
+import { fileNameIn, type Language } from '../../contract/languages.ts';
 import { countedWidth, countLines, findFunction, prettyPrint } from './line-count.ts';
 
 export type Formatted =
@@ -21,8 +21,10 @@ export const formatWidth = 80;
  * could: Prettier does not rejoin an object literal once it is split, so the judge would count the extra lines.
  */
 export async function formatSource(source: string, language: Language, counted: string | null): Promise<Formatted> {
+  // Without a file name, Prettier allows for JSX and turns `<Item>` into `<Item,>`.
+  const filepath = fileNameIn(language, 'solution');
   const at = (printWidth: number) =>
-    prettyPrint(source, language, { printWidth, singleQuote: true, endOfLine: 'auto' });
+    prettyPrint(source, language, { filepath, printWidth, singleQuote: true, endOfLine: 'auto' });
   try {
     const narrow = await at(formatWidth);
     if (counted === null || (await countsAlike(source, narrow, language, counted)))
