@@ -24,8 +24,8 @@ it.each([
   ['It still breaks', 'broken', 'broken', breaks('asked')],
   ['Another rule breaks', 'broken', 'held', breaks('other')],
   ['Your code threw', 'broken', 'held', throws],
-  ['It holds here', 'held', 'held', nothing],
-  ['Can’t tell', 'caution', 'not-reached', nothing],
+  ['It no longer breaks here', 'held', 'held', nothing],
+  ['It no longer breaks here', 'held', 'not-reached', nothing],
   ['It still throws', 'broken', 'crash', throws],
   ['A rule breaks', 'broken', 'crash', breaks('other')],
   ['It no longer throws here', 'held', 'crash', nothing],
@@ -40,7 +40,7 @@ it('says that one schedule is not a pass', () => {
 });
 
 it('does not credit a rule that the new execution never reached', () => {
-  expect(answer('not-reached', breaks('other')).sentence).toContain('never put “Title of asked” to the test');
+  expect(answer('not-reached', breaks('other')).sentence).toContain('“Title of asked” never came up');
 });
 
 it('says what to do about a schedule that the suite can no longer read', () => {

@@ -33,11 +33,10 @@ export function answerOf(report: ReplayReport): ReplayAnswer {
         sentence: `${whatChanged(rule)} But your code breaks the rule below.`,
       };
     case 'nothing':
-      if (rule?.outcome === 'not-reached')
-        return { tone: 'caution', heading: 'Can’t tell', sentence: `${whatChanged(rule)} Submit to find out.` };
+      // A right fix often avoids the rule's situation altogether: with one vote counted once, nobody becomes leader.
       return {
         tone: 'held',
-        heading: rule ? 'It holds here' : 'It no longer throws here',
+        heading: rule ? 'It no longer breaks here' : 'It no longer throws here',
         sentence: `${whatChanged(rule)} ${noPass}`,
       };
   }
@@ -49,5 +48,5 @@ function whatChanged(rule: Replayed['rule']): string {
   if (rule === undefined) return 'Your code got through this schedule without an error.';
   return rule.outcome === 'held'
     ? `“${rule.title}” held this time.`
-    : `The execution took another course, and never put “${rule.title}” to the test.`;
+    : `The execution took another course, so “${rule.title}” never came up.`;
 }
