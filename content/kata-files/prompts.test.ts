@@ -1,14 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../catalogue.ts';
 import { countWords } from '../prose/prose.ts';
+import { promptFaults } from '../testing/prompt-faults.ts';
+import { parseMarkdown, plainText } from './prompt-outline.ts';
 import { readKataTexts } from './read-kata.ts';
+import { readRules } from './read-rules.ts';
 
 const wordsPerMinute = 200;
 
 describe.each(catalogue.filter(({ status }) => status === 'open'))('the prompt of $slug', ({ slug, limitMinutes }) => {
+  test('is short, ties every promise to a rule, and gives every rule a sentence and a hint', async () => {
+    const rules = ((await readRules())[slug] ?? []).map(({ id }) => id);
+    expect(promptFaults(await readKataTexts(slug), rules)).toEqual([]);
+  });
+
   test('takes less than a quarter of the time limit to read', async () => {
     const { prompt } = await readKataTexts(slug);
-    expect(countWords(prompt) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
+    expect(countWords(plainText(parseMarkdown(prompt))) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
   });
 });
 

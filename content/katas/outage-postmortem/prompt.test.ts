@@ -12,7 +12,9 @@ const { read } = await readExample('outage-postmortem');
 const figure = (value: number) => value.toLocaleString('en');
 
 test('the prompt asks the same questions as the form', () => {
-  expect(prompt).toContain(questions.map(({ question }, index) => `${index + 1}. ${question}`).join('\n'));
+  expect(prompt).toContain(
+    questions.map(({ question }, index) => `${index + 1}. ${question} <!-- reviewed -->`).join('\n'),
+  );
 });
 
 test('the prompt states the limits that are enforced', () => {

@@ -1,0 +1,60 @@
+/** Checks a prompt's form, and that its promises, the suite's rules and the hints match one another. Pure. */
+import { commentsIn, rulesIn, rulesOf } from '../kata-files/markers.ts';
+import { blocksIn, outlineOf, parseMarkdown, plainText, type Outline } from '../kata-files/prompt-outline.ts';
+import { countWords } from '../prose/prose.ts';
+
+/** Aim for 300. The example does not count. */
+const shortWordsMax = 350;
+
+interface Texts {
+  prompt: string;
+  hints: readonly string[];
+}
+
+/** One sentence per fault. `rules` are the ids of all the kata's rules, static and bonus too. */
+export function promptFaults({ prompt, hints }: Texts, rules: readonly string[]): string[] {
+  const outline = outlineOf(prompt);
+  const [stated, helped] = [rulesIn(prompt), hints.flatMap(rulesIn)];
+  const unknown = [...new Set([...stated, ...helped])].filter((rule) => !rules.includes(rule));
+  return [
+    ...formFaults(outline),
+    ...markerFaults(outline),
+    ...unknown.map((rule) => `A marker names ${rule}, which is not a rule of this kata.`),
+    ...rules.filter((rule) => !stated.includes(rule)).map((rule) => `The prompt does not state ${rule}.`),
+    ...rules.filter((rule) => !helped.includes(rule)).map((rule) => `No hint helps with ${rule}.`),
+  ];
+}
+
+function formFaults({ title, short, folds, loose }: Outline): string[] {
+  const told = short.filter((section) => section.title !== 'Example');
+  const words = countWords(told.map(({ text }) => plainText(parseMarkdown(text))).join('\n'));
+  const demands: [met: boolean, fault: string][] = [
+    [title !== '', 'The prompt has no title.'],
+    [loose === '', 'Text stands directly under the title or “Fine print”.'],
+    [short[0]?.title === 'Task', 'The first section is not “Task”.'],
+    [short.length - told.length === 1 && short.at(-1)?.title === 'Example', 'The short part must end in one example.'],
+    [words <= shortWordsMax, `The short part has ${words} words without its example, and may have ${shortWordsMax}.`],
+    [/sources/i.test(folds.at(-1)?.title ?? ''), 'The last fold does not hold the sources.'],
+    [folds.every(({ inside }) => inside !== ''), 'A fold’s heading does not say what is inside.'],
+  ];
+  return demands.flatMap(([met, fault]) => (met ? [] : fault));
+}
+
+function markerFaults({ short, folds }: Outline): string[] {
+  return [...short, ...folds].flatMap((section) => {
+    const blocks = blocksIn(parseMarkdown(section.text));
+    // The last fold may state a bonus in a paragraph, above its list of sources.
+    const isFree = (inList: boolean) => section.title === 'Example' || (section === folds.at(-1) && inList);
+    const bare = blocks
+      .filter(({ marker, parent }) => marker === null && !isFree(parent.type === 'listItem'))
+      .map(({ node }) => plainText(node).trim())
+      .filter((text) => !text.endsWith(':'));
+    const stray = commentsIn(section.text).length > blocks.filter(({ marker }) => marker !== null).length;
+    const judged = section.title === 'Example' && blocks.some(({ marker }) => rulesOf(marker).length > 0);
+    return [
+      ...bare.map((text) => `“${text.slice(0, 60)}” has no marker.`),
+      ...(stray ? [`A comment in “${section.title}” is not a marker at the end of a block.`] : []),
+      ...(judged ? ['The example states a rule.'] : []),
+    ];
+  });
+}
