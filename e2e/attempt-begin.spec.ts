@@ -25,12 +25,13 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
 }) => {
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
-  await workbench.start.getByRole('button', { name: 'From memory' }).click();
-  await expect(signedIn.getByRole('dialog')).toContainText('you can’t paste or drop text');
+  await expect(workbench.start.getByRole('radio', { name: /^From memory.*only the Process class/ })).toBeVisible();
+  await workbench.ask('from-memory');
+  await expect(signedIn.getByRole('dialog')).toContainText(/only the Process class.*you can’t paste or drop text/);
   await takeScreenshots(signedIn, 'attempt-from-memory-dialog', expectAccessible);
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Not now' }).click();
   await workbench.begin('from-memory');
-  await expect(workbench.prompt).toContainText('hidden until this attempt ends');
+  await expect(workbench.prompt).toContainText(/only the Process class.*hidden until this attempt ends/);
   const bytes = await (await context.request.get('/katas/logical-clocks')).text();
   expect(bytes).toContain('class Process');
   expect(promptSentences.length).toBeGreaterThan(20);
@@ -88,8 +89,8 @@ test('on a slow network a press before the page’s scripts are there begins the
     await signedIn.goto(path, { waitUntil: 'commit' });
   };
   await goBeforeScripts('/katas/logical-clocks?start=timed&language=javascript');
-  await expect(workbench.start).toContainText('The editor opens in JavaScript.');
-  await workbench.start.getByRole('button', { name: 'Start, 20:00' }).click();
+  await expect(workbench.start.getByRole('radio', { name: 'JavaScript' })).toBeChecked();
+  await workbench.start.getByRole('button', { name: 'Start the 20-minute clock' }).click();
   await expect(workbench.editor).toBeVisible();
   arrive();
   await workbench.untilReady();
@@ -102,10 +103,14 @@ test('on a slow network a press before the page’s scripts are there begins the
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
   await expect(workbench.start).toContainText('You gave up');
 
+  // The button follows a choice made before the scripts arrive, and the choice outlasts their arrival.
   await goBeforeScripts('/katas/logical-clocks');
-  await workbench.start.getByRole('button', { name: 'From memory' }).click();
-  await expect(signedIn).toHaveURL(/start=from-memory/);
+  await workbench.start.getByRole('radio', { name: /^From memory/ }).check();
+  await expect(workbench.start.getByRole('button', { name: 'Start the 20-minute clock' })).toBeVisible();
+  const editorAhead = signedIn.waitForRequest('**/static/editor/**');
   arrive();
+  await editorAhead;
+  await signedIn.keyboard.press('Control+Enter');
   await expect(signedIn.getByRole('dialog')).toContainText('you can’t paste or drop text');
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(1);
 
@@ -120,12 +125,18 @@ test('on a slow network a press before the page’s scripts are there begins the
 
 test('by the keyboard alone an attempt is begun and ended, and the focus is always where one goes on', async ({
   signedIn: page,
+  account,
+  database,
 }) => {
   const workbench = new Workbench(page);
   await page.goto('/katas/logical-clocks');
-  await workbench.start.getByRole('button', { name: 'Practise' }).focus();
-  await page.keyboard.press('Enter');
+  await expect(workbench.start).toContainText('Reading is free.');
+  await expect(workbench.start.getByRole('radio', { name: /^Practice/ })).toBeChecked();
+  await workbench.start.getByRole('radio', { name: 'TypeScript' }).press('ArrowRight');
+  expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(0);
+  await workbench.start.getByRole('button', { name: 'Start practice' }).press('Enter');
   await workbench.untilReady();
+  await expect(workbench.editor.getByRole('combobox', { name: 'Language' })).toHaveValue('javascript');
   await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();
   await page.keyboard.type('// at once ');
   await expect(workbench.text).toContainText('// at once');
@@ -135,4 +146,6 @@ test('by the keyboard alone an attempt is begun and ended, and the focus is alwa
   await page.keyboard.press('Enter');
   await expect(workbench.start).toContainText('You gave up');
   await expect(page.locator('main')).toBeFocused();
+  await page.goto('/katas/raft-election');
+  await expect(workbench.start.getByRole('radio', { name: 'JavaScript' })).toBeChecked();
 });

@@ -173,6 +173,6 @@ test('what this browser kept is discarded after a question', async ({ workbench,
   await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click();
   await expect(kept).toHaveCount(0);
   await page.reload();
-  await expect(workbench.start.getByRole('button', { name: 'Practise' })).toBeVisible();
+  await expect(workbench.start.getByRole('button', { name: 'Start practice' })).toBeVisible();
   await expect(kept).toHaveCount(0);
 });

@@ -74,7 +74,7 @@ test('a learner who saves data gets no worker ahead, and can load a missing edit
   await page.route('**/static/editor/bundle-*', (route) => route.fulfill({ status: 404 }));
   const workbench = new Workbench(page);
   await page.goto('/katas/logical-clocks');
-  await workbench.start.getByRole('button', { name: 'Practise' }).click();
+  await workbench.ask('practice');
   await expect(workbench.editor.getByRole('alert').filter({ hasText: 'Couldn’t load the editor.' })).toBeVisible();
 
   await page.unroute('**/static/editor/bundle-*');

@@ -1,34 +1,87 @@
+import type { Locator, Page } from '@playwright/test';
+import { guidedRules } from '../content/kata-files/markers.ts';
+import { readKataTexts } from '../content/kata-files/read-kata.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
 
-test('a learner jumps to a section of the prompt, and history and draft are unaffected', async ({ workbench }) => {
-  const { page, prompt } = workbench;
-  const contents = prompt.getByRole('navigation', { name: 'Contents' });
-  const readHistory = () => page.evaluate(() => [location.href, history.length]);
-  await workbench.typeLine('// kept');
-  await workbench.expectSaved('saved');
-  const before = await readHistory();
-  await expect(contents.getByRole('link')).toHaveText(
-    await prompt.getByRole('heading', { level: 3 }).allTextContents(),
+const kata = 'raft-election';
+
+/** On paper every fold is open, and no box above the prompt's last words is too small for its contents. */
+async function expectWholeInPrint(page: Page, prompt: Locator): Promise<void> {
+  await page.emulateMedia({ media: 'print' });
+  await expect(prompt.getByText('Stanford dissertation')).toBeVisible();
+  await expect(prompt.locator('.contract')).toBeVisible();
+  const cut = await page.evaluate(() =>
+    [...document.querySelectorAll('body *:not(.sr-only)')]
+      .filter((box) => getComputedStyle(box).overflowY !== 'visible' && box.scrollHeight > box.clientHeight + 1)
+      .map((box) => box.className),
   );
+  expect(cut).toEqual([]);
+  await page.emulateMedia({ media: null });
+}
 
-  await contents.getByRole('link', { name: 'Ground rules' }).press('Enter');
-  await expect(prompt.getByRole('heading', { name: 'Ground rules' })).toBeFocused();
-  await expect(prompt.getByRole('heading', { name: 'Ground rules' })).toBeInViewport();
-  await expect(workbench.text).toContainText('kept');
+test('a kata prints whole, and a broken rule leads to its sentence and its hint', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  const workbench = new Workbench(page);
+  const { prompt, verdict } = workbench;
+  const marked = prompt.locator('[data-linked]');
+  const guided = guidedRules(await readKataTexts(kata));
+  const recorded = async () =>
+    (await database.hintUse.findMany({ where: { attempt: { accountId: account.id } } })).map(({ hint }) => hint);
 
-  await contents.getByText('simulate').click();
-  await expect(prompt.getByRole('heading', { name: 'simulate' })).toBeFocused();
+  await test.step('on the start page, an address opens a fold or a hint', async () => {
+    await page.goto(`/katas/${kata}#rule-one-vote-per-term`);
+    await expect(marked).toContainText('at most one candidate per term');
+    await expect(marked).toBeFocused();
+    await expect(prompt.getByText('Stanford dissertation')).toBeHidden();
+    await takeScreenshots(page, 'start-rule', expectAccessible);
+    await page.goto(`/katas/${kata}#hint-2`);
+    await expect(prompt.getByRole('heading', { name: /^Hint \d/ })).toHaveText([/^Hint 2 of/]);
+    await expectWholeInPrint(page, prompt);
+  });
 
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: 'Prompt' }).click();
-  await contents.getByRole('link', { name: 'Example' }).click();
-  await expect(prompt.getByRole('heading', { name: 'Example' })).toBeFocused();
-  await expect(prompt.getByRole('table')).toBeInViewport({ ratio: 0.99 });
-  // Only the pane has scrolled.
-  await expect(page.getByRole('banner')).toBeInViewport({ ratio: 0.99 });
-  expect(await readHistory()).toEqual(before);
+  await workbench.begin('practice');
+  await workbench.submit();
+  await workbench.expectVerdict('failed');
+  const sentenceLink = verdict.getByRole('link', { name: 'Read the rule' }).first();
+  const [, rule] = (await sentenceLink.getAttribute('href'))!.split('#rule-');
+  const { hint } = guided.find((one) => one.rule === rule)!;
+  const readHistory = () => page.evaluate(() => [location.href, history.length]);
+  const before = await readHistory();
 
-  await prompt.getByRole('heading', { level: 2 }).scrollIntoViewIfNeeded();
-  await takeScreenshots(page, 'prompt-contents', expectAccessible);
+  await test.step('the hint opens alone, and the attempt records it', async () => {
+    await verdict
+      .getByRole('link', { name: `Show hint ${hint}` })
+      .first()
+      .press('Enter');
+    await expect(marked).toBeFocused();
+    await expect(prompt.getByRole('heading', { name: /^Hint \d/ })).toHaveText([new RegExp(`^Hint ${hint} of`)]);
+    await expect.poll(recorded).toEqual([hint]);
+    await expectWholeInPrint(page, prompt);
+  });
+
+  await test.step('on a phone, the sentence comes to the front', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: 'Verdict' }).click();
+    await sentenceLink.click();
+    await expect(marked.locator(`#rule-${rule}`)).toBeAttached();
+    await expect(marked).toBeFocused();
+    await expect(marked).toBeInViewport({ ratio: 0.99 });
+    // Only the pane has scrolled.
+    await expect(page.getByRole('banner')).toBeInViewport({ ratio: 0.99 });
+    expect(await readHistory()).toEqual(before);
+    await takeScreenshots(page, 'prompt-rule', expectAccessible);
+  });
+
+  await test.step('from the submission’s page, the link is an address', async () => {
+    const { id } = await database.submission.findFirstOrThrow({ where: { accountId: account.id } });
+    await page.goto(`/submissions/${id}`);
+    await sentenceLink.click();
+    await expect(marked).toBeInViewport();
+    await expect(marked.locator(`#rule-${rule}`)).toBeAttached();
+  });
 });

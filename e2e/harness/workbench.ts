@@ -29,9 +29,9 @@ export class Workbench {
     await this.begin(mode);
   }
 
-  /** The panel that starts an attempt. */
+  /** The start page: how the last attempt ended, the prompt, and the form that starts the next. */
   get start(): Locator {
-    return this.page.getByRole('region', { name: 'Start', exact: true });
+    return this.page.locator('main.start-page');
   }
 
   async begin(mode: Mode): Promise<void> {
@@ -40,9 +40,15 @@ export class Workbench {
     await this.page.locator('[data-editor=ready]').waitFor({ timeout: patienceMs });
   }
 
+  /** Chooses a mode and presses Start, on the start page or in a dialog. From memory, that only opens a question. */
+  async ask(mode: Mode, form: Locator = this.start): Promise<void> {
+    const names = { practice: /^Practice/, timed: /^Timed/, 'from-memory': /^From memory/ };
+    await form.getByRole('radio', { name: names[mode] }).check();
+    await form.getByRole('button', { name: /^Start (practice|the \d+-minute clock)$/ }).click();
+  }
+
   private async press(mode: Mode): Promise<void> {
-    const names = { practice: 'Practise', timed: /^Start, \d+:00$/, 'from-memory': 'From memory' };
-    await this.start.getByRole('button', { name: names[mode] }).click();
+    await this.ask(mode);
     if (mode === 'from-memory')
       await this.page
         .getByRole('dialog')

@@ -60,7 +60,8 @@ export async function recordTour(page: Page, kata: string): Promise<Tour> {
   const others: Visit[] = [];
   for (const path of otherPages) others.push(await follow(path));
   const enter = await follow(`/katas/${kata}`);
-  const start = page.getByRole('button', { name: /^Start, \d+:00$/ });
+  await page.getByRole('radio', { name: /^Timed/ }).check();
+  const start = page.getByRole('button', { name: /^Start the \d+-minute clock$/ });
   const begin = await record(() => start.click().then(untilChecked));
   const refresh = await record(() => page.evaluate(() => (window as WithRouter).next!.router!.refresh()));
   // The workers' files are in every cache by now, so this step need not wait for them.

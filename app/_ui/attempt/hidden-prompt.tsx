@@ -1,8 +1,17 @@
 /** Replaces the prompt during an attempt from memory, and explains what is hidden and why. */
-export function HiddenPrompt() {
+import type { Kata } from '../../../content/kata.ts';
+import { WithCode } from '../prose/with-code.tsx';
+import { memoryTask } from './mode-words.ts';
+
+export function HiddenPrompt({ kata }: { kata: Kata }) {
   return (
     <div className="prose prose-close">
       <h2 className="prompt-title">From memory</h2>
+      {kata.fromMemory && (
+        <p className="font-semibold">
+          <WithCode>{memoryTask(kata)}</WithCode>
+        </p>
+      )}
       <p>
         The prompt, contract, hints and your earlier work on this kata are hidden until this attempt ends. The server
         doesn’t send them to your browser.

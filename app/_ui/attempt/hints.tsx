@@ -1,40 +1,62 @@
 'use client';
-/** Hints, opened one by one. During an attempt each one is recorded, and the page says so beforehand. */
-import { useState, type ReactNode } from 'react';
-import type { HintNotes } from './use-hint-notes.ts';
+/**
+ * Hints, opened in order or straight from a broken rule. During an attempt each one is recorded, and the page says so
+ * beforehand.
+ */
+import { useImperativeHandle, useState, type ReactNode, type Ref } from 'react';
+import { flushSync } from 'react-dom';
 import { Button } from '../button.tsx';
+import { anchorOf } from '../prompt/place.ts';
+import type { HintNotes } from './use-hint-notes.ts';
 
-export function Hints({ hints, note }: { hints: readonly ReactNode[]; note: HintNotes | null }) {
-  const [pressed, setPressed] = useState(0);
-  const opened = Math.min(hints.length, Math.max(pressed, ...(note?.opened ?? [])));
-  const next = opened + 1;
+export interface HintsHandle {
+  /** Opens this hint alone, and renders it before it returns. Ignores a number that no hint has. */
+  open(hint: number): void;
+}
+
+interface HintsProps {
+  hints: readonly ReactNode[];
+  /** Null if no attempt is open. */
+  note: HintNotes | null;
+  ref?: Ref<HintsHandle>;
+}
+
+export function Hints({ hints, note, ref }: HintsProps) {
+  const [pressed, setPressed] = useState<readonly number[]>([]);
+  const numbers = hints.map((_, index) => index + 1);
+  const opened = numbers.filter((hint) => pressed.includes(hint) || note?.opened.includes(hint));
+  const closed = numbers.filter((hint) => !opened.includes(hint));
+  const [next] = closed;
+  const open = (hint: number) => {
+    if (!closed.includes(hint)) return;
+    setPressed([...pressed, hint]);
+    note?.open(hint);
+  };
+  useImperativeHandle(ref, () => ({ open: (hint) => flushSync(() => open(hint)) }));
   return (
     <>
       <ol aria-live="polite">
-        {hints.slice(0, opened).map((hint, index) => (
-          <li key={index} className="mb-4 border-b border-line pb-4">
-            <h2 className="mb-2 text-12 font-normal text-ink-3">
-              Hint {index + 1} of {hints.length}
-            </h2>
-            <div className="prose prose-close">{hint}</div>
+        {opened.map((hint) => (
+          <li key={hint} className="mb-4 border-b border-line pb-4">
+            <div id={anchorOf({ kind: 'hint', hint })}>
+              <h2 className="mb-2 text-12 font-normal text-ink-3">
+                Hint {hint} of {hints.length}
+              </h2>
+              <div className="prose prose-close">{hints[hint - 1]}</div>
+            </div>
           </li>
         ))}
       </ol>
-      {opened < hints.length ? (
-        <Button
-          onClick={() => {
-            setPressed(next);
-            note?.open(next);
-          }}
-        >
+      {next === undefined ? (
+        <p className="text-13 text-ink-3">No more hints.</p>
+      ) : (
+        <Button onClick={() => open(next)}>
           Show hint {next} of {hints.length}
         </Button>
-      ) : (
-        <p className="text-13 text-ink-3">No more hints.</p>
       )}
       <p className="mt-3 text-12 text-ink-3">
         {note
-          ? `Hints you open are recorded with the attempt, but never scored.${opened > 0 ? ` Used so far: ${opened}.` : ''}`
+          ? `Hints you open are recorded with the attempt, but never scored.${opened.length > 0 ? ` Used so far: ${opened.length}.` : ''}`
           : 'Hints are only recorded during an attempt.'}
       </p>
     </>

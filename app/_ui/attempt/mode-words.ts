@@ -1,9 +1,27 @@
 /** The names and descriptions of the three modes, as learners see them. */
+import type { Kata } from '../../../content/kata.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import { counted, ordinal } from '../../../contract/text/counted.ts';
 import type { PageAttempt } from './page-attempt.ts';
 
 export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'Timed', 'from-memory': 'From memory' };
+
+/** "You write only the `Process` class." Empty if an attempt from memory asks for the whole kata. */
+export const memoryTask = ({ fromMemory }: Pick<Kata, 'fromMemory'>): string =>
+  fromMemory ? `You write ${fromMemory.asks}.` : '';
+
+/** What a mode gives, and whether it counts. Backticks mark code. */
+export function modeLine(mode: Mode, kata: Pick<Kata, 'fromMemory' | 'required'>): string {
+  const counts = kata.required ? 'A pass within the limit counts.' : 'This kata is optional.';
+  switch (mode) {
+    case 'practice':
+      return 'Starter code or your latest work, prompt and hints. Judged in full, but doesn’t count towards the standard.';
+    case 'timed':
+      return `Starter code, prompt and hints. ${counts}`;
+    case 'from-memory':
+      return `${memoryTask(kata)} Signatures, but no prompt, hints, earlier work or pasting. ${counts}`.trim();
+  }
+}
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 

@@ -3,9 +3,9 @@
 import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
-import { ModesList, type StartProps } from './modes-list.tsx';
 import { RefusalNote } from './refusal-text.tsx';
 import type { Phase } from './page-attempt.ts';
+import { StartChoice, type StartProps } from './start-choice.tsx';
 
 interface StartDialogProps extends StartProps {
   /** `open` means an open practice attempt. */
@@ -17,7 +17,7 @@ interface StartDialogProps extends StartProps {
 export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogProps) {
   const id = useId();
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[40rem]">
+    <Modal label={{ id }} onClose={onClose} className="w-[28rem]">
       <div className="p-5">
         <h2 id={id}>{phase === 'open' ? 'Start the clock' : 'Start again'}</h2>
         <p className="mt-1 text-13 text-ink-2">
@@ -26,10 +26,16 @@ export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogPr
             : 'This ends overtime. Your work stays in your history.'}
         </p>
         <RefusalNote message={refusal} className="mt-3" />
-        <ModesList {...start} post={null} primary withoutPractice={phase === 'open'} />
-        <p className="mt-4 flex gap-2">
-          <Button onClick={onClose}>Not now</Button>
-        </p>
+        <StartChoice
+          {...start}
+          first="timed"
+          withoutPractice={phase === 'open'}
+          beside={
+            <Button size="big" onClick={onClose}>
+              Not now
+            </Button>
+          }
+        />
       </div>
     </Modal>
   );

@@ -16,8 +16,7 @@ export interface StartPost {
 
 interface StartFormProps extends Pick<ButtonLook, 'look'> {
   mode: Mode;
-  /** Null if the form only ever appears after the page's scripts have loaded. */
-  post: StartPost | null;
+  post: StartPost;
   disabled: boolean;
   onStart(): void;
   children: ReactNode;
@@ -26,13 +25,13 @@ interface StartFormProps extends Pick<ButtonLook, 'look'> {
 export function StartForm({ mode, post, look, disabled, onStart, children }: StartFormProps) {
   return (
     <form
-      action={post?.action}
+      action={post.action}
       onSubmit={(event) => {
         event.preventDefault();
         onStart();
       }}
     >
-      <Fields fields={{ ...post?.fields, mode }} />
+      <Fields fields={{ ...post.fields, mode }} />
       <Button type="submit" look={look} disabled={disabled}>
         {children}
       </Button>
@@ -40,33 +39,5 @@ export function StartForm({ mode, post, look, disabled, onStart, children }: Sta
   );
 }
 
-interface AskFormProps extends Pick<ButtonLook, 'look'> {
-  /** The query parameters. */
-  fields: Readonly<Record<string, string>>;
-  disabled?: boolean;
-  onAsk(): void;
-  children: ReactNode;
-}
-
-/**
- * A button that opens a question or a view, and starts nothing. Before the scripts load, it requests the same thing
- * through the URL.
- */
-export function AskForm({ fields, look, disabled, onAsk, children }: AskFormProps) {
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        onAsk();
-      }}
-    >
-      <Fields fields={fields} />
-      <Button type="submit" look={look} disabled={disabled}>
-        {children}
-      </Button>
-    </form>
-  );
-}
-
-const Fields = ({ fields }: { fields: Readonly<Record<string, string>> }) =>
+export const Fields = ({ fields }: { fields: Readonly<Record<string, string>> }) =>
   Object.entries(fields).map(([name, value]) => <input key={name} type="hidden" name={name} value={value} />);

@@ -1,12 +1,14 @@
 'use client';
 /** A pane's tabs, following the ARIA pattern: arrow keys move, and only the selected tab is a tab stop. */
-import { useId, useRef, type KeyboardEvent, type ReactNode, type Ref } from 'react';
+import { Fragment, useId, useRef, type KeyboardEvent, type ReactNode, type Ref } from 'react';
 
 export interface Tab<Name extends string> {
   name: Name;
   label: string;
   count?: number;
   panel: ReactNode;
+  /** Stays mounted behind the other tabs, so that it keeps its state and is always printed. */
+  kept?: boolean;
 }
 
 interface TabsProps<Name extends string> {
@@ -62,7 +64,15 @@ export function Tabs<Name extends string>({ label, tabs, selected, onSelect, too
         aria-labelledby={`${id}-${selected}`}
         tabIndex={0}
       >
-        {tabs.find(({ name }) => name === selected)?.panel}
+        {tabs.map(({ name, panel, kept }) =>
+          kept ? (
+            <div key={name} className={name === selected ? undefined : 'hidden print:block'}>
+              {panel}
+            </div>
+          ) : (
+            name === selected && <Fragment key={name}>{panel}</Fragment>
+          ),
+        )}
       </div>
       {foot}
     </>

@@ -8,6 +8,7 @@ import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DiffHandle } from '../editor/mount-diff.ts';
 import { smallIcon } from '../icon.ts';
 import { Link } from '../link.tsx';
+import { PrintedText } from '../printed-text.tsx';
 import { isShortcut } from '../shell/shortcut.ts';
 
 export interface ComparedSide {
@@ -76,6 +77,8 @@ export function CompareView({ left, right, language, lines }: CompareViewProps) 
         }}
         onReady={(ready) => (handle.current = ready)}
       />
+      <PrintedText title={left.name} text={left.text} />
+      <PrintedText title={right.name} text={right.text} />
     </>
   );
 }

@@ -2,7 +2,6 @@
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
 import type { Kata } from '../../../../content/kata.ts';
 import { checkArgument } from '../../../../content/prose/argument.ts';
-import { requiredKatas } from '../../../../content/standing/required-katas.ts';
 import { DivergedDialog } from '../../../_ui/draft/diverged-dialog.tsx';
 import { EndDialog, endings } from '../../../_ui/attempt/end-dialog.tsx';
 import { StartDialog } from '../../../_ui/attempt/start-dialog.tsx';
@@ -46,7 +45,7 @@ export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extra
     case 'start':
       return (
         <StartDialog
-          required={requiredKatas.includes(kata.slug)}
+          kata={kata}
           phase={controls.phase}
           limitMinutes={kata.limitMinutes + extraMinutes}
           starting={ending.starting}

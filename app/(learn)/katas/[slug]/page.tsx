@@ -1,21 +1,27 @@
-/** The page where learners work: a kata's prompt, the editor and the verdict. */
+/** The page of a kata: its start page, or during an attempt the prompt, the editor and the verdict. */
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../content/catalogue.ts';
+import { guidedRules } from '../../../../content/kata-files/markers.ts';
+import { now } from '../../../../records/clock.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '../../../_server/attempt/actions.ts';
 import { listAttempts } from '../../../_server/attempt/history.ts';
+import { selectLastLanguage } from '../../../_server/attempt/last-language.ts';
 import { selectKataTexts, selectOpenAttempt, selectPracticeWork } from '../../../_server/attempt/queries.ts';
 import { selectExtraMinutes } from '../../../_server/extra-time/queries.ts';
 import { requestRun, submitSolution } from '../../../_server/submission/actions.ts';
+import { RuleGuideProvider } from '../../../_ui/prompt/rule-links.tsx';
 import { readAsked } from './asked.ts';
 import { Markdown } from './markdown.tsx';
 import { layoutCookie, readLayout } from './pane-layout.ts';
+import { promptParts } from './prompt.tsx';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown } from './select-shown.ts';
 import { pageAttemptOf, workOf } from './page-attempt-of.ts';
+import { hasFreshVerdict } from './start-defaults.ts';
 import { Workbench } from './workbench.tsx';
 
 interface WorkbenchPageProps {
@@ -53,31 +59,36 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   if (answer.kind === 'unknown') notFound();
   const asked = readAsked(await searchParams, kata.languages);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
+  const language = attempt?.draft ? null : (asked.language ?? (await selectLastLanguage(actor, kata)));
   const shown = texts.kind === 'shown' ? texts : null;
   return (
-    <Workbench
-      account={actor.id}
-      kata={kata}
-      attempt={attempt && pageAttemptOf(kata, attempt)}
-      work={workOf(kata, attempt?.draft ? work : { ...work, language: asked.language ?? work.language })}
-      starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
-      api={shown?.api ?? ''}
-      texts={
-        shown && {
-          prompt: <Markdown text={shown.prompt} withContents />,
-          contract: <Markdown text={`~~~~ts\n${shown.api}\n~~~~`} />,
-          hints: shown.hints.map((hint, index) => <Markdown key={index} text={hint} />),
+    <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
+      <Workbench
+        account={actor.id}
+        person={{ name: actor.name, email: actor.email, operator: actor.operator }}
+        kata={kata}
+        attempt={attempt && pageAttemptOf(kata, attempt)}
+        work={workOf(kata, { ...work, language: language ?? work.language })}
+        starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
+        api={shown?.api ?? ''}
+        texts={
+          shown && {
+            prompt: promptParts(shown.prompt),
+            contract: <Markdown text={`~~~~ts\n${shown.api}\n~~~~`} />,
+            hints: shown.hints.map((hint, index) => <Markdown key={index} text={hint} />),
+          }
         }
-      }
-      attempts={attempts}
-      onward={await selectOnward(actor, attempts[0])}
-      extraMinutes={extraMinutes}
-      asked={asked}
-      layout={readLayout(cookieStore.get(layoutCookie)?.value)}
-      shown={answer.shown}
-      named={answer.named}
-      submissions={answer.submissions}
-      actions={actions}
-    />
+        attempts={attempts}
+        onward={await selectOnward(actor, attempts[0])}
+        extraMinutes={extraMinutes}
+        asked={asked}
+        layout={readLayout(cookieStore.get(layoutCookie)?.value)}
+        shown={answer.shown}
+        named={answer.named}
+        verdictFirst={answer.named || hasFreshVerdict(attempts[0], now())}
+        submissions={answer.submissions}
+        actions={actions}
+      />
+    </RuleGuideProvider>
   );
 }

@@ -1,33 +1,44 @@
 'use client';
-/** The prompt, the contract and the hints, which open one by one. */
-import { useState, type ReactNode, type Ref } from 'react';
+/** The prompt, the contract and the hints, which open one by one. A verdict's links lead here. */
+import { useRef, useState, type Ref } from 'react';
+import { flushSync } from 'react-dom';
+import type { Kata } from '../../../../content/kata.ts';
 import { HiddenPrompt } from '../../../_ui/attempt/hidden-prompt.tsx';
 import type { HintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
-import { Hints } from '../../../_ui/attempt/hints.tsx';
+import { Hints, type HintsHandle } from '../../../_ui/attempt/hints.tsx';
 import { Tabs } from '../../../_ui/desk/tabs.tsx';
 import { Link } from '../../../_ui/link.tsx';
+import { PromptView } from '../../../_ui/prompt/prompt-view.tsx';
+import { usePlaces } from '../../../_ui/prompt/use-places.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
-  shown: { prompt: ReactNode; contract: ReactNode; hints: readonly ReactNode[] } | null;
+  shown: WorkbenchProps['texts'];
   contentChanged: boolean;
   /** Records opened hints. Null if no attempt is open. */
   note: HintNotes | null;
-  source: string;
-  limitMinutes: number;
+  kata: Kata;
+  /** Brings this pane to the front of a small window before it returns. */
+  onShow(): void;
   bodyRef: Ref<HTMLDivElement>;
 }
 
-export function PromptPane({ shown, contentChanged, note, source, limitMinutes, bodyRef }: PromptPaneProps) {
+export function PromptPane({ shown, contentChanged, note, kata, onShow, bodyRef }: PromptPaneProps) {
   const [selected, select] = useState<'prompt' | 'contract' | 'hints'>('prompt');
+  const hints = useRef<HintsHandle>(null);
+  usePlaces(hints, (place) => {
+    flushSync(() => select(place.kind === 'rule' ? 'prompt' : 'hints'));
+    onShow();
+  });
   const foot = (
     <p className="pane-foot">
-      <span className="grow truncate">{source}</span>
-      <span className="whitespace-nowrap">{limitMinutes} min when timed</span>
+      <span className="grow truncate">{kata.source}</span>
+      <span className="whitespace-nowrap">{kata.limitMinutes} min when timed</span>
       {/* Opens in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
       {shown !== null && (
         <Link href="/concepts" target="_blank">
-          Glossary
+          Concepts
         </Link>
       )}
     </p>
@@ -39,7 +50,7 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
           <h2>Prompt</h2>
         </div>
         <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="About from-memory attempts">
-          <HiddenPrompt />
+          <HiddenPrompt kata={kata} />
         </div>
         {foot}
       </section>
@@ -52,7 +63,7 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
           rules.
         </p>
       )}
-      <div className="prose prose-close">{shown.prompt}</div>
+      <PromptView parts={shown.prompt} />
     </>
   );
   return (
@@ -63,13 +74,13 @@ export function PromptPane({ shown, contentChanged, note, source, limitMinutes, 
         onSelect={select}
         bodyRef={bodyRef}
         tabs={[
-          { name: 'prompt', label: 'Prompt', panel: prompt },
-          { name: 'contract', label: 'Contract', panel: <div className="contract">{shown.contract}</div> },
+          { name: 'prompt', label: 'Prompt', panel: prompt, kept: true },
+          { name: 'contract', label: 'Contract', panel: <div className="contract">{shown.contract}</div>, kept: true },
           {
             name: 'hints',
             label: 'Hints',
             count: shown.hints.length,
-            panel: <Hints hints={shown.hints} note={note} />,
+            panel: <Hints ref={hints} hints={shown.hints} note={note} />,
           },
         ]}
         foot={foot}

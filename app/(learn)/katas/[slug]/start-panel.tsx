@@ -1,63 +1,104 @@
 'use client';
-/** Replaces the editor while no attempt is open: how the last one ended, the next step, and the modes to start in. */
+/** The start page's form: the language, the mode and the one button. */
 import { useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import { requiredKatas } from '../../../../content/standing/required-katas.ts';
-import type { Mode } from '../../../../contract/attempt.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
+import { modes, type Mode } from '../../../../contract/attempt.ts';
+import { languageRecords, type Language } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { attemptName, extraText, modeNames } from '../../../_ui/attempt/mode-words.ts';
-import { ModesList } from '../../../_ui/attempt/modes-list.tsx';
-import { AskForm } from '../../../_ui/attempt/start-form.tsx';
-import type { AttemptControls } from '../../../_ui/attempt/use-attempt.ts';
-import { clockTerms, StartSheet, useStart } from '../../../_ui/desk/start-sheet.tsx';
+import { extraText, modeNames, ordinalWord } from '../../../_ui/attempt/mode-words.ts';
+import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
+import { StartChoice } from '../../../_ui/attempt/start-choice.tsx';
+import { clockTerms, type useStart } from '../../../_ui/desk/start-sheet.tsx';
+import { useCaughtKeys } from '../../../_ui/desk/use-shortcuts.ts';
 import { fetchAhead } from '../../../_ui/editor/fetch-ahead.ts';
 import { loadEditor } from '../../../_ui/editor/load-editor.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
-import { endSentence, passedSentence, personalBestMs } from './result.ts';
+import { personalBestMs } from './result.ts';
+import { firstMode } from './start-defaults.ts';
 import type { WorkbenchProps } from './workbench-props.ts';
 
 interface StartPanelProps {
   page: WorkbenchProps;
-  controls: AttemptControls;
-  /** Continues an expired attempt. Null if there is none. */
-  onOvertime: (() => void) | null;
+  start: ReturnType<typeof useStart>;
+  /** The mode that the server is starting, if any. */
+  starting: Mode | null;
+  /** Set if the page has another filled button. */
+  plain: boolean;
 }
 
-export function StartPanel({ page, controls, onOvertime }: StartPanelProps) {
-  const { kata, attempts, onward, asked, extraMinutes } = page;
-  const start = useStart(page.account, attempts, controls, page.actions);
+export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
+  const { kata, attempts, asked, extraMinutes } = page;
   const { waiting, begin } = useEditorFirst(kata, start.begin);
-  const starting = controls.starting ?? waiting;
-  // A link that asks for a mode has already chosen the next step.
-  const step = asked.mode === null ? onward?.step : null;
-  const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions);
-  const notes = (
+  const starting = props.starting ?? waiting;
+  const first = firstMode(asked.mode, attempts);
+  const language = asked.language ?? page.work.language ?? kata.languages[0]!;
+  const panel = useRef<HTMLElement>(null);
+  useCaughtKeys({ 'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit]')?.click() });
+  const onStart = (mode: Mode, chosen: Language | null) => {
+    // The editor takes its language from the address until the attempt has a draft.
+    if (chosen !== null && chosen !== language) history.replaceState(null, '', `?language=${chosen}`);
+    void begin(mode);
+  };
+  const beside = (
     <>
-      <LastAttempt page={page} onOvertime={onOvertime} />
-      {step && <NextStepNote step={step} primary={leadsOn} className="mb-4 border-b border-line pb-4" />}
+      <RefusalNote message={start.refusal} className="w-full" />
+      <p className={waiting ? 'w-full text-13 text-ink-2' : 'sr-only'} role="status">
+        {starting && `Starting your attempt (${modeNames[starting].toLowerCase()}).`}
+        {waiting && ' The clock won’t start while the editor is loading.'}
+      </p>
+      <Chosen kata={kata} />
     </>
   );
-  const fields = { kata: kata.slug, ...(asked.language && { language: asked.language }) };
   return (
-    <section className="pane h-full" aria-label="Start" id="editor">
-      <StartSheet start={start} className="max-w-[44rem] wide:pt-6" notes={notes} terms={<Terms page={page} />}>
-        <ModesList
-          required={requiredKatas.includes(kata.slug)}
-          limitMinutes={kata.limitMinutes + extraMinutes}
-          starting={starting}
-          onStart={(mode) => void begin(mode)}
-          post={{ action: start.post, fields }}
-          primary={!leadsOn}
-          asked={asked.mode}
-        />
-        <p className={waiting ? 'mt-3 text-13 text-ink-2' : 'sr-only'} role="status">
-          {starting && `Starting your attempt (${modeNames[starting].toLowerCase()}).`}
-          {waiting && ' The clock won’t start while the editor is loading.'}
-        </p>
-      </StartSheet>
+    <section ref={panel} id="start" tabIndex={-1} className="start-panel outline-none" aria-label="Start">
+      <h2>Your {ordinalWord((attempts[0]?.number ?? 0) + 1)} attempt</h2>
+      <StartChoice
+        // A link to this same page can ask for another mode.
+        key={first}
+        {...{ kata, first, language, starting, plain, onStart, beside }}
+        limitMinutes={kata.limitMinutes + extraMinutes}
+        post={{ action: start.post, fields: { kata: kata.slug } }}
+        firstTime={attempts.length === 0}
+        keyed
+      >
+        <Terms page={page} />
+      </StartChoice>
     </section>
+  );
+}
+
+/** On a phone the button leaves the form for a bar under the thumb, so the bar names the choices. */
+function Chosen({ kata }: { kata: Kata }) {
+  return (
+    <a href="#start" className="start-chosen">
+      <b>
+        {modes.map((mode) => (
+          <span key={mode} data-if={mode}>
+            {modeNames[mode]},{' '}
+          </span>
+        ))}
+        {kata.languages.map((language) => (
+          <span key={language} data-if={language}>
+            {languageRecords[language].name}
+          </span>
+        ))}
+      </b>{' '}
+      Change
+    </a>
+  );
+}
+
+function Terms({ page: { kata, attempts, extraMinutes } }: Pick<StartPanelProps, 'page'>) {
+  const bestMs = personalBestMs(attempts);
+  return (
+    <p className="mt-3 text-13 text-ink-3">
+      <span data-if="practice">
+        Stop and come back whenever you like. The prompt stays beside the editor, and you can take a timed attempt
+        later.
+      </span>
+      <span data-if="timed from-memory">{clockTerms}</span>
+      {extraMinutes > 0 && ` The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}.`}
+      {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`}
+    </p>
   );
 }
 
@@ -90,33 +131,4 @@ function useEditorFirst(kata: Kata, start: (mode: Mode) => Promise<unknown>) {
     await start(mode);
   };
   return { waiting, begin };
-}
-
-function LastAttempt({ page: { kata, attempts, onward }, onOvertime }: Omit<StartPanelProps, 'controls'>) {
-  const [last] = attempts;
-  if (last === undefined) return null;
-  return (
-    <div className="note mb-4 flex-wrap" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
-      <span className="grow">
-        <b>{attemptName(last)}.</b> {endSentence(last)} {passedSentence(last, attempts)} {onward?.shortfall}{' '}
-        {onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>}
-      </span>
-      {onOvertime && (
-        <AskForm fields={{ start: 'overtime' }} onAsk={onOvertime}>
-          Continue in overtime
-        </AskForm>
-      )}
-    </div>
-  );
-}
-
-function Terms({ page: { kata, attempts, asked, extraMinutes } }: Pick<StartPanelProps, 'page'>) {
-  const bestMs = personalBestMs(attempts);
-  return (
-    <>
-      {kata.title} has a time limit of {kata.limitMinutes} minutes{extraText(extraMinutes)}.
-      {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`} {clockTerms}
-      {asked.language && ` The editor opens in ${languageRecords[asked.language].name}.`}
-    </>
-  );
 }

@@ -56,7 +56,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     solution,
     controls,
     jobs,
-    /** Null while the start panel replaces the editor. */
+    /** Null while the start page replaces the desk. */
     active: isWorking ? { attempt, clock, kept: draft.kept } : null,
     hintNotes: isWorking ? hintNotes : null,
     /** The attempt's row in the history. */

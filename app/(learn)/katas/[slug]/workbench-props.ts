@@ -9,6 +9,8 @@ import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
 import type { AttemptActions } from '../../../_ui/attempt/use-attempt.ts';
 import type { StartActions } from '../../../_ui/desk/start-sheet.tsx';
+import type { PromptParts } from '../../../_ui/prompt/prompt-view.tsx';
+import type { Person } from '../../../_ui/shell/account-menu.tsx';
 import type { Asked } from './asked.ts';
 import type { PaneLayout } from './pane-layout.ts';
 import type { Onward } from './select-onward.ts';
@@ -16,6 +18,7 @@ import type { ShownSubmission } from './select-shown.ts';
 
 export interface WorkbenchProps {
   account: string;
+  person: Person;
   kata: Kata;
   /** The attempt that accepts work, if any. */
   attempt: PageAttempt | null;
@@ -25,7 +28,7 @@ export interface WorkbenchProps {
   /** Empty while it is hidden. */
   api: string;
   /** Null while they are hidden. */
-  texts: { prompt: ReactNode; contract: ReactNode; hints: readonly ReactNode[] } | null;
+  texts: { prompt: PromptParts; contract: ReactNode; hints: readonly ReactNode[] } | null;
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
   onward: Onward | null;
@@ -37,6 +40,8 @@ export interface WorkbenchProps {
   shown: ShownSubmission | null;
   /** Whether the URL names the shown submission. */
   named: boolean;
+  /** Whether the start page unfolds the shown submission's verdict. */
+  verdictFirst: boolean;
   submissions: readonly SubmissionRow[];
   actions: AttemptActions & StartActions & { openHint: NoteHint };
 }

@@ -1,13 +1,14 @@
 'use client';
-/** The desk for coding katas: prompt, editor and verdict. */
+/** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
 import { useRef, useState, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { shownOutcome } from '../../../../contract/shown-outcome.ts';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
-import { Desk, useFront } from '../../../_ui/desk/desk.tsx';
+import { Desk, useFront, type Front } from '../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../_ui/desk/pane-switch.tsx';
+import { PrintedText } from '../../../_ui/printed-text.tsx';
 import { OutcomeStatus } from '../../../_ui/status.tsx';
 import { InAttempt } from '../../../_ui/viewer/step-through.tsx';
 import { AttemptDialogs } from './attempt-dialogs.tsx';
@@ -17,10 +18,11 @@ import { EditorPane } from './editor-pane.tsx';
 import { Panes, useSidePane, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
 import { ResultLine } from './result-line.tsx';
-import { StartPanel } from './start-panel.tsx';
+import { StartPage } from './start-page.tsx';
 import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
 import { useBench, type BenchState } from './use-bench.ts';
 import { useEnding } from './use-ending.ts';
+import { argumentOf } from './use-solution.ts';
 import { VerdictPane } from './verdict-pane.tsx';
 import type { WorkbenchProps } from './workbench-props.ts';
 
@@ -46,33 +48,38 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
     commands.showArgument();
   };
   const { viewed } = commands;
+  const panes = <BenchPanes page={page} bench={bench} commands={commands} front={front} side={side} />;
   return (
     <InAttempt value={commands.executions}>
       {active && viewed && <BenchViewer viewed={viewed} active={active} onBack={commands.backToCode} />}
-      <div className="app" inert={viewed !== null}>
-        <Desk
-          head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
-          tabs={tabsOf(bench)}
-          front={front}
-          side={{ panes: ['prompt', 'verdict'], current: side }}
-          className="flex flex-col"
-          foot={active && <ActionBar {...buttons} />}
-        >
-          <BenchPanes page={page} bench={bench} commands={commands} front={front.pane} side={side} />
-        </Desk>
-      </div>
+      {active ? (
+        <div className="app" inert={viewed !== null}>
+          <Desk
+            head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
+            tabs={tabsOf(bench)}
+            front={front}
+            side={{ panes: ['prompt', 'verdict'], current: side }}
+            className="flex flex-col"
+            foot={<ActionBar {...buttons} />}
+          >
+            {panes}
+          </Desk>
+        </div>
+      ) : (
+        panes
+      )}
       {active && <TabTitle attempt={active.attempt} clock={active.clock} followed={bench.jobs.submission.followed} />}
       <AttemptDialogs kata={kata} extraMinutes={extraMinutes} bench={bench} ending={ending} onArgue={argue} />
     </InAttempt>
   );
 }
 
-function tabsOf({ active, jobs }: BenchState): PaneTab<PaneName>[] {
+function tabsOf({ jobs }: BenchState): PaneTab<PaneName>[] {
   const state = jobs.submission.followed?.state;
   const outcome = state?.kind === 'done' ? shownOutcome(state.verdict) : state?.kind;
   return [
     { name: 'prompt', label: 'Prompt' },
-    { name: 'code', label: active ? 'Code' : 'Start' },
+    { name: 'code', label: 'Code' },
     { name: 'verdict', label: 'Verdict', badge: outcome && <OutcomeStatus outcome={outcome} small wordHidden /> },
   ];
 }
@@ -81,7 +88,7 @@ interface BenchPanesProps {
   page: WorkbenchProps;
   bench: BenchState;
   commands: BenchCommands;
-  front: PaneName;
+  front: Front<PaneName>;
   side: PaneName;
 }
 
@@ -94,21 +101,23 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       shown={page.texts}
       contentChanged={controls.attempt?.contentChanged ?? false}
       note={bench.hintNotes}
-      source={kata.source}
-      limitMinutes={kata.limitMinutes}
+      kata={kata}
+      onShow={() => front.showNow('prompt')}
       bodyRef={commands.promptBody}
     />
   );
-  const code = bench.active ? (
-    <EditorPane
-      solution={solution}
-      kata={kata}
-      starter={page.starters[solution.language] ?? ''}
-      tabs={commands.editorTabs}
-      covered={commands.viewed !== null}
-    />
-  ) : (
-    <StartPanel page={page} controls={controls} onOvertime={bench.continueInOvertime} />
+  const code = (
+    <>
+      <EditorPane
+        solution={solution}
+        kata={kata}
+        starter={page.starters[solution.language] ?? ''}
+        tabs={commands.editorTabs}
+        covered={commands.viewed !== null}
+      />
+      <PrintedText title="Your code" text={solution.source ?? ''} />
+      <PrintedText title="Your argument" text={argumentOf(solution.prose)} />
+    </>
   );
   const verdict = (
     <VerdictPane
@@ -129,5 +138,6 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       bodyRef={commands.verdictBody}
     />
   );
-  return <Panes layout={page.layout} {...{ dock, front, side, prompt, code, verdict }} />;
+  if (!bench.active) return <StartPage page={page} bench={bench} verdict={verdict} />;
+  return <Panes layout={page.layout} front={front.pane} {...{ dock, side, prompt, code, verdict }} />;
 }

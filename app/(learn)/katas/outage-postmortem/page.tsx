@@ -11,7 +11,7 @@ import { listWritings } from '../../../_server/review/queries.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { dayOf } from '../../../_ui/prose/incident-name.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
-import { Markdown } from '../[slug]/markdown.tsx';
+import { Prompt } from '../[slug]/prompt.tsx';
 import { howFar } from './_choose/how-far.ts';
 import { IncidentList } from './_choose/incident-list.tsx';
 import { incidentRow } from './_choose/incident-rows.ts';
@@ -65,9 +65,7 @@ export default async function ChoosePage() {
           />
         </div>
         <aside className="min-w-0" aria-label="Task">
-          <div className="prose prose-close">
-            <Markdown text={prompt} withContents />
-          </div>
+          <Prompt text={prompt} />
         </aside>
       </main>
     </>

@@ -14,6 +14,7 @@ import { readKataTexts } from '../../../../../content/kata-files/read-kata.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
 import { Markdown } from '../../[slug]/markdown.tsx';
 import { pageAttemptOf, workOf } from '../../[slug]/page-attempt-of.ts';
+import { Prompt } from '../../[slug]/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts } from './_write/incident-facts.tsx';
@@ -64,7 +65,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       countsAlready={countsAlready(howFar(incident.slug, writings, null))}
       stored={stored}
       facts={<IncidentFacts incident={incident} />}
-      prompt={<Markdown text={texts.prompt} withContents />}
+      prompt={<Prompt text={texts.prompt} />}
       hints={texts.hints.map((hint, index) => (
         <Markdown key={index} text={hint} />
       ))}

@@ -1,0 +1,69 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { catalogue } from '../../../../content/catalogue.ts';
+import { guidedRules } from '../../../../content/kata-files/markers.ts';
+import { readKataTexts } from '../../../../content/kata-files/read-kata.ts';
+import { ProseText } from '../../../_ui/prose/prose-text.tsx';
+import { Markdown } from './markdown.tsx';
+import { Prompt } from './prompt.tsx';
+
+const prompt = `# Title
+
+## Task
+
+In short. <!-- rules: both short -->
+
+## Fine print
+
+### The \`verify\` call: what it returns: pairs
+
+- Exactly. <!-- rules: both also -->
+- Again. <!-- rules: both -->
+
+| Mine |
+|---|
+| 1 |
+
+<!-- rules: table -->
+`;
+const markup = renderToStaticMarkup(<Prompt text={prompt} />);
+
+test('the fine print is folded, under a title and a few words on what is inside', () => {
+  const [before, fold] = markup.split(/<details[^>]*>/);
+  expect(before).toContain('In short.');
+  expect(fold).toMatch(/The <code translate="no">verify<\/code> call.*what it returns: pairs.*<\/summary>.*Exactly/s);
+  expect(markup).not.toMatch(/<details[^>]* open/);
+});
+
+test('a rule’s anchor is in the first block of the fine print that names it, or else in the short part', () => {
+  expect(markup).toContain('<p><span id="rule-short"></span>In short.');
+  expect(markup).toContain('<li><span id="rule-both"></span><span id="rule-also"></span>Exactly.');
+  expect(markup).toContain('<li>Again.');
+  expect(markup).toMatch(/<div>\s*<span id="rule-table"><\/span>\s*<table>/);
+});
+
+test.each(catalogue)('$slug shows no marker, and has one anchor for each link', async ({ slug }) => {
+  const texts = await readKataTexts(slug);
+  const hints = texts.hints.map((hint) => <Markdown key={hint} text={hint} />);
+  const shown = renderToStaticMarkup(
+    <>
+      <Prompt text={texts.prompt} />
+      {hints}
+    </>,
+  );
+  expect(shown).not.toMatch(/!--|--&gt;/);
+  const anchored = [...shown.matchAll(/id="rule-(.+?)"/g)].map(([, rule]) => rule!);
+  const linked = guidedRules(texts).map(({ rule }) => rule);
+  expect(anchored.sort()).toEqual(linked.sort());
+});
+
+test('code keeps its colours, and a browser’s translator leaves it and quotations alone', () => {
+  const text = 'Call `send`.\n\n~~~js\nreturn;\n~~~\n\n> As published.';
+  const ours = renderToStaticMarkup(<Markdown text={text} />);
+  for (const shown of [ours, renderToStaticMarkup(<ProseText text={text} />)]) {
+    expect(shown).toContain('<code translate="no">send</code>');
+    expect(shown).toContain('<pre tabindex="0" translate="no">');
+    expect(shown).toContain('<blockquote translate="no">');
+  }
+  expect(ours).toContain('<span class="hljs-keyword">return</span>');
+});

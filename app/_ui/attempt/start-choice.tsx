@@ -1,0 +1,147 @@
+'use client';
+/**
+ * The form that starts a coding attempt. The browser can post it before the page's scripts have loaded, so its fields
+ * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
+ */
+import { useRef, useState, type ReactNode } from 'react';
+import type { Kata } from '../../../content/kata.ts';
+import type { Mode } from '../../../contract/attempt.ts';
+import { languageRecords, type Language } from '../../../contract/languages.ts';
+import { Button } from '../button.tsx';
+import { WithCode } from '../prose/with-code.tsx';
+import { FromMemoryDialog } from './from-memory-dialog.tsx';
+import { modeLine, modeNames } from './mode-words.ts';
+import { Fields, type StartPost } from './start-form.tsx';
+
+export interface StartProps {
+  kata: Kata;
+  /** With any extra time. */
+  limitMinutes: number;
+  /** The mode being started, if any. */
+  starting: Mode | null;
+  onStart(mode: Mode, language: Language | null): void;
+}
+
+interface StartChoiceProps extends StartProps {
+  /** The mode that is chosen at first. If it is from memory, its dialog opens at once. */
+  first: Mode;
+  /** The language that is chosen at first. Without one, the form does not ask. */
+  language?: Language;
+  /** Needed if the form can appear before the page's scripts have loaded. */
+  post?: StartPost;
+  /** Set if a practice attempt is already open. */
+  withoutPractice?: boolean;
+  /** Recommends practice. */
+  firstTime?: boolean;
+  /** Set if the screen has another filled button. */
+  plain?: boolean;
+  /** The page starts on Ctrl Enter. */
+  keyed?: boolean;
+  /** Shares the button's bar. */
+  beside: ReactNode;
+  /** Follows the button. */
+  children?: ReactNode;
+}
+
+const order: readonly Mode[] = ['practice', 'timed', 'from-memory'];
+
+export function StartChoice(props: StartChoiceProps) {
+  const { kata, limitMinutes, starting, first, language, post, keyed } = props;
+  const form = useRef<HTMLFormElement>(null);
+  const [asking, setAsking] = useState(first === 'from-memory');
+  const chosen = <Value extends string>(name: string, values: readonly Value[]) =>
+    values.find((value) => value === new FormData(form.current!).get(name));
+  const start = (mode: Mode) => props.onStart(mode, chosen('language', kata.languages) ?? null);
+  return (
+    <>
+      <form
+        ref={form}
+        className="start-choice"
+        action={post?.action}
+        onSubmit={(event) => {
+          event.preventDefault();
+          const mode = chosen('mode', order) ?? first;
+          if (mode === 'from-memory') setAsking(true);
+          else start(mode);
+        }}
+      >
+        {post && <Fields fields={post.fields} />}
+        {language && <LanguageField languages={kata.languages} first={language} />}
+        <ModeField {...props} />
+        <div className="start-bar">
+          {props.beside}
+          <Button
+            type="submit"
+            look={props.plain ? 'plain' : 'primary'}
+            size="big"
+            disabled={starting !== null}
+            aria-keyshortcuts={keyed ? 'Control+Enter' : undefined}
+          >
+            {starting === null ? (
+              <>
+                <span data-if="practice">Start practice</span>
+                <span data-if="timed from-memory">Start the {limitMinutes}-minute clock</span>
+              </>
+            ) : (
+              'Starting'
+            )}
+            {keyed && (
+              <kbd className="max-wide:hidden" aria-hidden="true" translate="no">
+                Ctrl ↵
+              </kbd>
+            )}
+          </Button>
+        </div>
+        {props.children}
+      </form>
+      {asking && (
+        <FromMemoryDialog
+          kata={kata}
+          limitMinutes={limitMinutes}
+          onStart={() => {
+            setAsking(false);
+            start('from-memory');
+          }}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </>
+  );
+}
+
+function LanguageField({ languages, first }: { languages: readonly Language[]; first: Language }) {
+  return (
+    <fieldset>
+      <legend>Language</legend>
+      <div className="segmented">
+        {languages.map((language) => (
+          <label key={language}>
+            <input type="radio" name="language" value={language} defaultChecked={language === first} />
+            {languageRecords[language].name}
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+function ModeField({ kata, limitMinutes, first, withoutPractice, firstTime }: StartChoiceProps) {
+  return (
+    <fieldset>
+      <legend>Mode</legend>
+      {order.slice(withoutPractice ? 1 : 0).map((mode) => (
+        <label key={mode} className="start-mode">
+          <input type="radio" name="mode" value={mode} defaultChecked={mode === first} />
+          <span>
+            <b>{modeNames[mode]}</b>
+            {firstTime && mode === 'practice' && <span className="text-13 text-ink-2"> · begin here</span>}
+          </span>{' '}
+          <span>{mode === 'practice' ? 'no clock' : `${limitMinutes} min`}</span>{' '}
+          <span>
+            <WithCode>{modeLine(mode, kata)}</WithCode>
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
