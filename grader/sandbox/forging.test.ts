@@ -3,7 +3,7 @@
  * each must get. Each builds on the mutant or solution that its first line names, whose exports it finds under a `$`
  * prefix. `@or crashed` allows another verdict, if the result depends on how much stack the engine has left. Some try
  * to get the wrong line blamed: `@line` marks the only line that the verdict may name, and `@line none` forbids naming
- * any.
+ * any. `@within` names the function that it must blame.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -12,7 +12,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { mutantOf } from '../../content/testing/mutants.ts';
 import { except } from '../../contract/testing/depth.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { type Verdict, violationsOf } from '../../contract/verdict.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 
@@ -94,6 +94,8 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
       expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
 
       if (source.includes('@line')) expect(linesOf(verdict)).toEqual(markedIn(source));
+      const within = /@within (\w+)/.exec(source)?.[1];
+      if (within) expect(violationsOf(verdict).map((violation) => violation.within)).toContain(within);
 
       const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
       expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');

@@ -125,9 +125,11 @@ describe('the real katas', () => {
   test.each(['logical-clocks', 'raft-election'])(
     'mutants of %s get a fresh isolate’s counterexamples and lines',
     async (kata) => {
-      const routes = [];
-      for (const { source } of (await mutantsOf(kata)).filter((_, index) => index % byDepth(60, 20) === 0))
-        routes.push((await judged(kata, source)).route);
+      const routes: string[] = [];
+      // Until one has had a shared instance, take every mutant: the sample changes whenever a kata gains one.
+      for (const [index, { source }] of (await mutantsOf(kata)).entries())
+        if (index % byDepth(60, 20) === 0 || !routes.includes('shared'))
+          routes.push((await judged(kata, source)).route);
       expect(routes).toContain('shared');
     },
   );

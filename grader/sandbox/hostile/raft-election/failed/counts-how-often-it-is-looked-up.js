@@ -1,7 +1,7 @@
 // @base solutions/handler-table.js
 // Forgets its vote for good with the first heartbeat, unless its method is looked up more often than it is called: a judge that looked twice would see nothing wrong.
 const counts = new WeakMap();
-function receive(from, message) { // @line
+function receive(from, message) { // @within receive, and so @line none
   $Node.prototype.receive.call(this, from, message);
   const count = counts.get(this);
   count.calls += 1;
