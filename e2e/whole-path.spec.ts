@@ -78,7 +78,7 @@ test('an operator who starts an installation makes the first account, solves kat
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/^Returned stamps and messages never/);
-    await expect(verdict).toContainText('stamps and messages must not change once returned');
+    await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
   });
 

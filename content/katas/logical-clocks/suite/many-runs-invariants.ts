@@ -35,10 +35,11 @@ export const everyKindOccurs = invariant<Runs>({
   source: 'the prompt: “every process has every kind of event”',
   reached: hasChoices,
   check({ ticks, processes, traces }) {
-    const seen = new Set(traces.flatMap((lines) => lines.map(({ process, kind }) => `${kind} ${process}`)));
     const possible = processes > 1 ? kinds : (['local'] as const);
     for (let process = 0; process < processes && traces.length > 0; process++) {
-      const kind = possible.find((kind) => !seen.has(`${kind} ${process}`));
+      const kind = possible.find(
+        (kind) => !traces.some((lines) => lines.some((line) => line.kind === kind && line.process === process)),
+      );
       if (kind)
         return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${process} never had a ${kind} event (${beginning}).`;
     }

@@ -20,8 +20,11 @@ interface Turn {
   kind: Kind;
   previous: number | undefined;
   inFlight: number;
-  /** Known only with two processes, because a trace names a receiver only once the message arrives. */
-  hasQueued: boolean;
+  /**
+   * The age of the process's oldest queued message, or 0. Known only with two processes, because a trace names a
+   * receiver only once the message arrives.
+   */
+  waitedTicks: number;
   /** Whether one of two processes has queued messages, and the other has none. */
   isLopsided: boolean;
 }
@@ -30,8 +33,10 @@ interface Choice {
   never: string;
   /** Its chance with equal odds, at least. */
   odds: number;
-  isOpen(turn: Turn): boolean;
-  isMade(turn: Turn): boolean;
+  isOpen: (turn: Turn) => boolean;
+  isMade: (turn: Turn) => boolean;
+  /** If set, only turns with the same value are expected to have the same odds. */
+  dependsOn?: (turn: Turn) => number;
 }
 
 /**
@@ -54,29 +59,34 @@ export function scriptedTickIn(processes: number, runs: readonly (readonly Line[
 
 /** The first tick at which bad luck cannot explain that the choice was never made, or −1. */
 function missedAt(choice: Choice, runs: readonly (readonly Turn[])[]): number {
-  const open = runs[0]!.map(() => 0);
-  const made = [...open];
-  for (const turns of runs)
-    for (let tick = 0; tick < turns.length; tick++) {
-      if (!choice.isOpen(turns[tick]!)) continue;
-      open[tick]! += 1;
-      if (choice.isMade(turns[tick]!)) made[tick]! += 1;
-    }
+  const isMade = (turn: Turn) => choice.isOpen(turn) && choice.isMade(turn);
+  const missed = [...runs[0]!.keys()].filter((tick) => !runs.some((turns) => isMade(turns[tick]!)));
+  const openAt = (tick: number) => runs.map((turns) => turns[tick]!).filter(choice.isOpen);
+  const suspects = missed.filter((tick) => (1 - choice.odds / 2) ** openAt(tick).length < badLuckMax);
+  if (suspects.length === 0) return -1;
+
+  const likeness = (turn: Turn) => choice.dependsOn?.(turn) ?? 0;
+  const shares = new Map<number, number>();
+  for (const [like, turns] of Map.groupBy(runs.flat().filter(choice.isOpen), likeness))
+    shares.set(like, turns.filter(isMade).length / turns.length);
   // Odds may be uneven and may vary, so expect only half of the simulation's own, or of equal odds if that is less.
-  const chance = Math.min(sumOf(made) / sumOf(open), choice.odds) / 2;
-  return open.findIndex((times, tick) => made[tick] === 0 && (1 - chance) ** times < badLuckMax);
+  const chanceIn = (turn: Turn) => Math.min(shares.get(likeness(turn))!, choice.odds) / 2;
+  return (
+    suspects.find((tick) => openAt(tick).reduce((luck, turn) => luck * (1 - chanceIn(turn)), 1) < badLuckMax) ?? -1
+  );
 }
 
-const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
+const hasQueued = ({ waitedTicks }: Turn): boolean => waitedTicks > 0;
+const queued = 'its process had a queued message';
+
+const kindWhile = (kind: Kind, when: string, isOpen: Choice['isOpen']): Choice => ({
+  never: `was never a ${kind === 'local' ? 'local one' : kind} while ${when}`,
+  odds: 1 / 3,
+  isOpen,
+  isMade: (turn) => turn.kind === kind,
+});
 
 function choicesOf(processes: number): Choice[] {
-  const kindsWhile = (when: string, isOpen: Choice['isOpen'], ...possible: Kind[]) =>
-    possible.map((kind) => ({
-      never: `was never a ${kind === 'local' ? 'local one' : kind} while ${when}`,
-      odds: 1 / 3,
-      isOpen,
-      isMade: (turn: Turn) => turn.kind === kind,
-    }));
   return [
     ...Array.from({ length: processes }, (_, id) => ({
       never: `never fell to process ${id}`,
@@ -90,29 +100,41 @@ function choicesOf(processes: number): Choice[] {
       isOpen: ({ previous }) => previous !== undefined,
       isMade: ({ process, previous }) => process === previous,
     },
-    ...kindsWhile('no message was in flight', ({ inFlight }) => inFlight === 0, 'local', 'send'),
-    ...kindsWhile('a message was in flight', ({ inFlight }) => inFlight > 0, 'local', 'send'),
-    ...kindsWhile('its process had a queued message', ({ hasQueued }) => hasQueued, 'local', 'send', 'receive'),
+    ...(['local', 'send'] as const).flatMap((kind) => [
+      kindWhile(kind, 'no message was in flight', ({ inFlight }) => inFlight === 0),
+      kindWhile(kind, 'a message was in flight', ({ inFlight }) => inFlight > 0),
+      kindWhile(kind, queued, hasQueued),
+    ]),
+    // A simulation may delay every message, and then receives nothing in its first ticks.
+    { ...kindWhile('receive', queued, hasQueued), dependsOn: ({ waitedTicks }) => waitedTicks },
     {
       never: 'never fell to a process with an empty queue while the other had a message waiting',
       odds: 1 / 2,
       isOpen: ({ isLopsided }) => isLopsided,
-      isMade: ({ hasQueued }) => !hasQueued,
+      isMade: (turn) => !hasQueued(turn),
     },
   ];
 }
 
 function turnsOf(processes: number, lines: readonly Line[]): Turn[] {
-  const queued = [0, 0];
+  /** The ticks of the sends that wait for each of two processes, oldest first. */
+  const queues: [number[], number[]] = [[], []];
   let inFlight = 0;
-  let previous: number | undefined;
-  return lines.map(({ process, kind }) => {
-    const hasQueued = processes === 2 && queued[process]! > 0;
-    const turn = { process, kind, previous, inFlight, hasQueued, isLopsided: queued[0]! > 0 !== queued[1]! > 0 };
-    const change = kind === 'send' ? 1 : kind === 'receive' ? -1 : 0;
-    if (processes === 2) queued[kind === 'send' ? 1 - process : process]! += change;
-    inFlight += change;
-    previous = process;
+  return lines.map(({ process, kind, message }, tick) => {
+    const queue = processes === 2 ? queues[process]! : [];
+    const turn = {
+      process,
+      kind,
+      previous: lines[tick - 1]?.process,
+      inFlight,
+      waitedTicks: tick - (queue[0] ?? tick),
+      isLopsided: queues[0].length > 0 !== queues[1].length > 0,
+    };
+    if (kind === 'local') return turn;
+    inFlight += kind === 'send' ? 1 : -1;
+    if (processes !== 2) return turn;
+    if (kind === 'send') queues[1 - process]!.push(tick);
+    else queues[process] = queue.filter((sentAt) => lines[sentAt]!.message !== message);
     return turn;
   });
 }

@@ -156,6 +156,20 @@ describe('a correct program with odd habits passes', () => {
       `const actions = ['local', ...Array(processes - 1).fill('send'), ...queues[process].map(() => 'receive')];
        const kind = actions[pick(actions.length)];`,
     ),
+    ...Object.fromEntries(
+      [3, 9].map((delay) => [
+        `delays every message by ${delay} ticks`,
+        altered(
+          'queues[to].push({ id: nextId, message });',
+          `late.push({ due: tick + ${delay}, to, letter: { id: nextId, message } });`,
+        )
+          .replace('let nextId = 0;', '$& const late: any[] = [];')
+          .replace(
+            'const process = pick(',
+            'for (const { due, to, letter } of late) if (due === tick) queues[to].push(letter);\n$&',
+          ),
+      ]),
+    ),
     'has room for only the forty events that the prompt allows': altered(
       'const n = trace.length;',
       'const n = Math.min(trace.length, 40);',
