@@ -97,6 +97,7 @@ export default {
     may(solutionFiles, contract, publicContent),
     packages(`${publicContent}|${keys}|${solutionFiles}`, 'zod'),
     packages('^content/source/', 'prettier'),
+    packages('^content/kata-files/prompt-outline', 'mdast', 'unified', 'remark-parse', 'remark-gfm'),
     packages('^content/(standing|spotting)/', 'ts-fsrs'),
     core('^content/kata-files/', solutionFiles),
     { from: { path: templates }, to: {} },
@@ -122,7 +123,7 @@ export default {
     may(ui, contract, publicContent),
     may(pages, contract, publicContent, records, server, ui),
     packages(`${ui}|${pages}`, 'react', 'react-dom', 'next', 'zod', 'diff', 'lucide-react', '@fontsource-variable'),
-    packages(`${ui}|${pages}`, 'react-markdown', 'remark-gfm', 'rehype-highlight', 'lowlight', 'highlight[.]js'),
+    packages(`${ui}|${pages}`, 'react-markdown', 'remark-gfm', 'mdast', 'rehype-highlight', 'lowlight', 'highlight[.]js'),
     packages(`${ui}|${pages}`, 'react-resizable-panels', 'monaco-editor', 'monaco-vim'),
     packages('^app/api/auth/', 'next-auth'),
 
