@@ -7,6 +7,7 @@ const failure: StoredFailure = {
   name: 'Ada Lovelace',
   email: 'ada@example.test',
   kata: 'raft-election',
+  part: null,
   at: new Date('2026-03-01T10:05:00Z'),
   outcome: 'failed',
   said: 'leader-elected',
