@@ -41,4 +41,23 @@ export default mutants({
     bug: 'Takes over with a new time, but its last write expects the time of its failed insert.',
     edits: [['record.createdAt = changes.createdAt!;', '']],
   },
+  'stores-key-reused-after-a-crash': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'first-body-not-locked-out',
+    bug: 'Releases a dead server’s key if its own charge is unavailable, and then stores the 502 for KEY_REUSED.',
+    edits: [
+      ["codeOf(error) === 'CHARGE_TIMEOUT' ? 504 : 503", "codeOf(error) === 'CHARGE_UNAVAILABLE' ? 503 : 502"],
+      ['response.status >= 500', 'response.status === 503'],
+      [
+        ['response: 504,', 'retryResponse: 201,'],
+        ['response: 502,', 'retryResponse: 502,'],
+      ],
+    ],
+  },
+  'takes-over-and-stops': {
+    of: 'state-machine.js',
+    killedBy: 'no-claim-left-behind',
+    bug: 'Takes over a claim, and then answers 409 as if it had lost.',
+    edits: [["return won ? 'charge' : reply(409, 'in flight');", "return reply(409, 'in flight');"]],
+  },
 });

@@ -22,6 +22,15 @@ export const changingHands: readonly Schedule[] = [
       ),
     ),
   ),
+  // The same during two slow polls, for a first request that keeps trying before it releases the key.
+  ...(['CHARGE_TIMEOUT', 'CHARGE_UNAVAILABLE'] as const).flatMap((code) =>
+    [20_000, 45_000].map((ms) =>
+      schedule(
+        [request(at0), request(duringCharge), request(later(ms), { body: 1 })],
+        [...range(9).map((nth) => chargeFails(0, nth, code)), slowStore(1, 2, slowestMs), slowStore(1, 3, slowestMs)],
+      ),
+    ),
+  ),
   // The same between two polls, for a duplicate that sleeps for long.
   ...[300, 2_500].map((ms) =>
     schedule(

@@ -98,6 +98,18 @@ export const otherBodies: readonly Schedule[] = [
   ...[1, 2, 3].map((body) =>
     schedule([request(at0), request(soon, { body }), request(soon)], [{ kind: 'charges-unheard', until: 1 }]),
   ),
+  // The same for a handler that releases only if its last call moved no money: after its own retry, or after a crash.
+  schedule(
+    [request(at0), request(soon, { body: 1 }), request(soon)],
+    [
+      chargeFails(0, 0, 'CHARGE_TIMEOUT', true),
+      ...range(9).map((nth) => chargeFails(0, nth + 1, 'CHARGE_UNAVAILABLE')),
+    ],
+  ),
+  schedule(
+    [request(at0), request(stale), request(soon, { body: 1 }), request(soon)],
+    [killedAtCharge(true), ...range(9).map((nth) => chargeFails(1, nth, 'CHARGE_UNAVAILABLE'))],
+  ),
   ...orders(6).map((turns) => schedule([request(at0), request(together, { body: 1 }), request(soon)], [], turns)),
 ];
 

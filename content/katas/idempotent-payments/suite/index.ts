@@ -81,6 +81,7 @@ const directedScenarios = [
   play('alone', 'One payment, and its retry under an odd key', directed.alone),
   play('retries', 'Retries, one after the other', directed.retries),
   play('twice', 'The usual ways to move money twice', directed.twice),
+  play('long-waits', 'Every reason to wait, played out in full', waiting.longWaits),
   play('without-a-key', 'Requests without a key', directed.withoutAKey),
   play('other-keys', 'Other keys, same payload', directed.otherKeys),
   play('processor-failures', 'The processor declines, fails, or does not say', directed.processorFailures),
@@ -90,7 +91,6 @@ const directedScenarios = [
   play('duplicates', 'Duplicates in flight, every interleaving', directed.duplicates),
   play('expiry', 'A key before and after its 24 hours', directed.expiry),
   play('changing-hands', 'The key changes hands while a request waits or works', waiting.changingHands),
-  play('long-waits', 'Every reason to wait, played out in full', waiting.longWaits),
 ];
 const seeded = play('seeded', 'Anything, in any order', [], 1);
 

@@ -55,10 +55,7 @@ export const brokenCalls: Breaches<PaymentMoment> = {
       `not awaited: ${event.message?.type === 'delete' ? 'key freed' : 'saved'}`,
       'only after the answer',
     ),
-  'no-claim-left-behind': ({ event }) =>
-    event.message?.type === 'insert'
-      ? breach('too late', 'not awaited: claimed', 'only after the answer')
-      : breach('not stored', 'answer not stored,', 'so the claim stays'),
+  'no-claim-left-behind': claimStays,
   'calls-as-agreed': malformed,
 };
 
@@ -76,6 +73,14 @@ function movedAgain({ scene, index }: PaymentMoment): Breach | null {
   const all = scene.moves.filter(({ key, event }) => key === move.key && event <= index);
   const money = move.money ? inMoney(move.money) : 'money';
   return breach('paid twice', `${money} again:`, `${sumInMoney(all.flatMap((one) => one.money ?? []))} total`);
+}
+
+function claimStays(moment: PaymentMoment): Breach {
+  const { message } = moment.event;
+  if (!message) return either('keeps its claim, yet', 'claim stays')(moment);
+  return message.type === 'insert'
+    ? breach('too late', 'not awaited: claimed', 'only after the answer')
+    : breach('not stored', 'answer not stored,', 'so the claim stays');
 }
 
 function withoutKey(moment: PaymentMoment): Breach {

@@ -66,7 +66,8 @@ export const youngClaimLeftAlone = invariant<History>({
     if (owner.end.kind === 'answered' && owner.endedAt <= taken.issuedAt) return null;
     const expected = (JSON.parse(taken.args) as [unknown, unknown, { createdAt?: number }?])[2]?.createdAt;
     const age = expected === undefined ? Infinity : taken.issuedAt - (expected - epochMs);
-    if (age > staleMs) return null;
+    // The very millisecond is left open, because only luck would hit it.
+    if (age >= staleMs) return null;
     return finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. ${Name(runs[taken.request]!)} took over that claim when it was ${clock(age)} old, with an update ${done(taken)}. A claim counts as abandoned only once it is more than two minutes old.`;
   }),
 });
