@@ -11,23 +11,21 @@ export const downMs = 1;
 
 /** Follows the saves of the running event. */
 export class Saves {
-  /** What the event found on disk, what it last saved, and how many messages it had sent by then. */
+  /** What the event found on disk, and what it last saved. */
   #found: RaftDisk | null = null;
   #saved: RaftDisk | null = null;
-  #sentByThen = 0;
   #flaw: Flaw | null = null;
 
   /** Whether the node crashes before it replaces `disk` with `next`. */
   crashesBefore(next: RaftDisk, disk: RaftDisk | null, step: Step<RaftMessage, RaftDisk>, node: NodeBook): boolean {
     const saved = this.#saved;
     if (saved === null) this.#found = disk;
-    // `durableBeforeSend` judges a state that a message relied on. A restart is spared, or it might never finish.
-    else if (step.sent.length === this.#sentByThen && node.tear === null && !same(saved, next)) {
+    // The restart after such a crash is spared, or it might never finish.
+    else if (node.tear === null && !same(saved, next)) {
       if (!same(saved, this.#found)) this.#flaw = flawOf(saved, next, step, node);
       if (this.#flaw !== null) return true;
     }
     this.#saved = next;
-    this.#sentByThen = step.sent.length;
     return false;
   }
 

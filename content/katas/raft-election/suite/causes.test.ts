@@ -48,7 +48,7 @@ test('a crash between two saves shows the first save, the crash, and a restart w
   expect(first?.message).toMatch(/^Node 0 saved term 1 with no vote at .* and crashed before its next save\./);
   const [voted, saved, crash, restart] = first!.counterexample.trace.events.slice(-4);
   expect(voted?.state).toMatchObject({ currentTerm: 1, votedFor: 0 });
-  expect(saved?.ledger).toMatchObject({ cutShort: true, disk: { currentTerm: 1, votedFor: null } });
+  expect(saved?.ledger).toMatchObject({ crashBetweenSaves: true, disk: { currentTerm: 1, votedFor: null } });
   expect(saved?.sent).toBeUndefined();
   expect(crash).toMatchObject({ kind: 'crash', at: saved?.at });
   expect(restart).toMatchObject({ kind: 'restart', state: { currentTerm: 1, votedFor: null } });

@@ -66,6 +66,10 @@ const crashAt = (at: number): WorldFault[] => lasting({ kind: 'crash', at, node:
 export const crashesEvery = (ms: number, count: number): WorldFault[] =>
   range(count).flatMap((n) => crashAt(ms * (n + 1)));
 
+/** These peers hear nothing from the node for a while, and so do not answer. */
+export const unheard = (peers: readonly number[], at: number, until: number): WorldFault[] =>
+  peers.flatMap((to) => lasting({ kind: 'cut', at, node: 0, to }, until));
+
 const basics: Directed[] = [
   // Alone: one election after another, and no two timeouts the same.
   { seed: 201, endAt: 4_500 },
@@ -171,8 +175,8 @@ const comparedLogs = [
 const longRuns: Directed[] = [
   // A minute alone, with terms past 65,536.
   { seed: 230, endAt: 60_000, disk: { ...saved, term: 65_400 } },
-  // Half a minute as leader.
-  { seed: 231, endAt: 30_000, manners: generous },
+  // Half a minute as leader, in which one peer falls silent.
+  { seed: 231, endAt: 30_600, manners: generous, faults: unheard([2], 1_000, 30_000) },
   // Half a minute as follower, with terms past 256.
   { seed: 232, endAt: 30_600, disk: { ...saved, term: 255 }, moves: leaderUntil(30_000) },
 ];

@@ -1,6 +1,5 @@
 /** Directed schedules for one node's timers: the ends of their range, their spread, and peers that fall silent. */
-import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
-import { crashesEvery, type Directed, generous, heartbeat, node, request, saved } from './directed-nodes.ts';
+import { crashesEvery, type Directed, generous, heartbeat, node, request, saved, unheard } from './directed-nodes.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 
@@ -42,14 +41,9 @@ const sameResets: Directed[] = [
   { ...inRounds, seed: 274, size: 2, manners: generous, moves: rounds.map((at) => request(at, 1, 1, 'shorter')) },
 ];
 
-/** These peers hear nothing from the node for a while, and so do not answer. */
-const unheard = (peers: readonly number[], at: number, until: number): WorldFault[] =>
-  peers.flatMap((to) => lasting({ kind: 'cut', at, node: 0, to }, until));
-
 /** A leader must keep sending heartbeats to silent peers. If it steps down instead, it must stand again. */
 const silentPeers: Directed[] = [
   { seed: 281, endAt: 31_500, faults: unheard([1, 2], 500, 30_500) },
-  { seed: 282, endAt: 31_000, faults: unheard([2], 500, 30_500) },
   // One peer still answers, which is no majority. The others ask for votes in the leader's term.
   {
     size: 5,

@@ -5,7 +5,7 @@ import { silent } from '../../../../grader/kit/log.ts';
 import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { applied, mutantOf } from '../../../testing/mutants.ts';
-import { node } from './directed-nodes.ts';
+import { directedNodes, node } from './directed-nodes.ts';
 import { directedTimers, extremeSeeds } from './directed-timers.ts';
 import { Player } from './player.ts';
 import { electionNotLate, timeoutDrawnAnew } from './rules/elections.ts';
@@ -68,7 +68,9 @@ test.each([
 ])('%s breaks its rule', async (name) => {
   const { source, invariant } = await mutantOf('raft-election', name);
   const rules = [electionNotLate, timeoutDrawnAnew, leaderLeadsOn, heartbeatInterval];
-  expect(played(source, rules, directedTimers).flatMap(({ findings }) => [...findings.keys()])).toContain(invariant);
+  expect(
+    played(source, rules, [...directedNodes, ...directedTimers]).flatMap(({ findings }) => [...findings.keys()]),
+  ).toContain(invariant);
 });
 
 test.each([

@@ -11,23 +11,28 @@ const nextHeartbeat = 'this.heartbeatTimer = this.environment.setTimer(50, () =>
 const sendsHeartbeat =
   "this.environment.send(peer, { type: 'AppendEntries', term: this.currentTerm, leaderId: this.id, entries: [] })";
 
-/** Runs `action` at this interval from the start, while the node leads. */
-const whileLeading = (intervalMs: number, action: string): Edit => [
+/** Runs `action` at each of these intervals from the start, while the node leads. */
+const whileLeading = (intervalsMs: number[], action: string): Edit => [
   'start(): void {',
   `start(): void {
-    const again = () => {
+    const again = (ms) => {
       if (this.state === 'Leader') ${action};
-      this.environment.setTimer(${intervalMs}, again);
+      this.environment.setTimer(ms, () => again(ms));
     };
-    again();`,
+    [${intervalsMs.join()}].forEach((ms) => again(ms));`,
 ];
 
 const habits: [habit: string, solution: string, edits: Edit[]][] = [
-  ['runs one heartbeat interval from its start', plain, [whileLeading(50, 'this.heartbeat()'), [nextHeartbeat, '']]],
+  ['runs one heartbeat interval from its start', plain, [whileLeading([50], 'this.heartbeat()'), [nextHeartbeat, '']]],
   [
     'adds an extra heartbeat every 20 ms',
     plain,
-    [whileLeading(20, `for (const peer of this.environment.peers) ${sendsHeartbeat}`)],
+    [whileLeading([20], `for (const peer of this.environment.peers) ${sendsHeartbeat}`)],
+  ],
+  [
+    'runs its regular and its extra heartbeats from its start',
+    plain,
+    [whileLeading([40, 20], 'this.heartbeat()'), [nextHeartbeat, '']],
   ],
   [
     'announces its win, and then starts its heartbeats with another',

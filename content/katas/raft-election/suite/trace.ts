@@ -103,7 +103,7 @@ function traceEvent(event: Turn, votes: Votes, arrivals: ReadonlyMap<number, num
           ? null
           : { currentTerm: disk.term, votedFor: disk.vote === -1 ? null : disk.vote, ...logEnd(disk) },
       votes: { ...votes },
-      ...(event.cutShort && { cutShort: true }),
+      ...(event.cutShort && { crashBetweenSaves: true }),
       ...(event.malformed !== null && { malformed: fieldIn(event.malformed) }),
     },
   };

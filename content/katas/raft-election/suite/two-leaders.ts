@@ -4,7 +4,7 @@
  */
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import { cluster, linksAcross } from './directed-clusters.ts';
-import type { RaftSchedule } from './schedule.ts';
+import { type RaftSchedule, withWorld } from './schedule.ts';
 
 const down = (node: number, at: number, until: number): WorldFault[] => lasting({ kind: 'crash', at, node }, until);
 const cut = (node: number, to: number, until: number, at = 0): WorldFault[] =>
@@ -52,6 +52,11 @@ const plans = [
 
 export const twoLeaders: readonly RaftSchedule[] = plans.flatMap((plan) => {
   const faults = plan.faults.toSorted((a, b) => a.at - b.at);
+  // Other schedules check what follows once the faults stop.
+  const endAt = (faults.at(-1)?.at ?? 0) + 30;
   // A split vote may spoil one try.
-  return [131, 132].map((seed) => cluster({ ...plan, seed, faults, calmAt: (faults.at(-1)?.at ?? 0) + 1 }));
+  return [131, 132].map((seed) => ({
+    ...withWorld(cluster({ ...plan, seed, faults, calmAt: endAt }), { endAt }),
+    liveness: null,
+  }));
 });

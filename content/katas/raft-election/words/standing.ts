@@ -34,7 +34,7 @@ export function diskOf({ ledger }: TraceEvent): Pick<Standing, 'term' | 'vote'> 
 }
 
 /** Whether the node crashed between two saves of this event. */
-export const isCutShort = (event: TraceEvent | undefined): boolean => event?.ledger?.cutShort === true;
+export const isCutShort = (event: TraceEvent | undefined): boolean => event?.ledger?.crashBetweenSaves === true;
 
 /** Whether a crash would lose the vote, and whether it would lose the term. */
 export function unsaved(event: TraceEvent): { vote: boolean; term: boolean } {

@@ -35,9 +35,12 @@ export function floodOf(turn: Turn, peer: NodeBook, last: number, happened: read
   return finding`${Name(turn.node)} sent ${count} AppendEntries to ${name(peer)} within ${milliseconds(turn.at - first.at)}, the last ${when(turn, flight)}, only ${milliseconds(turn.at - previous.at)} after the previous one. ${allowed}`;
 }
 
-/** The turn of each of this leadership's last heartbeats to the peer, the latest first. */
+/**
+ * The turn of each of this leadership's last heartbeats to the peer, the latest first. The one that a win requires is
+ * neither regular nor extra, so it is left out.
+ */
 function lastBeats(turn: Turn, peer: NodeBook, happened: readonly Turn[]): Turn[] {
-  const each = (one: Turn): Turn[] => new Array<Turn>(beatsTo(peer.index, one)).fill(one);
+  const each = (one: Turn): Turn[] => new Array<Turn>(beatsTo(peer.index, one)).fill(one).slice(Number(one.wins));
   const beats = each(turn);
   if (turn.wins) return beats;
   for (const earlier of presentLife(turn.node, happened)) {
