@@ -9,9 +9,10 @@ import { afterAll, expect, test } from 'vitest';
 import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
 import { fileNameIn, languageOfFile } from '../../contract/languages.ts';
+import { isUnfinished } from '../../contract/stages.ts';
 import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import type { Trace } from '../../contract/trace.ts';
-import { type RuleResult, rulesOf, type Verdict } from '../../contract/verdict.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
 import { createJudge } from '../../grader/judge.ts';
 import { catalogue } from '../catalogue.ts';
@@ -21,6 +22,7 @@ import { countSentences } from '../prose/prose.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
+import { wrongMarks } from './marks.ts';
 import { type Mutant, mutantsOf, sampleOf } from './mutants.ts';
 import { typeProblems } from './type-problems.ts';
 
@@ -43,6 +45,9 @@ const outcomeOf = (verdict: Verdict): string =>
 /** Covers only required rules. */
 const idsOf = (verdict: Verdict, outcome: RuleResult['outcome']): string[] =>
   (rulesOf(verdict) ?? []).filter((rule) => !rule.bonus && rule.outcome === outcome).map(({ id }) => id);
+
+const expectTrueMarks = (verdict: Verdict): void =>
+  expect(violationsOf(verdict).flatMap((violation) => wrongMarks(verdict.kata, violation))).toEqual([]);
 
 type ExpectTypical = (sample: Trace) => void;
 
@@ -98,6 +103,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     const verdicts = [await judge.grade(request)];
     if (compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
+    for (const verdict of verdicts) expectTrueMarks(verdict);
     return verdicts;
   };
 
@@ -144,6 +150,12 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     const source = (await readKataTexts(slug)).starters[language] ?? '';
     const verdict = await judge.grade({ kata: slug, language, source });
     expect(['failed', 'crashed']).toContain(verdict.kind);
+    expectTrueMarks(verdict);
+    // A starter has started no stage, and so is no error.
+    if ('stages' in verdict) {
+      expect(isUnfinished(verdict), outcomeOf(verdict)).toBe(true);
+      expect(verdict.stages?.filter(({ outcome }) => outcome !== 'not-started')).toEqual([]);
+    }
     // Code that does nothing breaks few rules, and must not get the credit for the others.
     expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
   });
