@@ -25,7 +25,7 @@ export function IncidentPane({ bodyRef, facts, prompt, hints, note, contentChang
       {contentChanged && (
         <p className="note note-ochre mb-4">The prompt has changed since you started. Your attempt isn’t affected.</p>
       )}
-      <div className="prose prose-close">{prompt}</div>
+      {prompt}
     </>
   );
   return (
@@ -41,8 +41,8 @@ export function IncidentPane({ bodyRef, facts, prompt, hints, note, contentChang
           </Link>
         }
         tabs={[
-          { name: 'incident', label: 'Incident', panel: facts },
-          { name: 'task', label: 'Task', panel: task },
+          { name: 'incident', label: 'Incident', panel: facts, kept: true },
+          { name: 'task', label: 'Task', panel: task, kept: true },
           { name: 'hints', label: 'Hints', count: hints.length, panel: <Hints hints={hints} note={note} /> },
         ]}
       />
