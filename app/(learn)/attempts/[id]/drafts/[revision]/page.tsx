@@ -15,6 +15,7 @@ import { proseText } from '../../../../../_ui/history/prose-text.ts';
 import { spanText } from '../../../../../_ui/history/time-words.ts';
 import { Link } from '../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../_ui/moment.tsx';
+import { PrintedText } from '../../../../../_ui/printed-text.tsx';
 import { attemptTitle } from '../../../_history/attempt-title.ts';
 import { HiddenPage } from '../../../_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../../_history/page-frame.tsx';
@@ -81,6 +82,7 @@ export default async function DraftPage({ params }: DraftPageProps) {
           options={{ source: draft.source, language: draft.language, label: `Draft ${draft.revision}` }}
         />
       )}
+      <PrintedText title="Code" text={draft.source} />
       {prose !== '' && (
         <>
           <h2 className="mt-6 mb-2">Prose</h2>
