@@ -14,7 +14,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 async function explain(page: Page, sentence: string, button: RegExp): Promise<string> {
   await page.goto('/explanations/raft-election');
-  const field = page.getByRole('textbox', { name: /sentence/i });
+  const field = page.getByRole('textbox', { name: /explanation/i });
   await expect(field).toBeEditable();
   await field.fill(sentence);
   await page.getByRole('button', { name: button }).click();

@@ -43,7 +43,6 @@ export type AttemptRow = {
     at: Date;
     usedMs: number;
     inTime: boolean;
-    pastedPercent: number | null;
     part: string | null;
   } | null;
 };
@@ -57,7 +56,6 @@ interface Summary {
   byDeadline: boolean | null;
   passed: string | null;
   passedAt: Date | null;
-  pastedPercent: number | null;
   part: string | null;
   last: Verdict['kind'] | null;
   argumentComplete: boolean | null;
@@ -92,7 +90,7 @@ export async function listAttempts(
     const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = summaries.get(row.id)!;
     const passed =
       outcome.passed && outcome.passedAt
-        ? { submission: outcome.passed, at: outcome.passedAt, pastedPercent: outcome.pastedPercent, part: outcome.part }
+        ? { submission: outcome.passed, at: outcome.passedAt, part: outcome.part }
         : null;
     return {
       ...row,
@@ -134,7 +132,6 @@ async function summariesOf(attempts: string[]): Promise<Map<string, Summary>> {
       select count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
         (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
         min("createdAt") filter (where outcome = 'passed') as "passedAt",
-        (array_agg("pastedPercent" order by "createdAt", id) filter (where outcome = 'passed'))[1] as "pastedPercent",
         (array_agg(outcome order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as last
       from "Submission" where "attemptId" = attempt.id) as submitted`;
   return new Map(rows.map((row) => [row.id, row]));

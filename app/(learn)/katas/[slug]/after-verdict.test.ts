@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { outdatesPage } from './after-verdict.ts';
 
 const open = { id: 'second', state: { kind: 'open' }, passed: null } as const;
-const passed = { submission: 'one', at: new Date(0), usedMs: 1, inTime: true, pastedPercent: 0, part: null };
+const passed = { submission: 'one', at: new Date(0), usedMs: 1, inTime: true, part: null };
 const expired = { kind: 'ended', end: 'expired', endedAt: new Date(0) } as const;
 const failure = { attempt: 'second', outcome: 'failed' } as const;
 const pass = { attempt: 'second', outcome: 'passed' } as const;

@@ -24,11 +24,11 @@ const row = (id: string, changes: Partial<AttemptRow> = {}): AttemptRow => ({
   draftHandedIn: false,
   argument: null,
   outcome: 'passed',
-  passed: { submission: 's', at: at(12), usedMs: 12 * minute, inTime: true, pastedPercent: 0, part: null },
+  passed: { submission: 's', at: at(12), usedMs: 12 * minute, inTime: true, part: null },
   ...changes,
 });
 const passedAfter = (minutes: number, inTime = true) => ({
-  passed: { submission: 's', at: at(minutes), usedMs: minutes * minute, inTime, pastedPercent: 0, part: null },
+  passed: { submission: 's', at: at(minutes), usedMs: minutes * minute, inTime, part: null },
 });
 
 test('a pass in time says how long it took, and how that compares', () => {
