@@ -26,10 +26,15 @@ export const rulesIn = (markdown: string): string[] => [
   ...new Set(commentsIn(markdown).map(markerOf).flatMap(rulesOf)),
 ];
 
-export interface GuidedRule {
+interface GuidedRule {
   rule: string;
   /** The first hint that names it, counted from 1. */
   hint: number | null;
+}
+
+export interface RuleGuide {
+  kata: string;
+  rules: readonly GuidedRule[];
 }
 
 /** The rules that a verdict can link to: those that the prompt states. */

@@ -1,13 +1,8 @@
 /** Tells a verdict where the prompt states each rule, and which hint helps with it. */
 import { findKata } from '../../../content/catalogue.ts';
-import { guidedRules, type GuidedRule } from '../../../content/kata-files/markers.ts';
+import { guidedRules, type RuleGuide } from '../../../content/kata-files/markers.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectKataTexts } from './queries.ts';
-
-export interface RuleGuide {
-  kata: string;
-  rules: readonly GuidedRule[];
-}
 
 /** Null while an attempt from memory hides the kata's texts, and for a kata that is not open. */
 export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
