@@ -15,7 +15,7 @@ export function modeLine(mode: Mode, kata: Pick<Kata, 'fromMemory' | 'required'>
   const counts = kata.required ? 'A pass within the limit counts.' : 'This kata is optional.';
   switch (mode) {
     case 'practice':
-      return 'Starter code or your latest work, prompt and hints. Judged in full, but doesn’t count towards the standard.';
+      return 'Your latest work or the starter, with prompt and hints. Judged in full, but doesn’t count.';
     case 'timed':
       return `Starter code, prompt and hints. ${counts}`;
     case 'from-memory':

@@ -68,7 +68,7 @@ export function StartChoice(props: StartChoiceProps) {
         {post && <Fields fields={post.fields} />}
         {language && <LanguageField languages={kata.languages} first={language} />}
         <ModeField {...props} />
-        <div className="start-bar">
+        <div className="start-actions">
           {props.beside}
           <Button
             type="submit"

@@ -38,4 +38,4 @@ export function useEndFocus(isWorking: boolean): void {
 }
 
 /** Focuses the page's main element, so that Tab continues from there. */
-export const focusMain = (): void => document.getElementById('main')?.focus();
+export const focusMain = (): void => document.getElementById('main')?.focus({ preventScroll: true });
