@@ -9,6 +9,9 @@ const kata = 'raft-election';
 
 /** On paper every fold is open, and no box above the prompt's last words is too small for its contents. */
 async function expectWholeInPrint(page: Page, prompt: Locator): Promise<void> {
+  const before = page.viewportSize()!;
+  // A4 is as narrow as a tablet, which hides a pane.
+  await page.setViewportSize({ width: 718, height: 1047 });
   await page.emulateMedia({ media: 'print' });
   await expect(prompt.getByText('Stanford dissertation')).toBeVisible();
   await expect(prompt.locator('.contract')).toBeVisible();
@@ -19,6 +22,7 @@ async function expectWholeInPrint(page: Page, prompt: Locator): Promise<void> {
   );
   expect(cut).toEqual([]);
   await page.emulateMedia({ media: null });
+  await page.setViewportSize(before);
 }
 
 test('a kata prints whole, and a broken rule leads to its sentence and its hint', async ({
@@ -61,7 +65,13 @@ test('a kata prints whole, and a broken rule leads to its sentence and its hint'
     await expect(marked).toBeFocused();
     await expect(prompt.getByRole('heading', { name: /^Hint \d/ })).toHaveText([new RegExp(`^Hint ${hint} of`)]);
     await expect.poll(recorded).toEqual([hint]);
+  });
+
+  await test.step('the workbench prints the kata and the code, whichever tab is in front', async () => {
+    await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+    await expect(page.locator('.printed-source')).toHaveText((await readKataTexts(kata)).starters.typescript!);
     await expectWholeInPrint(page, prompt);
+    await page.evaluate(() => dispatchEvent(new Event('afterprint')));
   });
 
   await test.step('on a phone, the sentence comes to the front', async () => {
