@@ -1,5 +1,6 @@
 /** The part of CodeMirror's vim that is used here. monaco-vim's types leave it out. Client only. */
 import { VimMode } from 'monaco-vim';
+import type { monaco } from './monaco.ts';
 
 interface ExParameters {
   args?: string[];
@@ -50,3 +51,6 @@ export const { Vim } = VimMode as unknown as {
     exitVisualMode(vim: VimMode, moveHead: boolean): void;
   };
 };
+
+export const editorOf = (vim: VimMode): monaco.editor.ICodeEditor =>
+  (vim as unknown as { editor: monaco.editor.ICodeEditor }).editor;

@@ -1,13 +1,13 @@
 /** Overwrites text as Vim's `r` and `R` do. monaco-vim's own insert spaces and swallow characters. Client only. */
 import { VimMode } from 'monaco-vim';
 import { monaco } from './monaco.ts';
-import { Vim } from './vim-library.ts';
+import { editorOf, Vim } from './vim-library.ts';
 
 type Editor = monaco.editor.ICodeEditor;
 
 /** The library hands over an empty character for Escape, an arrow and the like. */
 Vim.defineAction('replace', (vim, { selectedCharacter: character, repeat }, { visualMode }) => {
-  const editor: Editor = vim.editor;
+  const editor = editorOf(vim);
   const [model, caret, selections] = [editor.getModel(), editor.getPosition(), editor.getSelections()];
   if (!model || !caret || !selections || character === '' || (visualMode && character === '\n')) return;
   if (visualMode) {

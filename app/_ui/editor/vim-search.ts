@@ -1,7 +1,7 @@
 /** `:s`, and searches that match case, as Vim's do. Client only. */
 import type { VimMode } from 'monaco-vim';
 import { monaco } from './monaco.ts';
-import { Vim } from './vim-library.ts';
+import { editorOf, Vim } from './vim-library.ts';
 import { VimRefusal } from './vim-pattern.ts';
 import { changesFor, readSubstitution } from './vim-substitution.ts';
 
@@ -15,7 +15,7 @@ Vim.defineEx('substitute', 's', (vim, { argString = '', line = vim.getCursor().l
 });
 
 function substitute(vim: VimMode, written: string, first: number, last: number): void {
-  const editor: monaco.editor.ICodeEditor = vim.editor;
+  const editor = editorOf(vim);
   const state = Vim.getVimGlobalState_();
   const earlier = { pattern: state.query ?? null, replacement: state.lastSubstituteReplacePart ?? null };
   const substitution = readSubstitution(written, earlier);

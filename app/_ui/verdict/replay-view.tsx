@@ -3,6 +3,7 @@
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { ofKata } from '../../../content/words/lookup.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import type { ReplayFinding, ReplayReport } from '../../../contract/run-report.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -12,7 +13,7 @@ import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { Status } from '../status.tsx';
 import { CitedSentence } from './cited-sentence.tsx';
-import { EndingView, type LineLinks } from './ending-view.tsx';
+import { type LineLinks, Place } from './ending-view.tsx';
 import { EventTable } from './event-table.tsx';
 import { Execution, useTelling } from './execution.tsx';
 import { Fold } from './fold.tsx';
@@ -60,7 +61,10 @@ function Found({ kata, found, ...links }: { kata: string; found: ReplayFinding }
     case 'crashed':
       return (
         <>
-          <EndingView ending={found} {...links} />
+          <p className="explain mt-2 font-mono text-13" translate="no">
+            {visibleText(found.error)}
+          </p>
+          <Place line={found.line} {...links} />
           {found.counterexample && <UpToTheThrow kata={kata} counterexample={found.counterexample} />}
         </>
       );
@@ -89,7 +93,7 @@ function Broken({
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
       <Pointers violation={violation} {...links} />
-      <Execution rule={invariant} {...{ name, counterexample, telling, active, setActive }} />
+      <Execution fits rule={invariant} {...{ name, counterexample, telling, active, setActive }} />
     </article>
   );
 }
