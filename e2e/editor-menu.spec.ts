@@ -101,7 +101,7 @@ test('vim keys edit and save, leave the workbench’s keys alone, and bring noth
 
   // Without a reload, so that vim's script is the same.
   await page.getByRole('button', { name: 'Start the clock' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'From memory' }).click();
+  await workbench.ask('from-memory', page.getByRole('dialog'));
   await page
     .getByRole('button', { name: /^Start, / })
     .last()

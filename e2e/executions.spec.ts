@@ -86,7 +86,7 @@ test('in an attempt the viewer keeps the clock, Esc returns to the code, and one
   await workbench.typeLine('// v is a letter here');
   await keyboard.press('Alt+p');
   await expect(replay).toContainText('One schedule isn’t a pass');
-  await expect(replay.getByRole('table')).toBeVisible();
+  await expect(replay.locator('figure')).toContainText('[1,1]');
   await expect(input).toBeFocused();
   await takeScreenshots(page, 'workbench-replay', expectAccessible);
   expect(await database.submission.count({ where: { accountId: account.id } })).toBe(1);
