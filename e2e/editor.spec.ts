@@ -203,5 +203,5 @@ test('a learner who has not begun sees prompt, starter and an empty verdict, on 
   await panes.getByRole('button', { name: 'Code' }).click();
   await page.getByRole('contentinfo').getByRole('button', { name: 'Submit' }).click();
   await expect(workbench.verdict).toBeVisible();
-  await workbench.expectVerdict('failed');
+  await workbench.expectVerdict('crashed');
 });
