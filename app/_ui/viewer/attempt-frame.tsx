@@ -26,7 +26,12 @@ export function BackToCode({ onBack }: Pick<AttemptFrame, 'onBack'>) {
     return () => window.removeEventListener('keydown', listener, true);
   }, []);
   return (
-    <Button className="flex-none" aria-label="Back to my code" aria-keyshortcuts="Escape" onClick={onBack}>
+    <Button
+      className="flex-none max-wide:border-transparent max-wide:px-0"
+      aria-label="Back to my code"
+      aria-keyshortcuts="Escape"
+      onClick={onBack}
+    >
       <ChevronLeft {...icon} />
       <span className="max-wide:hidden">Back to my code</span>
       <span className="wide:hidden">Code</span>
