@@ -77,22 +77,29 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
   await page.keyboard.press('End');
   await takeScreenshots(page, 'rule-class', expectAccessible);
 
-  await test.step('a diagram that has to scroll keeps its names, its violation and its legend in view', async () => {
-    await page.setViewportSize({ width: 1280, height: 420 });
-    await expect.poll(() => stage.locator('.stage-scroller').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-    for (const part of ['.st-heads text', '.badge-broken', '[data-sign]'])
+  const local = { node: 0, kind: 'local', state: { lamport: 1, vector: [1, 0] } } as const;
+  const trace = { nodes: 2, events: Array.from({ length: 40 }, (_, at) => ({ ...local, at })) };
+  const counterexample = { ...violation.counterexample, violatedAt: 39, causes: [0, 39], trace };
+  const tall = { ...failedVerdict, violations: [{ ...violation, counterexample }] };
+  await database.submission.update({ where: { id }, data: { verdict: tall } });
+
+  await test.step('a tall diagram keeps its names, its violation and its legend in view', async () => {
+    await page.reload();
+    await expect(async () => {
+      await page.keyboard.press('End');
+      await expect(stage.locator('.badge-broken')).toBeInViewport({ timeout: 1000 });
+    }).toPass();
+    for (const part of ['.st-heads text', '[data-sign]'])
       await expect(stage.locator(part).last()).toBeInViewport({ ratio: 0.9 });
   });
 
-  await test.step('a verdict with a tall diagram opens at the violation, under the names', async () => {
-    const local = { node: 0, kind: 'local', state: { lamport: 1, vector: [1, 0] } } as const;
-    const events = Array.from({ length: 40 }, (_, at) => ({ ...local, at }));
-    const counterexample = { ...violation.counterexample, violatedAt: 39, causes: [39], trace: { nodes: 2, events } };
-    const tall = { ...failedVerdict, violations: [{ ...violation, counterexample }] };
-    await database.submission.update({ where: { id }, data: { verdict: tall } });
-    await page.setViewportSize({ width: 1440, height: 900 });
+  await test.step('in a verdict it opens at the violation, and a number in the sentence leads to its event', async () => {
     await page.goto(`/submissions/${id}`);
-    for (const part of ['.st-heads text', '.badge-broken']) await expect(page.locator(part).last()).toBeInViewport();
+    const [first, last] = [page.locator('.target[data-event="0"]'), page.locator('.target[data-event="39"]')];
+    for (const part of [last, page.locator('.st-heads text').last()]) await expect(part).toBeInViewport();
+    await expect(first).not.toBeInViewport();
+    await page.getByRole('button', { name: 'Cause 1' }).focus();
+    await expect(first).toBeInViewport();
   });
 
   await test.step('a printed submission names its learner and gives the whole date', async () => {

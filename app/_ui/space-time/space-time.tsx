@@ -41,8 +41,8 @@ export interface SpaceTimeProps {
   fits?: boolean;
 }
 
-/** Pixels that stay in view below the violation, for its label and the messages that it sent. */
-const belowViolation = 96;
+/** Pixels that stay in view around an event, for its label and its messages. */
+const margin = 96;
 
 export function SpaceTime({
   trace,
@@ -78,8 +78,16 @@ export function SpaceTime({
   const violationY = layout.rule?.y;
   useEffect(() => {
     const element = scroller.current;
-    if (element && violationY !== undefined) element.scrollTop = violationY + belowViolation - element.clientHeight;
+    if (element && violationY !== undefined) element.scrollTop = violationY + margin - element.clientHeight;
   }, [violationY]);
+  // An event that the page highlights may have scrolled out of view.
+  const activeY = own === null ? layout.ys[active ?? -1] : undefined;
+  useEffect(() => {
+    const element = scroller.current;
+    if (!element || activeY === undefined) return;
+    const { scrollTop, clientHeight } = element;
+    element.scrollTop = Math.min(activeY - margin, Math.max(scrollTop, activeY + margin - clientHeight));
+  }, [activeY]);
   return (
     <div className="min-w-0">
       <div ref={scroller} className={fits ? 'st-window' : undefined}>

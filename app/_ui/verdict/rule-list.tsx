@@ -1,7 +1,6 @@
 /** Every rule of the suite by its title: broken, not reached or held. */
 import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
 import type { RuleNotes } from '../../../contract/progress.ts';
-import { isUnfinished } from '../../../contract/stages.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
@@ -86,10 +85,7 @@ function remarksOn(verdict: Verdict, groups: readonly RuleGroup[], notes: RuleNo
     verdict.kind === 'crashed' ? 'The judge stopped at the error' : 'The judge stops early after a failure';
   return [
     has('not-reached') && 'A rule is not reached if no schedule put it to the test.',
-    has('held') &&
-      verdict.kind !== 'passed' &&
-      !isUnfinished(verdict) &&
-      `${stopped}, so a rule that held so far may still break.`,
+    has('held') && verdict.kind !== 'passed' && `${stopped}, so a rule that held so far may still break.`,
     notes?.kind === 'withheld' &&
       'The full list would give the prompt away, so it’s hidden until your from-memory attempt ends.',
   ].filter((remark) => remark !== false);

@@ -57,7 +57,7 @@ export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, 
       <StageRow stages={stagesOf(verdict)} />
       <Body {...{ verdict, ruleNotes, explained }} {...links} />
       <FurtherViolations findings={further} kata={verdict.kata} {...links} />
-      <RuleList verdict={verdict} notes={ruleNotes} />
+      {!isUnfinished(verdict) && <RuleList verdict={verdict} notes={ruleNotes} />}
       <Details verdict={verdict} notes={ruleNotes} />
     </div>
   );
