@@ -48,7 +48,7 @@ test('a full verdict still gets its harm: searched for, shrunk and marked, and f
   expect(harmFirst(violations).map(({ invariant }) => invariant)).toEqual(['harm', 'a', 'b', 'c', 'd', 'e']);
 });
 
-test('the search for harm ends with the first, or after 200 further schedules', () => {
+test('the search for harm ends with the first, or after 100 further schedules', () => {
   expect(judge(() => true).schedules).toBe(1);
-  expect(judge(() => false)).toMatchObject({ schedules: 201, violations: { length: 5 } });
+  expect(judge(() => false)).toMatchObject({ schedules: 101, violations: { length: 5 } });
 });

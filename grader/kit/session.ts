@@ -31,7 +31,7 @@ const schedulesMin = 1_000;
  * How many more schedules a session searches for other broken rules, once it has one and the directed schedules are
  * done.
  */
-const schedulesAfterFailure = 200;
+const schedulesAfterFailure = 100;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
 
