@@ -102,7 +102,7 @@ export const voteNeedsUpToDateLog: Rule = {
 
 export const voteGrantedWhenFree: Rule = {
   id: 'vote-granted-when-free',
-  title: 'An up-to-date candidate gets a free vote, and gets it again if it asks again',
+  title: 'A node that has not voted for another grants its vote to an up-to-date candidate',
   explanation:
     'Every needless refusal can cost the cluster an election. If equal logs are refused, nobody ever wins; and a candidate may ask again because the first reply was lost.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (RequestVote receiver, 2)',
