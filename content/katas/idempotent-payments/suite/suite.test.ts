@@ -89,7 +89,7 @@ describe('a hostile or broken handler', () => {
     ],
     'that goes on after it has answered': [
       'async (r, e) => { void e.sleep(10).then(() => e.charges.create(order(r, "a"))).catch(() => {});  return { status: 201, body: { id: "ch_1" } }; }',
-      'answer-names-a-charge',
+      'charged-with-a-claim',
     ],
   };
   test.each(Object.entries(cases))('%s is told so', async (_, [handler, invariant]) => {

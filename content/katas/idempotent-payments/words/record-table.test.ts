@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { recordTables } from './record-table.ts';
+import type { StoredRecord } from './records.ts';
+
+const claim: StoredRecord = { status: 'in_progress', by: 'A', response: null, expires: null };
+
+function createdAtRow(before: StoredRecord, record: StoredRecord): string[] | undefined {
+  const [table] = recordTables([{ event: 0, key: 'order-81', record, before, beforeAt: 8 }])(0, 150_000);
+  return table!.rows.find(({ name }) => name === 'createdAt')?.cells.map(({ text }) => text);
+}
+
+test('a takeover shows the createdAt that it wrote, beside the one that it replaced', () => {
+  expect(createdAtRow({ ...claim, created: 5 }, { ...claim, by: 'B', created: 40 })).toEqual(['5 ms', '40 ms']);
+});
+
+test('a stored trace that does not have the time has no such row', () => {
+  expect(createdAtRow(claim, { ...claim, by: 'B' })).toBeUndefined();
+});
