@@ -36,6 +36,8 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
   expect(bytes).toContain('class Process');
   expect(promptSentences.length).toBeGreaterThan(20);
   for (const sentence of promptSentences) expect(bytes).not.toContain(sentence);
+  const help = await (await context.request.get('/help/judge')).text();
+  expect([help.includes('hidden while'), help.includes('leader-has-majority')]).toEqual([true, false]);
 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await signedIn.evaluate(() => navigator.clipboard.writeText('PASTED'));

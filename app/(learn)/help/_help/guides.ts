@@ -15,6 +15,9 @@ export type Guide = keyof typeof guides;
 
 export const isGuide = (name: string): name is Guide => Object.hasOwn(guides, name);
 
+/** An attempt from memory hides such a page. */
+export const quotesRules = (guide: Guide): boolean => guide === 'judge';
+
 export const addressOf = (guide: Guide): string => (guide === 'learning' ? '/help' : `/help/${guide}`);
 
 /** Where a link in the manual leads on the site. Null if the site does not show its target. */

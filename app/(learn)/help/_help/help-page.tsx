@@ -1,12 +1,14 @@
 /** A page of the manual, beside a list of the others. */
 import { requireActor } from '../../../_server/account/session.ts';
+import { listHidings } from '../../../_server/attempt/hiding.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { renderGuide } from './guide-text.tsx';
-import { addressOf, guides, isGuide, type Guide } from './guides.ts';
+import { addressOf, guides, isGuide, quotesRules, type Guide } from './guides.ts';
 
 export async function HelpPage({ guide }: { guide: Guide }) {
   const actor = await requireActor();
+  const hidden = quotesRules(guide) && (await listHidings(actor)).length > 0;
   return (
     <>
       <TopBar person={actor} />
@@ -30,7 +32,14 @@ export async function HelpPage({ guide }: { guide: Guide }) {
             ))}
         </nav>
         <article className="prose prose-close max-w-none wrap-break-word max-wide:[&_td]:wrap-anywhere">
-          {await renderGuide(guide)}
+          {hidden ? (
+            <>
+              <h1>{guides[guide]}</h1>
+              <p>This page quotes some of the katas’ rules, so it is hidden while your from-memory attempt is open.</p>
+            </>
+          ) : (
+            await renderGuide(guide)
+          )}
         </article>
       </main>
     </>
