@@ -50,6 +50,12 @@ test('finds the counterexample of a named rule, and that of a crash', () => {
   expect(replayIn(crashed)).toEqual({ seed: 7, schedule: first.schedule });
 });
 
+test('keeps the part that an exported execution was judged on', () => {
+  expect(parseSaved(writeExecution({ ...origin, part: 'process', ...counterexample(5) }), 'v.json').part).toBe(
+    'process',
+  );
+});
+
 test('says which rules it can replay', () => {
   expect(() => replayIn(failed, 'third')).toThrow('for the rule "third". Choose one of: first, second.');
 });

@@ -21,8 +21,9 @@ const replaysOf = (verdict: Verdict): object[] => [
   ...violationsOf(verdict).map(({ invariant, counterexample }) => ({ ...counterexample, invariant })),
 ];
 
-const savedOf = ({ kata, suite }: { kata: string; suite: string }, candidates: object[]): Saved => ({
+const savedOf = ({ kata, part, suite }: Pick<Saved, 'kata' | 'part' | 'suite'>, candidates: object[]): Saved => ({
   kata,
+  ...(part !== undefined && { part }),
   suite,
   replays: candidates.flatMap((candidate) => replaySchema.safeParse(candidate).data ?? []),
 });
@@ -32,13 +33,13 @@ const savedSchema = z.union([
   verdictSchema.transform((verdict): Saved => ({
     ...savedOf(verdict, replaysOf(verdict)),
     seed: verdict.seed,
-    ...(verdict.part !== undefined && { part: verdict.part }),
   })),
   z
     .looseObject({
       format: z.literal('quorum-dojo-execution'),
       version: z.literal(1),
       kata: z.string(),
+      part: z.string().optional(),
       suite: z.string(),
     })
     .transform((execution) => savedOf(execution, [execution])),

@@ -12,6 +12,7 @@ type Row = AttemptRecord & {
   submissions: number;
   passedAt: Date | null;
   pastedPercent: number | null;
+  part: string | null;
   /** The word count of its text, or null if none was submitted. */
   words: number | null;
   review: 'accepted' | 'returned' | null;
@@ -60,6 +61,8 @@ export const attempts: Table<Row> = {
     /** The reviewer's name, which is the learner's own if they assessed an argument or marked a text as needing work. */
     text_reviewed_by: ({ reviewer }) => reviewer,
     text_reviewed_at: ({ reviewedAt }) => reviewedAt,
+    /** `process` if the pass covers only that part of the kata, as in clocks from memory. Empty for a whole pass. */
+    passed_part: ({ part }) => part,
   },
   async read(learners) {
     const rows = await database().$queryRaw<Row[]>`
@@ -68,10 +71,12 @@ export const attempts: Table<Row> = {
         (select coalesce(sum(minutes), 0)::int from "Grant" where "attemptId" = a.id) as "grantedMinutes",
         (select count(*)::int from "HintUse" where "attemptId" = a.id) as hints,
         s.submissions, s."passedAt", s."pastedPercent",
+        (select verdict->>'part' from "Submission" where id = s.passed and a.mode = 'from-memory') as part,
         w.words, r.outcome::text as review, r.name as reviewer, r."createdAt" as "reviewedAt"
       from "Attempt" a
       cross join lateral (
         select count(*)::int as submissions, min("createdAt") filter (where outcome = 'passed') as "passedAt",
+          (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
           (array_agg("pastedPercent" order by "createdAt", id) filter (where outcome = 'passed'))[1] as "pastedPercent"
         from "Submission" where "attemptId" = a.id
       ) s

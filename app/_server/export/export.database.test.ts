@@ -141,6 +141,18 @@ describe('an export', () => {
     });
   });
 
+  it('tells a pass of a part from a whole one', async () => {
+    const accountId = learners[0]!.id;
+    const partsIn = async (file: 'attempts.csv' | 'submissions.csv', column: string) =>
+      (await linesOf(file)).filter((line) => line['account_id'] === accountId).map((line) => line[column]);
+    expect(await partsIn('attempts.csv', 'passed_part')).toEqual(['']);
+    await database().attempt.updateMany({ where: { accountId }, data: { mode: 'from_memory' } });
+    await database().$executeRaw`
+      update "Submission" set verdict = verdict || '{"part":"process"}' where "accountId" = ${accountId}::uuid`;
+    expect(await partsIn('attempts.csv', 'passed_part')).toEqual(['process']);
+    expect(await partsIn('submissions.csv', 'part')).toEqual(['process', 'process']);
+  });
+
   it('has the figures of the dashboard', async () => {
     const { rows } = (await selectOptionalBoard(instructor, cohort))!;
     for (const line of await linesOf('matrix.csv')) {

@@ -7,7 +7,7 @@ import { secondsOf } from './table.ts';
 import type { Table } from './table.ts';
 
 type Row = Pick<AttemptRecord, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
-  Pick<SubmissionRecord, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent'> & {
+  Pick<SubmissionRecord, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent' | 'part'> & {
     accountId: string;
     attemptId: string;
     by: 'learner' | 'deadline';
@@ -43,12 +43,14 @@ export const submissions: Table<Row> = {
     /** How much of its text arrived at once. Empty if that was not recorded. */
     pasted_percent: ({ pastedPercent }) => pastedPercent,
     judged_at: ({ judgedAt }) => judgedAt,
+    /** `process` if only that part of the kata was judged, as in clocks from memory. Otherwise empty. */
+    part: ({ part }) => part,
   },
   async read(learners) {
     const rows = await database().$queryRaw<Row[]>`
       select s."accountId", s.id, s."attemptId", s.kata, a.mode::text as mode, a.number, a."startedAt", a."deadlineAt",
         s.language, s."createdAt" as at, s.by::text as by, coalesce(s.outcome, s.state::text) as outcome,
-        s."brokenRules", s."pastedPercent", s."judgedAt"
+        s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part
       from "Submission" s join "Attempt" a on a.id = s."attemptId"
       where s."accountId" = any(${learners.map(({ id }) => id)}::uuid[])
       order by s."createdAt", s.id`;

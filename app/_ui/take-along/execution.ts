@@ -14,6 +14,8 @@ export const version = 1;
  */
 export interface Execution extends Partial<Omit<Counterexample, 'causes' | 'trace'>> {
   kata: string;
+  /** Set if only this part of the kata was judged. */
+  part?: string;
   /** Content hash of the hidden suite, as 12 hex digits. */
   suite: string;
   /** The broken rule. */
@@ -28,11 +30,11 @@ export interface Execution extends Partial<Omit<Counterexample, 'causes' | 'trac
 
 /** The file's text. Events and decisions have a line each, so that people can read it and tools can compare two. */
 export function writeExecution(execution: Execution): string {
-  const { kata, invariant, message, line, suite, seed, schedule, shrunkFrom, causes, cited, violatedAt, trace } =
+  const { kata, part, invariant, message, line, suite, seed, schedule, shrunkFrom, causes, cited, violatedAt, trace } =
     execution;
   return `${record(
     [
-      ...Object.entries({ format, version, kata, invariant, message, line, suite, seed }).map(inOneLine),
+      ...Object.entries({ format, version, kata, part, invariant, message, line, suite, seed }).map(inOneLine),
       ['schedule', schedule && list(schedule, '  ')],
       ...Object.entries({ shrunkFrom, causes, cited, violatedAt }).map(inOneLine),
       ['trace', writeTrace(trace)],

@@ -69,7 +69,7 @@ export function upToTheBreak(shown: Shown): Shown {
 }
 
 /** The execution to export; null for a typical schedule, which proves nothing. */
-export function takenAlong(execution: Execution, of: Pick<Taken, 'kata' | 'suite'>): Taken | null {
+export function takenAlong(execution: Execution, of: Pick<Taken, 'kata' | 'part' | 'suite'>): Taken | null {
   switch (execution.kind) {
     case 'violation': {
       const { counterexample, invariant, message, line } = execution.violation;

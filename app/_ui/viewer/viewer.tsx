@@ -30,6 +30,8 @@ export interface ViewerProps {
   execution: Execution;
   /** The kata's slug. */
   kata: string;
+  /** Set if only this part of the kata was judged. */
+  part?: string;
   /** Content hash of the hidden suite. */
   suite: string;
   rule: RuleShown | null;
@@ -46,7 +48,7 @@ export function Viewer(props: ViewerProps) {
   return shownOf(props.execution).trace.events.length === 0 ? <EmptyExecution {...props} /> : <Steps {...props} />;
 }
 
-function Steps({ execution, kata, suite, rule, crumbs, at, attempt, path }: ViewerProps) {
+function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }: ViewerProps) {
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
@@ -59,7 +61,7 @@ function Steps({ execution, kata, suite, rule, crumbs, at, attempt, path }: View
   const [front, setFront] = useState<Front>('picture');
   const drawn = useMemo(() => (extent === 'short' ? upToTheBreak(shown) : shown), [shown, extent]);
   const menus = useMemo(() => {
-    const taken = takenAlong(execution, { kata, suite });
+    const taken = takenAlong(execution, { kata, part, suite });
     return (
       <ViewMenu
         look={look}
@@ -67,7 +69,7 @@ function Steps({ execution, kata, suite, rule, crumbs, at, attempt, path }: View
         exported={taken && { execution: taken, look, name: taken.invariant ?? 'crash' }}
       />
     );
-  }, [execution, kata, suite, look, moves]);
+  }, [execution, kata, part, suite, look, moves]);
   const { copied, copyLink } = useCopyLink(useAddress(cursor, path));
 
   useViewerKeys(

@@ -72,6 +72,12 @@ it('counts timed attempts, and practice that has a submission', () => {
   expect(summary(records, new Date(0), empty).attempts).toBe(3);
 });
 
+it('a whole pass opens the solutions even if a regrade put a pass of a part before it', () => {
+  const started = attempt('logical-clocks', 'from-memory');
+  const late = submission(started, { at: new Date(started.deadlineAt!.getTime() + minuteMs) });
+  expect(summary([submission(started, { part: 'process' }), late]).solved).toBe(true);
+});
+
 it('a quick pass of a part sets no best time, opens no solutions and is repeated like an ordinary pass', () => {
   const started = attempt('logical-clocks', 'from-memory');
   const part = summary([submission(started, { part: 'process', usedMs: minuteMs })], started.startedAt);

@@ -48,7 +48,9 @@ export function summariseKata(
   return {
     attempts: own.filter(({ id, mode }) => mode !== 'practice' || handedIn.has(id)).length,
     passed: evidence.filter(hasPassed).length,
-    solved: evidence.some((one) => hasPassed(one) && isWhole(one)),
+    solved: records.some(
+      (one) => one.kind === 'submission' && one.kata === kata.slug && one.outcome === 'passed' && one.part === null,
+    ),
     bestMs: counting.length > 0 ? Math.min(...counting.map(usedMsOf)) : null,
     running: own.find((attempt) => isOpen(attempt, now)) ?? null,
     waitingSince: waiting?.kind === 'analysis' ? waiting.writing.at : null,

@@ -26,6 +26,7 @@ export function BenchViewer({ viewed: { submission, verdict, name }, active, onB
       <Viewer
         execution={execution}
         kata={verdict.kata}
+        part={verdict.part}
         suite={verdict.suite}
         rule={rulesOf(verdict)?.find(({ id }) => id === name) ?? null}
         crumbs={[]}

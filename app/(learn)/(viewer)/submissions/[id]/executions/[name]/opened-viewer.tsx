@@ -9,7 +9,7 @@ import { type Execution, shownOf } from '../../../../../../_ui/viewer/execution.
 import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
 
-interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'suite' | 'rule' | 'crumbs'> {
+interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs'> {
   /** The execution as one string, because React would serialise 50,000 events value by value. */
   json: string;
   /** The author's attempt at this kata, if its clock is running. */

@@ -51,6 +51,7 @@ export default async function ExecutionPage({ params }: { params: Params }) {
     <OpenedViewer
       json={JSON.stringify(execution)}
       kata={submission.kata}
+      part={verdict.part}
       suite={verdict.suite}
       rule={rule ? { title: rule.title, source: rule.source } : null}
       crumbs={crumbsOf(submission, learner)}

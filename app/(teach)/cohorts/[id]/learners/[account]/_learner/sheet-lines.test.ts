@@ -39,6 +39,11 @@ describe('an attempt', () => {
     expect(passed.outcome).toEqual({ kind: 'attempt', outcome: 'passed' });
   });
 
+  it('that passed only a part says which', () => {
+    const submissions = [{ ...submission(2, 'passed'), part: 'process' }];
+    expect(line({ mode: 'from-memory', submissions }).about).toMatch(/from memory, the clock rules only$/);
+  });
+
   it('that failed says how many rules its last submission broke', () => {
     expect(
       line({ submissions: [submission(10, 'failed', ['a']), submission(20, 'failed', ['a', 'b'])] }).outcome,

@@ -3,6 +3,7 @@ import { arrivalWord } from '../../../../../../../content/attempt/arrival.ts';
 import { isGivenUp } from '../../../../../../../content/standing/evidence.ts';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
+import { partOnly } from '../../../../../../../content/words/part.ts';
 import { inTime } from '../../../../../../../records/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { modeNames } from '../../../../../../_ui/attempt/mode-words.ts';
@@ -55,6 +56,7 @@ export function lineOf(attempt: SheetAttempt, now: Date): AttemptLine {
     about: [
       incident === null ? `attempt ${number}` : incidentName(incident),
       mode !== 'timed' && modeNames[mode].toLowerCase(),
+      pass?.part && partOnly(pass.part),
     ]
       .filter(Boolean)
       .join(', '),
