@@ -107,10 +107,4 @@ export default mutants({
     bug: 'A candidate waits for the vote of every node.',
     edits: [['this.votes.size * 2 > this.node.clusterSize', 'this.votes.size === this.node.clusterSize']],
   },
-  'last-answer-counts': {
-    of: 'ticker.ts',
-    killedBy: 'won-election-taken',
-    bug: 'A late refusal replaces the vote that the same peer has granted.',
-    edits: [['message.voteGranted || this.answers.get(from) === true', 'message.voteGranted']],
-  },
 });
