@@ -99,6 +99,10 @@ export const anyProcessMayComeNext = invariant<Runs>({
   },
 });
 
+/** Identifies a trace. Its stamps follow from the rest, and would take longer to write out. */
+const choicesIn = (lines: readonly Line[]): string =>
+  lines.map(({ process, kind, message = '' }) => `${process}${kind[0]!}${message}`).join();
+
 export const randomnessDecides = invariant<Runs>({
   id: 'randomness-decides',
   title: 'Different random sequences give different traces',
@@ -109,13 +113,13 @@ export const randomnessDecides = invariant<Runs>({
   check({ ticks, processes, traces, branches }) {
     if (traces.length === 0 || processes === 1) return null;
     const runs = `runs of ${ticks} ticks with processes = ${processes}`;
-    const different = new Set(traces.map((lines) => JSON.stringify(lines))).size;
+    const different = new Set(traces.map(choicesIn)).size;
     if (different === 1)
       return finding`${traces.length} ${runs}, each with a different sequence from random(), gave the same trace (${beginning}).`;
     if (different < traces.length)
       return finding`${traces.length} ${runs}, each with a different sequence from random(), gave only ${different} different traces (${beginning}): every choice must come from random().`;
-    const first = JSON.stringify(traces[0]);
-    if (branches.some((lines) => JSON.stringify(lines) === first))
+    const first = choicesIn(traces[0]!);
+    if (branches.some((lines) => choicesIn(lines) === first))
       return finding`Two ${runs} had the same first ${shared} numbers from random() and different ones after that, but gave the same trace (${beginning}): every choice must come from random(), not only the first ones.`;
     return null;
   },
