@@ -5,6 +5,7 @@ import type { Finding } from '../../../../grader/check/finding.ts';
 import { ledgerOf } from './bookkeeping.ts';
 import type { Call, Happening, History, Run } from './history.ts';
 import { bodies, letter } from './schedule.ts';
+import { moneyText } from './words.ts';
 
 type State = TraceEvent['state'];
 
@@ -135,7 +136,7 @@ function omittedFrom({ happenings, unwritten }: History): Pick<Trace, 'omitted'>
 const requestState = ({ index, plan }: Run): State => ({
   request: letter(index),
   key: plan.key,
-  amount: `${bodies[plan.body]!.amount} ${bodies[plan.body]!.currency}`,
+  amount: moneyText(bodies[plan.body]!.amount, bodies[plan.body]!.currency),
   ...(bodies[plan.body]!.card_token === bodies[0].card_token ? {} : { card: bodies[plan.body]!.card_token }),
   ...(plan.reordered ? { members: 'in another order' } : {}),
   ...(plan.proxied ? { headers: 'a proxy’s, too' } : {}),

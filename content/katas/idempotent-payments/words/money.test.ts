@@ -12,6 +12,7 @@ test('units taken for cents show as what they charge', () =>
 
 test('a formatted amount can be parsed again and added up', () => {
   expect(moneyFrom('19.99 EUR')).toEqual(moneyOf('1999 EUR'));
+  expect(moneyOf('19.99 EUR')).toEqual({ minor: 1999, currency: 'EUR' });
   expect(sumInMoney([moneyFrom('19.99 EUR')!, moneyFrom('19.99 EUR')!, moneyOf('500 JPY')!])).toBe(
     '39.98 EUR and 500 JPY',
   );

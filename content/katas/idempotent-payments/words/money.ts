@@ -20,15 +20,18 @@ export function moneyIn(value: unknown): Money | null {
   return typeof minor === 'number' && typeof currency === 'string' ? { minor, currency } : null;
 }
 
-/** Parses "1999 EUR", the judge's format for an order, in the smallest unit. */
-export function moneyOf(text: unknown): Money | null {
+/** Parses a request's amount: "19.99 EUR", or "1999 EUR" in the smallest unit, as stored traces may have it. */
+export const moneyOf = (text: unknown): Money | null =>
+  typeof text === 'string' && text.includes('.') ? moneyFrom(text) : asWritten(text);
+
+function asWritten(text: unknown): Money | null {
   const parts = typeof text === 'string' ? /^(-?\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(text) : null;
   return parts ? { minor: Number(parts[1]), currency: parts[2]! } : null;
 }
 
 /** Parses "19.99 EUR", the format of `inMoney`. */
 export function moneyFrom(text: unknown): Money | null {
-  const money = moneyOf(text);
+  const money = asWritten(text);
   return money && { ...money, minor: Number((money.minor * 10 ** placesOf(money.currency)).toPrecision(12)) };
 }
 

@@ -38,14 +38,14 @@ export const otherBodyRefused = invariant<History>({
       if (isBefore(first, run) && isSettled(first)) {
         const [call] = creates(run);
         if (call && (call.claimed || !run.storeFailed))
-          return finding`${Name(first)} got its response ${ended(first)}, and ${other} called create ${made(call)}.`;
+          return finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} called create ${made(call)}.`;
         if (
           answer &&
           answer.status !== 422 &&
           !run.storeFailed &&
           !matesOf(run, history).some((mate) => overlap(mate, run))
         )
-          return finding`${Name(first)} got its response ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`;
+          return finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`;
       } else if (creates(run).some(({ rival }) => rival?.request === first.index)) {
         return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${other} called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
       } else if (

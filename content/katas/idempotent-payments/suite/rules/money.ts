@@ -185,7 +185,7 @@ export const answerNamesACharge = invariant<History>({
       ? [`the card ${cardToken.slice(0, 40)}`, `card, ${body.card_token},`]
       : [moneyText(amount, currency), moneyText(body.amount, body.currency)];
     const payer = history.runs[named.request]!;
-    const advice = sameBody(payer, run) ? '' : ' Compare the hash every time you read the record.';
+    const advice = sameBody(payer, run) ? '' : ' The hash must cover the whole body, and be compared on every read.';
     return finding`${Name(payer)} charged ${charged} ${done(named)}. ${payer === run ? 'It' : Name(run)} got ${answer.status} with that charge ${ended(run)}, as if its ${asked} had been charged.${advice}`;
   }),
 });
