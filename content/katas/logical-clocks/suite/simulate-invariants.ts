@@ -23,12 +23,25 @@ export interface Simulated {
 export const ofTrace = (rule: Invariant<Clocked>, advice = ''): Invariant<Simulated> => ({
   ...rule,
   reached: ({ books }) => books !== null && (rule.reached?.(books) ?? true),
-  check: ({ books }) => books && framed('The trace from simulate() has a wrong stamp. ', rule.check(books), advice),
+  check({ books }) {
+    const found = books && framed('The trace from simulate() has a wrong stamp. ', rule.check(books), advice);
+    // The stamp may come from `Process`, so no function is blamed.
+    return found && { ...found, by: undefined };
+  },
+});
+
+/** Blames `simulate` for a breach of a rule that only it can break. */
+export const ofSimulate = (rule: Invariant<Simulated>): Invariant<Simulated> => ({
+  ...rule,
+  check(run) {
+    const found = rule.check(run);
+    return found && { ...found, by: run.simulate as object };
+  },
 });
 
 /** The judge reads a trace only at the end, so it cannot tell a wrong vector from a right one that was overwritten. */
 export const orChangedLater =
-  ' If Process stamped it correctly, check whether a later event changed the vector’s array.';
+  ' These are the stamps as they stood at the end, so check too whether a later event changed the vector’s array.';
 
 const hasReceive = ({ trace }: Simulated): boolean => trace.lines.some(({ kind }) => kind === 'receive');
 

@@ -39,21 +39,20 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
   }),
   play,
   invariants: [
-    own.traceWellFormed,
-    own.oneEventPerTick,
-    own.messageNumbersAreUnique,
-    own.receiveFollowsSend,
-    own.deliveredOnce,
-    own.neverToItsSender,
+    own.ofSimulate(own.traceWellFormed),
+    own.ofSimulate(own.oneEventPerTick),
+    own.ofSimulate(own.messageNumbersAreUnique),
+    own.ofSimulate(own.receiveFollowsSend),
+    own.ofSimulate(own.deliveredOnce),
+    own.ofSimulate(own.neverToItsSender),
     own.ofTrace(rule.ownEntryCountsEvents, own.orChangedLater),
     own.ofTrace(rule.onlyOwnEntryMoves, own.orChangedLater),
     own.ofTrace(rule.mergeTakesMaximum, own.orChangedLater),
     own.ofTrace(rule.lamportAdvancesByOne),
     own.ofTrace(rule.lamportExceedsBoth),
     own.ofTrace(rule.vectorOrderIsCausality, own.orChangedLater),
-    own.sameSequenceSameTrace,
+    own.ofSimulate(own.sameSequenceSameTrace),
   ],
-  asked: ({ simulate }) => simulate,
   // A shorter run with a different sequence serves as well, because few of a long run's early events bear on its
   // failure.
   *smaller(call) {

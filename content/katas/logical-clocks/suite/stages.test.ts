@@ -91,6 +91,17 @@ describe('Submit', { timeout: 60_000 }, () => {
     expect([verdict.kind, outcomesOf(verdict)]).toEqual(['failed', 'held not-started held broken']);
   });
 
+  test('does not blame simulate for stamps that Process got wrong', async () => {
+    const live = written(
+      'localEvent',
+      'this.vector[this.id]++; return { lamport: ++this.lamport, vector: this.vector };',
+    );
+    const verdict = await grade(starterWith(live, ...process.slice(1), simulate));
+    if (verdict.kind !== 'failed') throw new Error(verdict.kind);
+    expect(verdict.violations.length).toBeGreaterThan(1);
+    expect(verdict.violations.map(({ within }) => within)).not.toContain('simulate');
+  });
+
   test.each([
     ['a TypeError', 'return trace[99].lamport;'],
     ['an error without a message', 'throw new Error();'],
