@@ -40,3 +40,9 @@ test('a long table keeps every cited event, and says where it leaves others out'
   expect(lines.slice(1, 4)).toEqual(['  … 3 events not shown', '  1   3  Request A  local', '  … 66 events not shown']);
   expect(lines.at(-1)).toBe('  2  99  Request A  local');
 });
+
+test('a handler’s answer has a row that says so', () => {
+  const trace = { nodes: 1, events: [{ at: 136, node: 0, kind: 'local' as const, state: { answer: 201 } }] };
+  const counterexample = { seed: 1, schedule: [], violatedAt: 0, causes: [0], shrunkFrom: 1, trace };
+  expect(tableOf(counterexample, (_, text) => text)[1]).toMatch(/136 +0 +answer +answer 201$/);
+});

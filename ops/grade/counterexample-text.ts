@@ -57,8 +57,9 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
 /** A node as the sentences name it: by its id, which need not be its index. */
 const laneOf = ({ lanes, ids }: Trace, node: number): string => shown(lanes?.[node] ?? String(ids?.[node] ?? node));
 
-function eventText(trace: Trace, { kind, message }: TraceEvent): string {
-  if (!message) return kind;
+function eventText(trace: Trace, { kind, message, state }: TraceEvent): string {
+  // A trace has no kind for a handler's answer.
+  if (!message) return kind === 'local' && 'answer' in state ? 'answer' : kind;
   return kind === 'send'
     ? `send ${messageText(message)} to ${laneOf(trace, message.to)}`
     : `${kind} ${messageText(message)} from ${laneOf(trace, message.from)}`;
