@@ -165,7 +165,8 @@ export function createBooks(schedule: Schedule): Books {
       if (failed !== null && call.faulted) run[call.name === 'create' ? 'chargeFailed' : 'storeFailed'] = true;
       call.effectAt = at;
       const effect = (): Happening => ({ kind: 'effect', at, call, entries: store.entries(at), moves, failed });
-      call.effectIn = run.lastIn = told(call, run) ? happen(effect()) : passOver(call, 1);
+      call.effectIn = told(call, run) ? happen(effect()) : passOver(call, 1);
+      if (!isLeftOver(call, run)) run.lastIn = call.effectIn;
       if (!told(call, run)) skipped = { call, effect };
     },
     inserted: watch.inserted,
@@ -177,7 +178,8 @@ export function createBooks(schedule: Schedule): Books {
       call.settledAt = at;
       const run = runs[call.request]!;
       if (outcome.kind === 'answered' && outcome.value === resolvedTrue && call.name !== 'create') claimants.add(run);
-      call.settledIn = run.lastIn = told(call, run) ? happen({ kind: 'settled', at, call }) : passOver(call, 0);
+      call.settledIn = told(call, run) ? happen({ kind: 'settled', at, call }) : passOver(call, 0);
+      if (!isLeftOver(call, run)) run.lastIn = call.settledIn;
       if (!told(call, run) && skipped?.call !== call) skipped = { call };
     },
     kill(run, call, at, lost) {
@@ -215,5 +217,8 @@ export function createBooks(schedule: Schedule): Books {
 
 /** A handler's calls are all recorded up to this number. */
 const callsTold = 12;
+
+/** A timer or a read that outlasts the response, such as the loser of a race. No other request can notice it. */
+const isLeftOver = ({ name }: Call, run: Run): boolean => run.endedIn >= 0 && (name === 'sleep' || name === 'get');
 
 const placeOf = (name: Call['name']): string => (name === 'create' || name === 'sleep' ? name : 'store');

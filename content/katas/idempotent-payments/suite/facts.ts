@@ -1,5 +1,5 @@
 /** Queries about an execution that the rules share. */
-import { resolvedTrue, type Call, type History, type Run } from './history.ts';
+import { resolvedFalse, resolvedNull, resolvedTrue, type Call, type History, type Run } from './history.ts';
 import { isFinal, type StoredResponse } from './store.ts';
 
 /** The request's response, or null if it had no readable one. */
@@ -15,10 +15,13 @@ export function matesOf(run: Run, { runs }: History): Run[] {
   return runs.filter((other) => other !== run && other.payment === payment && other.startedIn < run.lastIn);
 }
 
-/** Whether `a` had ended, with all of its calls, before `b` arrived. */
+/** Whether `a` had ended, with all of its writes and charges, before `b` arrived. */
 export const isBefore = (a: Run, b: Run): boolean => a.lastIn < b.startedIn;
 /** Whether both requests were in flight at the same time. */
 export const overlap = (a: Run, b: Run): boolean => !isBefore(a, b) && !isBefore(b, a);
+
+/** Whether they overlapped before `run` got its response, so that `other` can have affected it. */
+export const metBeforeAnswer = (other: Run, run: Run): boolean => overlap(other, run) && other.startedIn < run.endedIn;
 
 /** Whether both requests carry the same payload, in any order of its members. */
 export const sameBody = (a: Run, b: Run): boolean => a.plan.body === b.plan.body;
@@ -30,6 +33,18 @@ export const storeCalls = (run: Run): Call[] => run.calls.filter(({ name }) => n
 
 /** Whether the call's promise had settled by the event with this index. */
 export const settledBy = ({ settledIn }: Call, event: number): boolean => settledIn >= 0 && settledIn <= event;
+
+/** Whether the request found its key taken, and a later `get` found no record, all before its response. */
+export function sawRecordVanish({ calls, endedIn }: Run): boolean {
+  let taken = false;
+  for (const call of calls) {
+    if (call.outcome?.kind !== 'answered' || !settledBy(call, endedIn)) continue;
+    const { value } = call.outcome;
+    if (taken && call.name === 'get' && value === resolvedNull) return true;
+    taken ||= call.name === 'get' ? value !== resolvedNull : value === resolvedFalse;
+  }
+  return false;
+}
 
 /** Whether no fault hit the request's calls and its handler was not killed. */
 export const untroubled = (run: Run): boolean => !run.storeFailed && !run.chargeFailed && run.end.kind !== 'killed';

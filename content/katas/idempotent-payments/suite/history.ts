@@ -95,7 +95,7 @@ export interface Run {
   endedAt: number;
   endedIn: number;
   calls: Call[];
-  /** The last event of its handler or of any of its calls. */
+  /** The last event of its handler or of any of its calls, except sleeps and reads that end after its response. */
   lastIn: number;
   /** A fault made one of its store calls fail. */
   storeFailed: boolean;

@@ -6,9 +6,12 @@ import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { catalogue } from './catalogue.ts';
 import { callsMax } from './environment.ts';
+import { schedule } from './directed-parts.ts';
+import { isBefore } from './facts.ts';
 import { everyRequestAnswered } from './rules/failures.ts';
+import { after, at0, request } from './schedule.ts';
 import { brokenBy, inTime } from './testing/judge-in-process.ts';
-import { longWaiters, oddHabits } from './testing/odd-habits.ts';
+import { guardedWaiter, longWaiters, oddHabits } from './testing/odd-habits.ts';
 import { playSchedule } from './world.ts';
 
 const quick = Object.keys(oddHabits).filter((habit) => !(habit in longWaiters) || habit.includes('every 20 ms'));
@@ -20,6 +23,13 @@ test.each(sample(Object.keys(oddHabits), quick))(
     expect(await brokenBy(oddHabits[habit]!, { schedules: 600 })).toEqual([]);
   },
 );
+
+test('a timer that outlasts the response does not keep its request in flight', async () => {
+  const retries = schedule([request(at0), request(after(1_000)), request(after(1_000))]);
+  const { runs } = await inTime(playSchedule(retries, subjectOf(inProcessGuest(guardedWaiter)), silent));
+  expect(runs[1]!.calls.at(-1)!.settledAt).toBeGreaterThan(runs[2]!.endedAt);
+  expect(isBefore(runs[1]!, runs[2]!)).toBe(true);
+});
 
 test.each(Object.entries(longWaiters))('a handler that %s costs few steps, and is on time', async (_, source) => {
   const subject = subjectOf(inProcessGuest(source));

@@ -8,10 +8,12 @@ import {
   isBefore,
   isSettled,
   matesOf,
+  metBeforeAnswer,
   movesOf,
   ofAnyRun,
   overlap,
   sameBody,
+  sawRecordVanish,
   untroubled,
   hasClaimed,
   settledBy,
@@ -49,14 +51,14 @@ export const otherBodyRefused = invariant<History>({
       } else if (creates(run).some(({ rival }) => rival?.request === first.index)) {
         return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${other} called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
       } else if (
-        overlap(first, run) &&
+        metBeforeAnswer(first, run) &&
         creates(run).length === 0 &&
         charged &&
         untroubled(first) &&
         untroubled(run) &&
         answer
       ) {
-        if (answer.status !== 422 && answer.status !== 409)
+        if (answer.status !== 422 && answer.status !== 409 && !(answer.status === 503 && sawRecordVanish(run)))
           return finding`${Name(first)} arrived ${arrived(first)}, and ${other} overlapped with it and got ${answer.status} ${ended(run)}; expected 422 or 409.`;
       }
     }

@@ -8,6 +8,7 @@ import {
   isCharged,
   isSettled,
   matesOf,
+  metBeforeAnswer,
   movesOf,
   ofAnyRun,
   overlap,
@@ -31,7 +32,7 @@ export const inFlightDuplicate = invariant<History>({
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     const mates = matesOf(run, history);
-    const first = mates.find((mate) => overlap(mate, run) && sameBody(mate, run));
+    const first = mates.find((mate) => metBeforeAnswer(mate, run) && sameBody(mate, run));
     // A request that called the processor is not a duplicate: other rules judge it by the processor's answer.
     if (!answer || !first || answer.status === 409 || answer.status === 400 || creates(run).length > 0) return null;
     if (![run, ...mates].every((one) => untroubled(one) && sameBody(one, run))) return null;

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applied, type Edit } from '../../../../testing/mutants.ts';
 
-const edited = (file: string, ...edits: Edit[]): string =>
+/** A solution's source, with these edits. */
+export const edited = (file: string, ...edits: Edit[]): string =>
   applied(edits, readFileSync(join(import.meta.dirname, '../../solutions', file), 'utf8'));
 
 const forNineMinutes: Edit[] = [
@@ -62,7 +63,20 @@ export const longWaiters: Record<string, string> = {
   ),
 };
 
+/** Its timer never wins, and so fires long after the response. */
+export const guardedWaiter: string = edited('refuses-and-releases.ts', [
+  ['const found = await store.get(key);', "if (!found) return { status: 409, body: { error: 'Try again' } };"],
+  [
+    'const look = () => Promise.race([store.get(key), environment.sleep(35_000).then(() => Promise.reject())]);',
+    'let found = await look();',
+    'for (let left = 3; left > 0 && found?.requestHash === record.requestHash && !found.response; left--)',
+    '  found = await environment.sleep(1_000).then(look);',
+    'if (!found) return unavailable;',
+  ],
+]);
+
 export const oddHabits: Record<string, string> = {
+  'races each read against a timer, and answers 503 if the record has vanished': guardedWaiter,
   'answers 422 after KEY_REUSED, and releases the key': edited(
     'refuses-and-releases.ts',
     [
