@@ -1,6 +1,7 @@
 /** Checks that a table can hold what the handler writes: its key, its hash, both statuses and a claim's null response. */
 import { refuses, type Row } from './conditions.ts';
 import type { Column, Table } from './read-tables.ts';
+import { textsIn } from './tree.ts';
 
 /** The first record that the handler inserted, under a key that was a UUID. */
 export interface Claim {
@@ -68,20 +69,28 @@ function hashMisfit(table: Table, column: Column, hash: string): string | null {
   return why && `the hash that your handler writes (${hash.length} characters): ${why}`;
 }
 
-/** A flag or a number can stand for the status, but a column of words must take the contract's own words. */
+const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+
+/** The spellings of a status that the column takes: the contract's, and the schema's own, such as 'IN PROGRESS'. */
+function spellingsOf(status: string, table: Table, column: Column): string[] {
+  const texts = new Set([status, ...(column.labels ?? []), ...textsIn([table.checks, column.domainChecks])]);
+  return [...texts].filter((text) => lettersOf(text) === lettersOf(status) && refusal(table, column, text) === null);
+}
+
+/** A flag or a number can stand for the status, but a column of words must take the contract's words. */
 function statusMisfit(table: Table, columns: readonly Column[]): string | null {
   if (columns.some(({ type }) => type === 'bool')) return null;
   return ofEvery(columns.filter(isSpelt), (column) => {
     for (const status of statuses) {
-      const why = refusal(table, column, status);
-      if (why) return `the status '${status}' (${status.length} characters): ${why}`;
+      if (spellingsOf(status, table, column).length > 0) continue;
+      return `the status '${status}' (${status.length} characters): ${refusal(table, column, status)!}`;
     }
     return null;
   });
 }
 
 /** A column that is only called "body" may hold the request's body, unless the table has no other for the response. */
-function responseMisfit({ checks }: Table, { response, status }: Candidates): string | null {
+function responseMisfit(table: Table, { response, status }: Candidates): string | null {
   const named = response.filter(({ name }) => /response|reply|answer|result/i.test(name));
   const codes = status.some(isSpelt) ? status.filter(({ name }) => /status_?code/i.test(name)) : [];
   const columns = [...(named.length > 0 || response.length > 1 ? named : response), ...codes];
@@ -90,9 +99,9 @@ function responseMisfit({ checks }: Table, { response, status }: Candidates): st
   const required = empty.find(({ notNull }) => notNull);
   if (required) return `${what}: the column ${required.name} is NOT NULL`;
   const [spelt, another] = status.filter(isSpelt);
-  const row: Row = new Map([
-    ...empty.map(({ name }) => [name, null] as const),
-    ...(spelt && !another ? [[spelt.name, 'in_progress'] as const] : []),
-  ]);
-  return checks.some((check) => refuses(check, row)) ? `${what}: a CHECK refuses that row` : null;
+  const nulls: Row = new Map(empty.map(({ name }) => [name, null]));
+  const spellings = spelt && !another ? spellingsOf('in_progress', table, spelt) : [];
+  const rows = spellings.length > 0 ? spellings.map((text): Row => new Map(nulls).set(spelt!.name, text)) : [nulls];
+  const isRefused = (row: Row) => table.checks.some((check) => refuses(check, row));
+  return rows.every(isRefused) ? `${what}: a CHECK refuses that row` : null;
 }

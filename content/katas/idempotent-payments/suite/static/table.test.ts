@@ -98,6 +98,13 @@ test.each([
   [table({ response: 'status_code int NOT NULL, body jsonb' }), 'status_code is NOT NULL'],
   [`${table()} ALTER TABLE keys ALTER response SET NOT NULL;`, 'response is NOT NULL'],
   [table({}, ", CHECK (status = 'completed' OR response IS NOT NULL)"), 'a CHECK refuses that row'],
+  [withStatus("text CHECK (status IN ('PENDING', 'COMPLETED'))"), "the status 'in_progress'"],
+  [
+    withStatus(
+      "text CHECK (status IN ('IN_PROGRESS', 'COMPLETED')), CHECK (status = 'COMPLETED' OR response IS NOT NULL)",
+    ),
+    'a CHECK refuses that row',
+  ],
 ])('a table that cannot hold what the handler writes is rejected: %#', async (schema, why) => {
   expect(await tableProblem(schema, claim)).toContain(why);
 });
@@ -113,6 +120,11 @@ test.each([
   table({ status: 'completed boolean NOT NULL' }),
   withStatus('smallint NOT NULL CHECK (status IN (0, 1))'),
   withStatus("varchar(11) CHECK (status IN ('in_progress', 'completed', 'failed'))"),
+  withStatus("text CHECK (status IN ('IN_PROGRESS', 'COMPLETED'))"),
+  withStatus("varchar(10) CHECK (status IN ('InProgress', 'Completed'))"),
+  withStatus("text CHECK (status = 'IN PROGRESS' OR response IS NOT NULL)"),
+  `CREATE TYPE phase AS ENUM ('in-progress', 'completed'); ${withStatus('phase')}`,
+  `CREATE DOMAIN phase AS text CHECK (VALUE IN ('inProgress', 'completed')); ${withStatus('phase')}`,
   table({ response: "response jsonb NOT NULL DEFAULT '{}'" }),
   table({}, ', request_body jsonb NOT NULL'),
   table({}, ", CHECK ((status = 'completed') = (response IS NOT NULL))"),

@@ -8,6 +8,19 @@ export const list = (value: unknown): Tree[] => (Array.isArray(value) ? (value a
 export const textIn = (node: unknown): string =>
   ((node as Tree | undefined)?.String as { sval?: string } | undefined)?.sval ?? '';
 
+/** Every constant text in a part of a statement. It keeps its own stack, because hostile nesting is deep. */
+export function textsIn(root: unknown): string[] {
+  const texts: string[] = [];
+  const left = [root];
+  while (left.length > 0) {
+    const node = left.pop();
+    const constant = constantIn(node);
+    if (typeof constant === 'string') texts.push(constant);
+    else if (typeof node === 'object' && node !== null) left.push(...Object.values(node as Tree));
+  }
+  return texts;
+}
+
 /** The value of a constant text or integer. Undefined for anything else. */
 export function constantIn(node: unknown): string | number | undefined {
   const { sval, ival } = ((node as Tree | undefined)?.A_Const ?? {}) as {
