@@ -28,6 +28,26 @@ export default mutants({
     bug: 'Starts another try until its claim is 110 seconds old, although a try can take 30.',
     edits: [['left === 0', 'c.environment.now() - c.record.createdAt > 110_000']],
   },
+  'pauses-outlive-a-slow-claim': {
+    of: 'state-machine.js',
+    killedBy: 'one-create-at-a-time',
+    bug: 'Its three tries and their pauses fit into two minutes only if the insert was quick.',
+    edits: [['sleep(1_000)', 'sleep(left === 2 ? 8_000 : 16_000)']],
+  },
+  'release-outlives-the-claim': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'completed-is-terminal',
+    bug: 'Keeps trying to release its key, even when another request may have taken it over.',
+    edits: [
+      [
+        'await settle(environment, key, record, response).catch(() => undefined);',
+        [
+          'const tried = () => settle(environment, key, record, response);',
+          'await tried().catch(tried).catch(tried).catch(tried).catch(() => undefined);',
+        ],
+      ],
+    ],
+  },
   'takes-over-with-its-arrival-time': {
     of: 'polls-and-races.ts',
     killedBy: 'one-create-at-a-time',

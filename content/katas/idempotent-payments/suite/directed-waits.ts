@@ -6,6 +6,10 @@ import { at0, callMsMax, duringCharge, later, request, type Schedule, staleMs, t
 /** As slow as a call can be without a tie against a handler's own 30-second timer. */
 const slowestMs = callMsMax - 100;
 
+/** Four such calls, with short pauses between them, still fit into a claim's two minutes. */
+const slowMs = callMsMax - 1_000;
+const timesOutSlowly = (nth: number): Trouble[] => [chargeFails(0, nth, 'CHARGE_TIMEOUT'), slowCharge(0, slowMs, nth)];
+
 /** How the payment of a third request can end, other than well. */
 const thirdEndings: Trouble[] = [
   { kind: 'charge-fails', request: 2, nth: 0, code: 'CARD_DECLINED', applied: false },
@@ -49,6 +53,16 @@ export const changingHands: readonly Schedule[] = [
         ),
       ),
     ),
+  ),
+  // Slow store calls use up the two minutes: first the claim itself, then a release that the handler keeps trying.
+  schedule([request(at0), request(later(125_000))], [slowStore(0, 0, slowMs), ...range(6).flatMap(timesOutSlowly)]),
+  schedule(
+    [request(at0), request(later(125_000))],
+    [
+      ...timesOutSlowly(0),
+      ...[1, 2, 3, 4].map((nth) => slowStore(0, nth, slowMs)),
+      ...[1, 2, 3].map((nth): Trouble => ({ kind: 'store-fails', request: 0, nth })),
+    ],
   ),
   // A duplicate waits for a dead server and takes over. Its own claim must then look new to the next request.
   ...[115_000, 125_000].map((ms) =>
