@@ -17,7 +17,7 @@ export const claimIn = ({ claimKey, claimHash, claimResponse }: Readonly<Record<
     : { key: claimKey, hash: claimHash, hasResponse: claimResponse !== 'null' };
 
 /** The columns that might serve each purpose. Only names suggest that, so one that fits is enough. */
-export type Candidates = Record<'key' | 'hash' | 'status' | 'response', readonly Column[]>;
+export type Candidates = Record<'key' | 'hash' | 'status' | 'response' | 'time', readonly Column[]>;
 
 const uuidLength = 36;
 const statuses = ['in_progress', 'completed'];
@@ -30,7 +30,8 @@ export function misfitOf(table: Table, candidates: Candidates, claim: Claim | nu
     (claim && keyMisfit(candidates.key, claim.key)) ??
     (claim && ofEvery(candidates.hash, (column) => hashMisfit(table, column, claim.hash))) ??
     statusMisfit(table, candidates.status) ??
-    (claim && !claim.hasResponse ? responseMisfit(table, candidates) : null);
+    (claim && !claim.hasResponse ? responseMisfit(table, candidates) : null) ??
+    completionMisfit(candidates.time);
   return why && `The table ${table.name} cannot hold ${why}.`;
 }
 
@@ -89,9 +90,22 @@ function statusMisfit(table: Table, columns: readonly Column[]): string | null {
   });
 }
 
+const isCompletionTime = ({ name, type }: Column): boolean =>
+  /^(?:completed|finished)_?at$/i.test(name) && type.startsWith('timestamp');
+
+/** If the table has no other time, then this one is its creation time, whatever it is called. */
+function completionMisfit(times: readonly Column[]): string | null {
+  const required = times.find((column) => isCompletionTime(column) && column.notNull && !column.hasDefault);
+  if (!required || times.every(isCompletionTime)) return null;
+  return `a new claim, which is not completed yet: the column ${required.name} is NOT NULL`;
+}
+
+/** Tells a part of the response from a setting that a claim may already have, such as `response_ttl_seconds`. */
+const endsInAPart = /(?:response|reply|answer|result|code|status|headers|body|json|data|payload|text|content)$/i;
+
 /** A column that is only called "body" may hold the request's body, unless the table has no other for the response. */
 function responseMisfit(table: Table, { response, status }: Candidates): string | null {
-  const named = response.filter(({ name }) => /response|reply|answer|result/i.test(name));
+  const named = response.filter(({ name }) => /response|reply|answer|result/i.test(name) && endsInAPart.test(name));
   const codes = status.some(isSpelt) ? status.filter(({ name }) => /status_?code/i.test(name)) : [];
   const columns = [...(named.length > 0 || response.length > 1 ? named : response), ...codes];
   const empty = columns.filter(({ hasDefault }) => !hasDefault);

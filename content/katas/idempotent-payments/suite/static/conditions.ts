@@ -40,12 +40,24 @@ function operation({ kind, name, lexpr, rexpr }: Tree, inner: (part: unknown) =>
   const [operator, left] = [textIn(list(name).at(-1)), inner(lexpr)];
   const { List, A_ArrayExpr } = (rexpr ?? {}) as Record<string, Tree | undefined>;
   const items = list(List?.items ?? A_ArrayExpr?.elements).map(inner);
+  if (kind === 'AEXPR_OP' && (operator === '~' || operator === '~*')) return matches(left, inner(rexpr));
   if (kind === 'AEXPR_OP') return compare(operator, left, inner(rexpr));
   if (kind === 'AEXPR_BETWEEN') return every([compare('>=', left, items[0]), compare('<=', left, items[1])]);
   if ((kind !== 'AEXPR_IN' && kind !== 'AEXPR_OP_ANY') || items.length === 0) return undefined;
   const each = items.map((item) => compare(operator, left, item));
   // NOT IN is an IN with the operator <>.
   return kind === 'AEXPR_IN' && operator === '<>' ? every(each) : some(each);
+}
+
+/** A pattern that is one class of characters with a count, such as `^[0-9a-f]{32}$`. */
+const countedClass = /^\^(?:\[[^[\]\\]+\]|\[\[:[a-z]+:\]\]|\\w|\.)\{(\d+)(?:,(\d*))?\}\$$/;
+
+/** Knows only that a text of the wrong length does not match. It never runs the pattern, which may be hostile. */
+function matches(text: Value, pattern: Value): Value {
+  const counts = typeof pattern === 'string' ? countedClass.exec(pattern) : null;
+  if (!counts || typeof text !== 'string') return undefined;
+  const [, least, most = least] = counts;
+  return text.length < Number(least) || (most !== '' && text.length > Number(most)) ? false : undefined;
 }
 
 function compare(operator: string, left: Value, right: Value): Value {

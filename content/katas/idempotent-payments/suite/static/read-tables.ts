@@ -12,6 +12,8 @@ interface ColumnType {
   labels: readonly string[] | null;
   /** A domain's conditions, which call the column `value`. */
   domainChecks: readonly unknown[];
+  /** A domain may bring a default of its own. */
+  hasDefault?: boolean;
 }
 export interface Column extends ColumnType {
   name: string;
@@ -73,8 +75,10 @@ function addType(made: Map<string, ColumnType>, statement: Statement): void {
   const { CreateEnumStmt, CreateDomainStmt } = statement as Record<string, Tree | undefined>;
   if (CreateEnumStmt)
     made.set(type!, { type: type!, length: null, labels: list(CreateEnumStmt.vals).map(textIn), domainChecks: [] });
-  if (CreateDomainStmt)
-    made.set(type!, { ...typeOf(CreateDomainStmt, made), domainChecks: checksIn(constraintsOf(CreateDomainStmt)) });
+  if (!CreateDomainStmt) return;
+  const [base, constraints] = [typeOf(CreateDomainStmt, made), constraintsOf(CreateDomainStmt)];
+  const hasDefault = base.hasDefault === true || constraints.some(({ contype }) => contype === 'CONSTR_DEFAULT');
+  made.set(type!, { ...base, domainChecks: checksIn(constraints), hasDefault });
 }
 
 function readTable(create: Tree, made: ReadonlyMap<string, ColumnType>): Table {
@@ -87,7 +91,8 @@ function readTable(create: Tree, made: ReadonlyMap<string, ColumnType>): Table {
       const { type } = columnType;
       const constraints = constraintsOf(column);
       const has = (...kinds: string[]) => constraints.some(({ contype }) => kinds.includes(String(contype)));
-      const [notNull, hasDefault] = [has('CONSTR_NOTNULL'), has('CONSTR_DEFAULT', 'CONSTR_GENERATED')];
+      const notNull = has('CONSTR_NOTNULL');
+      const hasDefault = columnType.hasDefault === true || has('CONSTR_DEFAULT', 'CONSTR_GENERATED');
       const generated = type.includes('serial') || constraints.some((constraint) => generates(constraint, type));
       table.columns.push({ ...columnType, name, notNull, hasDefault, generated });
       table.checks.push(...checksIn(constraints));

@@ -98,6 +98,9 @@ test.each([
   [table({ response: 'status_code int NOT NULL, body jsonb' }), 'status_code is NOT NULL'],
   [`${table()} ALTER TABLE keys ALTER response SET NOT NULL;`, 'response is NOT NULL'],
   [table({}, ", CHECK (status = 'completed' OR response IS NOT NULL)"), 'a CHECK refuses that row'],
+  [table({ hash: "request_hash text CHECK (request_hash ~ '^[0-9a-f]{32}$')" }), 'a CHECK on the column request_hash'],
+  [table({ hash: "request_hash text CHECK (request_hash ~* '^[[:xdigit:]]{1,40}$')" }), 'a CHECK on the column'],
+  [table({}, ', completed_at timestamptz NOT NULL'), 'not completed yet: the column completed_at is NOT NULL'],
   [withStatus("text CHECK (status IN ('PENDING', 'COMPLETED'))"), "the status 'in_progress'"],
   [
     withStatus(
@@ -127,6 +130,13 @@ test.each([
   `CREATE DOMAIN phase AS text CHECK (VALUE IN ('inProgress', 'completed')); ${withStatus('phase')}`,
   table({ response: "response jsonb NOT NULL DEFAULT '{}'" }),
   table({}, ', request_body jsonb NOT NULL'),
+  table({}, ', response_ttl_seconds int NOT NULL'),
+  ...['^[0-9a-f]{32,}$', '^[0-9a-f]{32,64}$', '^[0-9a-f]{32}', '^([0-9a-f]{32})+$', '^.{32}$|^.{64}$'].map((pattern) =>
+    table({ hash: `request_hash text CHECK (request_hash ~ '${pattern}')` }),
+  ),
+  table({}, ', completed_at timestamptz, expires_at timestamptz NOT NULL'),
+  table({}, ", completed_at timestamptz NOT NULL DEFAULT 'infinity'"),
+  `CREATE DOMAIN moment AS timestamptz DEFAULT 'infinity'; ${table({}, ', completed_at moment NOT NULL')}`,
   table({}, ", CHECK ((status = 'completed') = (response IS NOT NULL))"),
   table({}, ", CHECK (status <> 'completed' OR response IS NOT NULL)"),
   table({}, `, CHECK (${'NOT '.repeat(1_001)}status = 'in_progress')`),

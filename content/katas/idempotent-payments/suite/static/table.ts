@@ -131,7 +131,7 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | 
     const key = keys.filter((column) => chosen.includes(column.name));
     const serving = (part: Part) => columns.filter((column) => !key.includes(column) && serves(column, part));
     const [hash, status, response] = [serving(parts.hash), serving(parts.status), serving(parts.response)];
-    if (together === null) return misfitOf(table, { key, hash, status, response }, claim);
+    if (together === null) return misfitOf(table, { key, hash, status, response, time: serving(parts.time) }, claim);
     return `The table ${name} allows each ${together.join(' with ')} only once, regardless of the key. If two customers pay the same amount at the same time, the second is refused. Only the key should be unique on its own.`;
   }
   return `The table ${name} has no column for ${lacking[0]!.what} that the judge can recognise by name and type.`;

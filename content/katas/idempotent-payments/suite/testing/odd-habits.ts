@@ -3,8 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applied, type Edit } from '../../../../testing/mutants.ts';
 
-/** A solution's source, with these edits. */
-export const edited = (file: string, ...edits: Edit[]): string =>
+const edited = (file: string, ...edits: Edit[]): string =>
   applied(edits, readFileSync(join(import.meta.dirname, '../../solutions', file), 'utf8'));
 
 const forNineMinutes: Edit[] = [
