@@ -57,6 +57,21 @@ test('the budget bounds the number of tries, and what was reached by then still 
   expect(result.length).toBeLessThan(100);
 });
 
+test('a candidate that was rejected for a schedule is not played for it again', () => {
+  const played: string[] = [];
+  const offers: Record<string, string[]> = { start: ['too small', 'small'], small: ['skipped', 'too small too'] };
+  const ways = {
+    smaller: ({ schedule }: { schedule: string }) => offers[schedule] ?? [],
+    shorter: () => ['no shorter'],
+    attempt(schedule: string) {
+      played.push(schedule);
+      return schedule === 'small' ? { schedule, events: 1 } : undefined;
+    },
+  };
+  atOnce(shrink({ schedule: 'start', events: 2 }, ways, () => false));
+  expect(played).toEqual(['too small', 'small', 'too small too', 'no shorter', 'skipped']);
+});
+
 test('chunks go from halves to single items, the end first', () => {
   expect([...withoutChunks([1, 2, 3])]).toEqual([[1], [2, 3], [1, 2], [1, 3], [2, 3]]);
   expect([...withoutChunks([])]).toEqual([]);

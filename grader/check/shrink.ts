@@ -25,6 +25,14 @@ export interface Ways<Schedule, T extends Failing<Schedule>> {
   attempt(candidate: Schedule): T | undefined | Steps<T | undefined>;
 }
 
+/** One kind of candidate, and how far the search among them has come. */
+interface Descent<Schedule, T> {
+  offer: (from: T) => Iterable<Schedule>;
+  better: (failing: T, from: T) => boolean;
+  /** Every candidate of this schedule, from this position on, was rejected. It would be rejected again. */
+  rejected?: { of: T; from: number };
+}
+
 /**
  * Returns the smallest failing schedule it can reach. Tries smaller candidates, then shorter ones, until neither helps.
  *
@@ -35,11 +43,19 @@ export function* shrink<Schedule, T extends Failing<Schedule>>(
   ways: Ways<Schedule, T>,
   spent: () => boolean,
 ): Steps<T> {
+  const smaller: Descent<Schedule, T> = {
+    offer: ways.smaller,
+    better: (failing, from) => failing.events <= from.events,
+  };
+  const shorter: Descent<Schedule, T> = {
+    offer: ways.shorter,
+    better: (failing, from) => failing.events < from.events,
+  };
   let smallest = start;
   for (let progress = true; progress;) {
     const before = smallest;
-    smallest = yield* descend(smallest, ways.smaller, (failing, from) => failing.events <= from.events, ways, spent);
-    smallest = yield* descend(smallest, ways.shorter, (failing, from) => failing.events < from.events, ways, spent);
+    smallest = yield* descend(smallest, smaller, ways, spent);
+    smallest = yield* descend(smallest, shorter, ways, spent);
     progress = smallest !== before;
   }
   return smallest;
@@ -51,16 +67,19 @@ export function* shrink<Schedule, T extends Failing<Schedule>>(
  */
 function* descend<Schedule, T extends Failing<Schedule>>(
   start: T,
-  offer: (from: T) => Iterable<Schedule>,
-  better: (failing: T, from: T) => boolean,
+  descent: Descent<Schedule, T>,
   { attempt }: Ways<Schedule, T>,
   spent: () => boolean,
 ): Steps<T> {
+  const { offer, better, rejected } = descent;
   let smallest = start;
-  for (let next = 0, taken = true; taken;) {
+  let next = 0;
+  for (let taken = true; taken;) {
     taken = false;
+    const end = rejected?.of === smallest ? rejected.from : Infinity;
     let at = 0;
     for (const candidate of offer(smallest)) {
+      if (at >= end) break;
       if (at++ < next) continue;
       if (spent()) return smallest;
       const tried = attempt(candidate);
@@ -72,6 +91,7 @@ function* descend<Schedule, T extends Failing<Schedule>>(
       break;
     }
   }
+  descent.rejected = { of: smallest, from: next };
   return smallest;
 }
 
