@@ -16,7 +16,7 @@ interface Played {
  * it.
  */
 export function playOnce({ guest, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
-  guest.reseed(seed);
+  guest.reseed(play.guestSeed ?? seed);
   return play.attempt(subject, log);
 }
 

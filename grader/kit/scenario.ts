@@ -32,6 +32,8 @@ export interface Plan<Schedule, Observed> {
   /** This scenario's weight among the seeded schedules. 0 if it has only directed ones. */
   share: number;
   seeded(random: Random): Schedule;
+  /** The seed of the guest's `Math.random`, if this schedule needs particular draws. Default: the session picks one. */
+  guestSeed?(schedule: Schedule): number | undefined;
   /**
    * Plays one schedule. It must touch the guest only through the subject, and throw nothing but a `Crash`. For an
    * asynchronous guest it is a generator that yields whenever the guest's microtasks must run.
@@ -91,6 +93,7 @@ export interface Play {
   /** Identifies its scenario. */
   plan: { play: unknown };
   schedule: unknown;
+  guestSeed?: number | undefined;
   attempt(subject: Subject, log: Log): Steps<Outcome>;
   smaller(shown: Shown<unknown>): Iterable<Play>;
   shorter(shown: Shown<unknown>): Iterable<Play>;
@@ -114,6 +117,7 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
   const bind = (schedule: Schedule): Play => ({
     plan,
     schedule,
+    guestSeed: plan.guestSeed?.(schedule),
     attempt: (subject, log) => attempt(plan, schedule, subject, log),
     *smaller(shown) {
       for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);

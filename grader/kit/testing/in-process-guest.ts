@@ -6,6 +6,7 @@ import { format } from 'node:util';
 import { transformSync } from 'esbuild';
 import type { Guest } from '../../../contract/judge-session.ts';
 import { isPromising } from '../../sandbox/guest-module.ts';
+import { createRandomness } from '../../sandbox/realm/randomness.ts';
 
 type Instantiate = (module: { exports: Record<string, unknown> }) => void;
 
@@ -21,6 +22,8 @@ export function inProcessGuest(source: string, { inSteps = false } = {}): Guest 
     console: object,
   ) => ReturnType<Instantiate>;
   const virtualMath = Object.create(Math) as Math;
+  const randomness = createRandomness();
+  virtualMath.random = randomness.next;
   let heard: string[] | null = null;
   const log = (...values: unknown[]): void => void heard?.push(format(...values));
   const console = { log, info: log, warn: log, error: log, debug: log };
@@ -37,9 +40,6 @@ export function inProcessGuest(source: string, { inSteps = false } = {}): Guest 
     locate: () => undefined,
     listen: (on) => void (heard = on ? [] : null),
     printed: () => heard?.splice(0).join('\n').slice(0, 2_000) ?? '',
-    reseed(seed) {
-      let state = seed;
-      virtualMath.random = () => (state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0) / 0x1_0000_0000;
-    },
+    reseed: randomness.reseed,
   };
 }

@@ -308,6 +308,38 @@ export default mutants({
       ['HEARTBEAT_MS = 45', 'HEARTBEAT_MS = 30'],
     ],
   },
+  'late-ticker-with-math-random': {
+    of: 'ticker.ts',
+    killedBy: 'election-not-late',
+    bug: 'The clock is polled every 22 ms, and the timeout is drawn from Math.random.',
+    edits: [
+      ['TICK_MS = 10', 'TICK_MS = 22'],
+      ['HEARTBEAT_MS = 45', 'HEARTBEAT_MS = 30'],
+      ['this.env.random()', 'Math.random()'],
+    ],
+  },
+  'lonely-leader-never-draws': {
+    of: 'leads-while-heard.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'A leader that steps down for lack of a majority always waits 200 ms.',
+    edits: [
+      [
+        'if (!this.isMajority(heard)) return this.becomeFollower();',
+        [
+          'if (!this.isMajority(heard)) {',
+          "  this.state = 'Follower';",
+          '  return this.then(200, () => this.becomeCandidate());',
+          '}',
+        ],
+      ],
+    ],
+  },
+  'follower-timeout-nearly-fixed': {
+    of: 'class-with-fields.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'A follower draws its timeout from a range of 5 ms.',
+    edits: [['150 + 150 * ', "150 + (this.state === 'Candidate' ? 150 : 5) * "]],
+  },
   'follower-never-draws': {
     of: 'class-with-fields.ts',
     killedBy: 'election-timeout-drawn-anew',

@@ -9,6 +9,15 @@ import { range } from './seeded.ts';
  */
 export const extremeSeeds = { high: 3_527_622_920, low: 4_087_566_658 };
 
+/** For each of those, a seed that does the same to `Math.random`. */
+const guestSeeds = new Map([
+  [extremeSeeds.high, 1_663_084_098],
+  [extremeSeeds.low, 1_083_735_679],
+]);
+
+/** It follows from the world's seed, which shrinking and replays keep. */
+export const guestSeedOf = ({ world }: RaftSchedule): number | undefined => guestSeeds.get(world.seed);
+
 /**
  * A node that polls its clock is latest if its deadline falls just after a tick. So its timer is reset at every phase
  * of its ticker. Either extreme may give the longest timeout, and the other then gives the shortest.
@@ -43,15 +52,17 @@ const sameResets: Directed[] = [
 
 /** A leader must keep sending heartbeats to silent peers. If it steps down instead, it must stand again. */
 const silentPeers: Directed[] = [
-  { seed: 281, endAt: 31_500, faults: unheard([1, 2], 500, 30_500) },
+  // They still vote, so a leader that steps down wins again, and shows whether it always waits equally long.
+  { seed: 281, endAt: 31_500, manners: { ...generous, ignoresHeartbeatsFrom: 500 } },
   // One peer still answers, which is no majority. The others ask for votes in the leader's term.
   {
     size: 5,
     seed: 283,
     endAt: 2_500,
+    manners: generous,
     faults: [...unheard([3, 4], 0, 2_500), ...unheard([2], 400, 2_500)],
     moves: range(14).map((n) => request(500 + 140 * n, 4)),
   },
-].map((directed) => ({ ...directed, manners: generous }));
+];
 
 export const directedTimers: readonly RaftSchedule[] = [extremes, sameResets, silentPeers].flat().map(node);

@@ -6,7 +6,7 @@ import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { applied, mutantOf } from '../../../testing/mutants.ts';
 import { directedNodes, node } from './directed-nodes.ts';
-import { directedTimers, extremeSeeds } from './directed-timers.ts';
+import { directedTimers, extremeSeeds, guestSeedOf } from './directed-timers.ts';
 import { Player } from './player.ts';
 import { electionNotLate, timeoutDrawnAnew } from './rules/elections.ts';
 import { heartbeatInterval, singleLeaderPerTerm } from './rules/leaders.ts';
@@ -20,8 +20,12 @@ import { twoLeaders } from './two-leaders.ts';
 const solution = readFileSync(new URL('../solutions/class-with-fields.ts', import.meta.url), 'utf8');
 
 function played(source: string, rules: readonly Rule[], schedules: readonly RaftSchedule[]) {
-  const subject = subjectOf(inProcessGuest(source));
-  return schedules.map((schedule) => new Player(rules).play(schedule, subject, silent));
+  const guest = inProcessGuest(source);
+  const subject = subjectOf(guest);
+  return schedules.map((schedule) => {
+    guest.reseed(guestSeedOf(schedule) ?? 0);
+    return new Player(rules).play(schedule, subject, silent);
+  });
 }
 
 /** The rules for the causes are there because an execution ends soon after the first broken rule. */
@@ -59,6 +63,9 @@ test.each(['150 + 150 * ', '300 - 150 * ', '150 + 30 * ', '290 + 30 * '])(
 
 test.each([
   'ticks-22-ms-apart',
+  'late-ticker-with-math-random',
+  'lonely-leader-never-draws',
+  'follower-timeout-nearly-fixed',
   'follower-never-draws',
   'heartbeat-sets-a-fixed-deadline',
   'first-timeout-fixed',
@@ -74,10 +81,13 @@ test.each([
 });
 
 test.each([
-  [extremeSeeds.high, 300],
-  [extremeSeeds.low, 150],
-])('with seed %i, the first four timeouts are within a millisecond of %i ms', (seed, extremeMs) => {
-  const [{ happened } = { happened: [] }] = played(solution, [], [node({ seed, endAt: 4 * extremeMs + 4 })]);
+  [extremeSeeds.high, 'this.environment', 300],
+  [extremeSeeds.low, 'this.environment', 150],
+  [extremeSeeds.high, 'Math', 300],
+  [extremeSeeds.low, 'Math', 150],
+])('with seed %i, the first four timeouts from %s are within a millisecond of %i ms', (seed, from, extremeMs) => {
+  const source = solution.replace('this.environment.random()', `${from}.random()`);
+  const [{ happened } = { happened: [] }] = played(source, [], [node({ seed, endAt: 4 * extremeMs + 4 })]);
   const offsets = happened.slice(1).map(({ at }, index) => Math.abs(at - happened[index]!.at - extremeMs));
   expect(offsets).toHaveLength(4);
   expect(Math.max(...offsets)).toBeLessThan(1);

@@ -10,7 +10,7 @@ import { asData } from './as-data.ts';
 import type { Broken } from './broken.ts';
 import { directedClusters, splits, typicalClusters } from './directed-clusters.ts';
 import { directedNodes } from './directed-nodes.ts';
-import { directedTimers } from './directed-timers.ts';
+import { directedTimers, guestSeedOf } from './directed-timers.ts';
 import { fromData } from './from-data.ts';
 import { type Observed, Player } from './player.ts';
 import * as answers from './rules/answers.ts';
@@ -89,6 +89,7 @@ let usual = new Player(rules);
 const plan = {
   share: 50,
   invariants,
+  guestSeed: guestSeedOf,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
     const player = subject.sights === null ? usual : new Player(rules, subject.sights);
     return subject.promising ? player.playing(schedule, subject, log) : player.play(schedule, subject, log);

@@ -117,6 +117,7 @@ export class Director {
   ): { message: RaftMessage; delayMs: number }[] {
     const { message, to: peer } = flight;
     if (message.type !== 'RequestVote' && message.type !== 'AppendEntries') return [];
+    if (message.type === 'AppendEntries' && entry.at >= (manners.ignoresHeartbeatsFrom ?? Infinity)) return [];
     const raised = this.#draw() < manners.higher ? 1 + Math.floor(this.#draw() * 3) : 0;
     const term = Math.max(message.term, this.#terms[peer] ?? 0) + raised;
     this.#terms[peer] = term;

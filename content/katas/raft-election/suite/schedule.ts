@@ -42,6 +42,8 @@ export interface Manners {
   lost: number;
   twice: number;
   delayMaxMs: number;
+  /** From this time on, they answer only requests for votes. */
+  ignoresHeartbeatsFrom?: number;
 }
 
 /** A scripted peer's message exactly as it was sent, for a counterexample to replay. */

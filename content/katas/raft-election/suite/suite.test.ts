@@ -39,8 +39,8 @@ test('every event of three hundred schedules is pinned: the same seed gives the 
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "16862612ce12a0b9",
-      27229,
+      "22b856a106ac3da4",
+      27189,
     ]
   `);
   expect(judge(solution)).toEqual(result);
