@@ -1,5 +1,18 @@
 /** Mutants that leave too little to chance: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { type Edit, mutants } from '../../../testing/mutants.ts';
+
+/** Edits that give a tick to a queued message whenever the condition holds. */
+const hurryingIf = (condition: string): Edit[] => [
+  [
+    'const process = pick(processes);',
+    [
+      'const waiting = queues.flatMap((queue, to) => queue.map(() => to));',
+      `const hurry = ${condition};`,
+      'const process = hurry ? waiting[pick(waiting.length)] : pick(processes);',
+    ],
+  ],
+  ['const kind = choices[pick(choices.length)];', "const kind = hurry ? 'receive' : choices[pick(choices.length)];"],
+];
 
 export default mutants({
   'last-process-never-moves': {
@@ -106,18 +119,51 @@ export default mutants({
     of: 'class-and-loops.ts',
     killedBy: 'every-tick-is-random',
     bug: 'The last ticks go to the messages that are still queued.',
+    edits: hurryingIf('waiting.length >= ticks - tick'),
+  },
+  'delivers-everything-after-a-long-run': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'The last ticks of a long run go to the messages that are still queued.',
+    edits: hurryingIf('ticks > 100 && waiting.length >= ticks - tick'),
+  },
+  'delivers-most-at-the-end': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Most of the last ticks go to the messages that are still queued.',
+    edits: hurryingIf('waiting.length >= ticks - tick && random() < 0.7'),
+  },
+  'receivers-take-turns': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'The message number decides the receiver.',
+    edits: [['process + 1 + pick(processes - 1)', 'process + 1 + (nextId % (processes - 1))']],
+  },
+  'each-sender-goes-round': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Each process sends to the others in turn.',
     edits: [
       [
-        'const process = pick(processes);',
-        [
-          'const waiting = queues.flatMap((queue, to) => queue.map(() => to));',
-          'const hurry = waiting.length >= ticks - tick;',
-          'const process = hurry ? waiting[pick(waiting.length)] : pick(processes);',
-        ],
+        'process + 1 + pick(processes - 1)',
+        'process + 1 + (trace.filter((e) => e.process === process && e.kind === "send").length % (processes - 1))',
       ],
+    ],
+  },
+  'opens-with-fixed-receivers': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'In the first ticks, a message always goes to the next process.',
+    edits: [['process + 1 + pick(processes - 1)', 'process + 1 + (tick < 6 ? 0 : pick(processes - 1))']],
+  },
+  'winds-down-by-receiving': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'In the last five ticks of all but short runs, a process with a queued message always receives.',
+    edits: [
       [
         'const kind = choices[pick(choices.length)];',
-        "const kind = hurry ? 'receive' : choices[pick(choices.length)];",
+        "const kind = ticks > 20 && tick >= ticks - 5 && choices.includes('receive') ? 'receive' : choices[pick(choices.length)];",
       ],
     ],
   },

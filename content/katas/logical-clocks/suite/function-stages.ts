@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../grader/kit/scenario.ts';
 import type { Stage } from '../../../../grader/kit/stages.ts';
 import { concurrency, verification } from './asked-traces.ts';
 import type { GivenLine } from './given-trace.ts';
-import { manyRuns, shortRuns } from './many-runs.ts';
+import { longRuns, manyRuns, shortRuns } from './many-runs.ts';
 import { sequence } from './sequences.ts';
 import { drawsFrom, loadFunction } from './simulated.ts';
 import { simulatedRuns } from './simulated-runs.ts';
@@ -29,6 +29,6 @@ const twoEvents = (): GivenLine[] => [
   { process: 0, kind: 'local', lamport: 2, vector: [2] },
 ];
 
-export const simulateStage = stageOf('simulate', 'simulate', [simulatedRuns, manyRuns, shortRuns], oneTick);
+export const simulateStage = stageOf('simulate', 'simulate', [simulatedRuns, manyRuns, shortRuns, longRuns], oneTick);
 export const concurrentPairsStage = stageOf('concurrent-pairs', 'concurrentPairs', [concurrency], twoEvents);
 export const verifyStage = stageOf('verify', 'verify', [verification], twoEvents);

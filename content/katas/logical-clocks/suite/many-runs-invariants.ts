@@ -173,7 +173,7 @@ export const everyTickIsRandom = invariant<Runs>({
   reached: hasChoices,
   check: ({ ticks, processes, traces, scripted }) =>
     scripted &&
-    finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, the event ${at(scripted.tick)} ${scripted.never}. That does happen at other ticks, so this one is not left to chance. One of the runs is shown.`,
+    finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, the event ${at(scripted.tick)} ${scripted.how}. One of the runs is shown.`,
 });
 
 /** If this many messages were skipped in the same way and all stayed queued, it is not chance. */

@@ -6,9 +6,11 @@ import type { Log } from '../../../../grader/kit/log.ts';
 import { type Plan, scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { randomOf } from '../../../../grader/sim/random.ts';
+import { drainedEndingIn } from './drained-ending.ts';
 import { kindWords } from './kinds.ts';
 import * as rule from './many-runs-invariants.ts';
 import { type Runs, shared, shown } from './many-runs-invariants.ts';
+import { scriptedReceiverIn } from './scripted-receiver.ts';
 import { scriptedTickIn } from './scripted-tick.ts';
 import { sequence } from './sequences.ts';
 import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts';
@@ -23,8 +25,10 @@ interface Batch {
 }
 
 /** Fifty ticks are enough for several messages each way, and hundreds of such runs take milliseconds. */
+const usualTicks = 50;
+
 const batch = (processes: number, runs: number, zeros = 0): Batch => ({
-  ticks: 50,
+  ticks: usualTicks,
   processes,
   runs,
   seed: 97 * processes,
@@ -72,6 +76,15 @@ export const shortRuns = scenario<Batch, Runs>({
   invariants: [rule.everyTickIsRandom],
 });
 
+/** Long runs end with so many queued messages that a few runs show whether the ending delivers them. */
+export const longRuns = scenario<Batch, Runs>({
+  ...ofBatches,
+  id: 'long-runs',
+  title: 'A few long simulations, looked at where they end',
+  directed: [{ ...batch(5, 5), ticks: 400 }],
+  invariants: [rule.everyTickIsRandom],
+});
+
 /** Runs that start like the first. A few are enough, because each is almost certain to differ. */
 const branchRuns = 2;
 
@@ -81,13 +94,21 @@ function branch(seed: number, own: number): (call: number) => number {
   return (call) => (call < shared ? before : after)(call);
 }
 
+function scriptedIn(ticks: number, processes: number, traces: Runs['traces']): Runs['scripted'] {
+  // Long runs are too few to compare tick by tick.
+  if (ticks > usualTicks) return drainedEndingIn(traces);
+  return scriptedTickIn(processes, traces) ?? scriptedReceiverIn(processes, traces) ?? drainedEndingIn(traces);
+}
+
 function play({ ticks, processes, runs, seed, zeros }: Batch, subject: Subject, log: Log): Runs {
   const simulate = loadFunction(subject, 'simulate');
   const seeds = randomOf(seed);
   const traces: (readonly Line[])[] = [];
   const branches: (readonly Line[])[] = [];
   const first = seeds.uint32();
-  for (let run = 0; run < runs + branchRuns; run++) {
+  // Only `randomness-decides` reads the branches, and it judges only runs of the usual length.
+  const total = ticks === usualTicks ? runs + branchRuns : runs;
+  for (let run = 0; run < total; run++) {
     const fraction =
       run < runs ? sequence('seeded', run === 0 ? first : seeds.uint32()) : branch(first, seeds.uint32());
     const { lines, malformed, length } = callSimulate(subject, simulate, {
@@ -102,6 +123,6 @@ function play({ ticks, processes, runs, seed, zeros }: Batch, subject: Subject, 
   }
   log.reached('Simulations run', runs);
   // Leading zeros script the first ticks themselves.
-  const scripted = zeros === 0 ? scriptedTickIn(processes, traces) : null;
+  const scripted = zeros === 0 ? scriptedIn(ticks, processes, traces) : null;
   return { simulate, ticks, processes, traces, branches, scripted };
 }

@@ -5,12 +5,12 @@
 import type { Kind } from './kinds.ts';
 import type { Line } from './simulated.ts';
 
-/** A choice that never came up at one tick, although it does at others. */
+/** A tick that is not left to chance. */
 export interface ScriptedTick {
   tick: number;
-  /** Completes "the event …". */
-  never: string;
-  /** A run in which the choice was open at that tick. */
+  /** Completes "the event …", and says what follows from that. */
+  how: string;
+  /** A run that shows it. */
   example: readonly Line[];
 }
 
@@ -40,30 +40,44 @@ interface Choice {
 }
 
 /**
- * The largest chance that a correct simulation misses one choice at one tick. A verdict makes under 3,000 such tests,
- * and most simulations are far from this bound in all of them.
+ * The largest chance that a correct simulation misses one choice at one tick. A verdict makes a few thousand such
+ * tests, and most simulations are far from this bound in all of them.
  */
-const badLuckMax = 1e-9;
+export const badLuckMax = 1e-9;
 
 /** The earliest such tick, or null. The runs must be independent and equally long. */
 export function scriptedTickIn(processes: number, runs: readonly (readonly Line[])[]): ScriptedTick | null {
   if (processes === 1 || runs.length === 0) return null;
   const turns = runs.map((lines) => turnsOf(processes, lines));
   const found = choicesOf(processes).flatMap((choice) => {
-    const tick = missedAt(choice, turns);
-    if (tick < 0) return [];
-    return [{ tick, never: choice.never, example: runs[turns.findIndex((run) => choice.isOpen(run[tick]!))]! }];
+    const missed = missedAt(choice, turns);
+    if (!missed) return [];
+    const tick = missed[0]!;
+    const later = missed.length > 1 ? `, and the same goes for every tick up to ${missed.at(-1)!}` : '';
+    const how = `${choice.never}${later}. That does happen at other ticks, so this one is not left to chance`;
+    return [{ tick, how, example: runs[turns.findIndex((run) => choice.isOpen(run[tick]!))]! }];
   });
   return found.sort((a, b) => a.tick - b.tick)[0] ?? null;
 }
 
-/** The first tick at which bad luck cannot explain that the choice was never made, or −1. */
-function missedAt(choice: Choice, runs: readonly (readonly Turn[])[]): number {
+/**
+ * The first tick at which bad luck cannot explain that the choice was never made. Failing that, the first such stretch
+ * of ticks, because a few runs say too little about each.
+ */
+function missedAt(choice: Choice, runs: readonly (readonly Turn[])[]): number[] | undefined {
   const isMade = (turn: Turn) => choice.isOpen(turn) && choice.isMade(turn);
-  const missed = [...runs[0]!.keys()].filter((tick) => !runs.some((turns) => isMade(turns[tick]!)));
-  const openAt = (tick: number) => runs.map((turns) => turns[tick]!).filter(choice.isOpen);
-  const suspects = missed.filter((tick) => (1 - choice.odds / 2) ** openAt(tick).length < badLuckMax);
-  if (suspects.length === 0) return -1;
+  const missed = new Map<number, Turn[]>();
+  for (const tick of runs[0]!.keys()) {
+    if (runs.some((turns) => isMade(turns[tick]!))) continue;
+    const open = runs.filter((turns) => choice.isOpen(turns[tick]!)).map((turns) => turns[tick]!);
+    if (open.length > 0) missed.set(tick, open);
+  }
+  const openAt = (ticks: number[]) => ticks.flatMap((tick) => missed.get(tick)!);
+  const stretches = Map.groupBy(missed.keys(), (tick, index) => tick - index).values();
+  const suspects = [...[...missed.keys()].map((tick) => [tick]), ...stretches].filter(
+    (ticks) => (1 - choice.odds / 2) ** openAt(ticks).length < badLuckMax,
+  );
+  if (suspects.length === 0) return undefined;
 
   const likeness = (turn: Turn) => choice.dependsOn?.(turn) ?? 0;
   const shares = new Map<number, number>();
@@ -71,9 +85,7 @@ function missedAt(choice: Choice, runs: readonly (readonly Turn[])[]): number {
     shares.set(like, turns.filter(isMade).length / turns.length);
   // Odds may be uneven and may vary, so expect only half of the simulation's own, or of equal odds if that is less.
   const chanceIn = (turn: Turn) => Math.min(shares.get(likeness(turn))!, choice.odds) / 2;
-  return (
-    suspects.find((tick) => openAt(tick).reduce((luck, turn) => luck * (1 - chanceIn(turn)), 1) < badLuckMax) ?? -1
-  );
+  return suspects.find((ticks) => openAt(ticks).reduce((luck, turn) => luck * (1 - chanceIn(turn)), 1) < badLuckMax);
 }
 
 const hasQueued = ({ waitedTicks }: Turn): boolean => waitedTicks > 0;

@@ -35,8 +35,8 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "1cc56e0b4dcb410b",
-      49430,
+      "f67d99e5cb2cde28",
+      51393,
     ]
   `);
   expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -151,6 +151,14 @@ describe('a correct program with odd habits passes', () => {
       `const waiting = queues.flatMap((queue, to) => queue.map(() => to));
        const process = waiting.length > 0 && random() < 0.5 ? waiting[pick(waiting.length)] : pick(processes);`,
     ),
+    'nearly always sends to its neighbour': altered(
+      'process + 1 + pick(processes - 1)',
+      'process + 1 + (random() < 0.8 ? 0 : pick(processes - 1))',
+    ),
+    'nearly always receives if it can': altered(
+      drawKind,
+      `const kind = random() < 0.9 ? choices.at(-1)! : choices[pick(choices.length)];`,
+    ),
     'draws from all possible actions at once': altered(
       drawKind,
       `const actions = ['local', ...Array(processes - 1).fill('send'), ...queues[process].map(() => 'receive')];
@@ -192,6 +200,9 @@ describe('the sentence', () => {
     ['zeros-of-the-first-call', /^The module keeps state from an earlier call, which had processes = \d/],
     ['one-message-in-flight', /no queue ever held two messages/],
     ['delivers-everything-at-the-end', /at tick 15 was never a local one while a message was in flight/],
+    ['receivers-take-turns', /arrived at the same process, if at all, so the receiver is not left to chance/],
+    ['winds-down-by-receiving', /at tick 45 was never .* and the same goes for every tick up to 49/],
+    ['delivers-everything-after-a-long-run', /at tick 399 was a receive, .* so the ending empties the queues/],
     [
       'verify-skips-a-zero-vector',
       /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
@@ -262,6 +273,14 @@ const eventsNeeded: Record<string, number> = {
   'verify-in-thirty-two-bits.ts': 33,
   'entries-compared-as-text.js': 13,
   'vector-of-bytes.ts': 256,
+  // A scripted ending shows only at the end of a run.
+  'delivers-everything-at-the-end.ts': 16,
+  'last-tick-goes-to-a-receiver.ts': 16,
+  'receives-last-if-it-can.ts': 16,
+  'sends-nothing-at-the-end.ts': 16,
+  'delivers-everything-after-a-long-run.ts': 400,
+  'delivers-most-at-the-end.ts': 50,
+  'winds-down-by-receiving.ts': 46,
 };
 
 describe('the mutant', async () => {
