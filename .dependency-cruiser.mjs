@@ -123,7 +123,15 @@ export default {
     may(ui, contract, publicContent),
     may(pages, contract, publicContent, records, server, ui),
     packages(`${ui}|${pages}`, 'react', 'react-dom', 'next', 'zod', 'diff', 'lucide-react', '@fontsource-variable'),
-    packages(`${ui}|${pages}`, 'react-markdown', 'remark-gfm', 'mdast', 'rehype-highlight', 'lowlight', 'highlight[.]js'),
+    packages(
+      `${ui}|${pages}`,
+      'react-markdown',
+      'remark-gfm',
+      'mdast',
+      'rehype-highlight',
+      'lowlight',
+      'highlight[.]js',
+    ),
     packages(`${ui}|${pages}`, 'react-resizable-panels', 'monaco-editor', 'monaco-vim'),
     packages('^app/api/auth/', 'next-auth'),
 

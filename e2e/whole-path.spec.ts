@@ -96,9 +96,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await page.getByRole('link', { name: 'Katas' }).click();
     await expect(page).toHaveTitle('Katas · Quorum Dojo');
     const recent = page.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('listitem')).toHaveText([
-      /Failed.*Broke “.+”.*2 submissions, passed earlier/,
-    ]);
+    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*Broke “.+”.*2 submissions, passed earlier/]);
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,
     );

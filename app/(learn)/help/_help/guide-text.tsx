@@ -1,9 +1,8 @@
 /** Renders a page of the manual from its Markdown. Server only. */
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
+import { readGuide } from '../../../_server/help/read-guide.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { untranslated } from '../../../_ui/prose/untranslated.tsx';
 import { anchorOf, linkTarget, type Guide } from './guides.ts';
@@ -24,6 +23,5 @@ const components: Components = {
 };
 
 export async function renderGuide(guide: Guide): Promise<ReactElement> {
-  const text = await readFile(join(/* turbopackIgnore: true */ process.cwd(), 'docs', `${guide}.md`), 'utf8');
-  return ReactMarkdown({ children: text, remarkPlugins: [remarkGfm], components });
+  return ReactMarkdown({ children: await readGuide(guide), remarkPlugins: [remarkGfm], components });
 }

@@ -3,7 +3,7 @@ import { firstMode, hasFreshVerdict } from './start-defaults.ts';
 
 const endedAt = new Date('2026-03-02T10:00:00Z');
 const failed = { passed: null };
-const passed = { passed: { submission: 's', at: endedAt, usedMs: 1, inTime: true } };
+const passed = { passed: { submission: 's', at: endedAt, usedMs: 1, inTime: true, part: null } };
 
 test('practice is the default until a first pass, and then timed', () => {
   expect(firstMode(null, [])).toBe('practice');

@@ -104,3 +104,11 @@ export interface Leadership extends Entry {
   /** How many votes it held when it won. */
   votes: number;
 }
+
+/** Counts the voters in a bit set. */
+export function size(set: number): number {
+  let rest = set;
+  let count = 0;
+  for (; rest !== 0; rest &= rest - 1) count++;
+  return count;
+}

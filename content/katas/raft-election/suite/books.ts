@@ -3,11 +3,10 @@
  * what nodes claim. Rules compare a turn with the books before the books record it.
  */
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import type { Entry, NodeBook, Turn, Vote, Leadership } from './book-entries.ts';
+import { size, type Entry, type NodeBook, type Turn, type Vote, type Leadership } from './book-entries.ts';
 import { forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
 import { nodeBook, recordFault } from './node-book.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
-import { size } from './rules/rule.ts';
 
 /** The books of one execution. Nodes are given by index unless a method says id. */
 export class Books {

@@ -1,9 +1,9 @@
 /** Rules look back at a node's turns only once they suspect it, so that all other turns cost nothing. */
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
+import { size, type NodeBook, type Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';
-import { replyTo, size } from './rule.ts';
+import { replyTo } from './rule.ts';
 
 /** A node’s last matching turn since it started. */
 export function lastOf(node: NodeBook, happened: readonly Turn[], wanted: (turn: Turn) => boolean): Turn | undefined {

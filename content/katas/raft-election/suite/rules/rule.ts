@@ -93,14 +93,6 @@ export type LogEnd = Pick<NodeBook, 'lastLogIndex' | 'lastLogTerm'>;
 export const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>
   lastLogIndex === 0 && lastLogTerm === 0 ? 'is empty' : `ends with entry ${lastLogIndex} of term ${lastLogTerm}`;
 
-/** Counts the voters in a bit set. */
-export function size(set: number): number {
-  let rest = set;
-  let count = 0;
-  for (; rest !== 0; rest &= rest - 1) count++;
-  return count;
-}
-
 /** "a RequestVote", "an AppendEntries". */
 export const article = (type: string): string => `${type.startsWith('A') ? 'an' : 'a'} ${type}`;
 

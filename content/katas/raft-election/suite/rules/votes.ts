@@ -1,12 +1,12 @@
 import { takesDown } from '../../../../../contract/faults.ts';
 import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
+import { size, type NodeBook, type Turn } from '../book-entries.ts';
 import { asksAsCandidate, type Books } from '../books.ts';
 import { grantsVote } from '../protocol.ts';
 import { halfSaved } from './half-saved.ts';
 import { lastOf, presentLife } from './looking-back.ts';
-import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, size, when } from './rule.ts';
+import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, when } from './rule.ts';
 
 /** Two majorities of one term would share a voter who voted twice. */
 export const oneVotePerTerm: Rule = {
