@@ -27,7 +27,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
   await page.keyboard.press('n');
   await page.keyboard.type('On which disk?');
   await page.keyboard.press('Escape');
-  await expect(page.locator('.decide [data-saved=saved]')).toContainText('revision');
+  await expect(page.locator('.decide [data-saved=saved]')).toHaveAttribute('data-revision', /^[1-9]/);
   await takeScreenshots(page, 'review-saved', expectAccessible);
 
   const elsewhere = await anotherBrowser();
