@@ -98,7 +98,7 @@ const shrinkingOf = ({ guest, subject, replay, eventsMax, effort = 1 }: Concludi
   eventsMax: Math.min(shrinkEvents, eventsMax / 5) * effort,
 });
 
-/** The result if nothing is wrong but stages that are not started. Whatever reads it, it is no pass. */
+/** The result if nothing is wrong but stages that are not started. No reader can take it for a pass. */
 function unfinished({ unfinishedAs, seed }: Concluding, message: string) {
   if (unfinishedAs === 'crashed') return { kind: 'crashed', error: message, unfinished: true } as const;
   const standIn = violationWithoutExecution({ invariant: notStartedId, message, state: {} }, seed);

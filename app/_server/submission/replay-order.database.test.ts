@@ -31,7 +31,7 @@ const replay = (actor: Actor, choice: ReplayChoice, over: object = {}) =>
 const runsOf = ({ id: accountId }: Actor) => database().run.findMany({ where: { accountId } });
 
 describe('a replay', () => {
-  it('is a run with the stored verdict’s seed, part and schedule, whatever else the browser sends', async () => {
+  it('is a run with the stored verdict’s seed, part and schedule, and ignores the browser’s own', async () => {
     const actor = await someActor();
     const submission = await judged(actor);
     const { sessionVersion: version } = await database().account.findUniqueOrThrow({ where: { id: actor.id } });

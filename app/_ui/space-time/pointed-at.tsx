@@ -1,5 +1,5 @@
 /**
- * A caption for the event under the pointer, and how the others relate to it. It lies over whatever follows the
+ * A caption for the event under the pointer, and how the others relate to it. It lies over the content after the
  * diagram, so that nothing moves and no room stays empty.
  */
 import { wordsOf } from '../../../content/words/lookup.ts';

@@ -23,7 +23,7 @@ export function withStaticFindings(
     const { bonus: _, bonusViolations, sample: __, ...tally } = ending;
     return { ...tally, kind: 'failed', violations: [...found, ...bonusViolations] };
   }
-  // A real failure takes the place of whatever said that the verdict was unfinished.
+  // A real failure replaces the signs that the verdict was unfinished.
   const { unfinished, ...failed } = ending;
   const before = ending.kind === 'failed' && !unfinished ? ending.violations : [];
   return { ...failed, kind: 'failed', violations: [...before, ...found] };

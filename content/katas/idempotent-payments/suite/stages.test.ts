@@ -25,7 +25,7 @@ test('failure modes wait for a handler to test them on', async () => {
   expect(await outcomesOf(noHandler + table + modes)).toEqual(['not-started', 'held', 'not-reached']);
 });
 
-test('a handler that calls the store is started, whatever it answers', async () => {
+test('a handler that calls the store is started, with any answer', async () => {
   const source = noHandler.replace('() => (', "(_, { store }) => (await store.get('a'), ");
   expect(await outcomesOf(source + noTable + noModes)).toEqual(['broken', 'not-started', 'not-started']);
 });

@@ -93,7 +93,7 @@ function statusMisfit(table: Table, columns: readonly Column[]): string | null {
 const isCompletionTime = ({ name, type }: Column): boolean =>
   /^(?:completed|finished)_?at$/i.test(name) && type.startsWith('timestamp');
 
-/** If the table has no other time, then this one is its creation time, whatever it is called. */
+/** If the table has no other time, then this one is its creation time, under any name. */
 function completionMisfit(times: readonly Column[]): string | null {
   const required = times.find((column) => isCompletionTime(column) && column.notNull && !column.hasDefault);
   if (!required || times.every(isCompletionTime)) return null;
