@@ -21,7 +21,7 @@ import type { Pool } from './sandbox/processes/pool.ts';
 import type { SuiteDescription } from './sandbox/realm-protocol.ts';
 import type { OnProgress } from './sandbox/processes/sandbox-process.ts';
 import type { StaticChecker } from './sandbox/static-checks/static-checker.ts';
-import { withStaticFindings, withStaticRules } from './sandbox/static-checks/static-findings.ts';
+import { asReplay, withStaticFindings, withStaticRules } from './sandbox/static-checks/static-findings.ts';
 
 /** The parts of a judge that all its jobs share. */
 export interface JobContext {
@@ -156,7 +156,8 @@ async function decide(
   const checked = texts && (await statics.checker.check({ language, source, texts }));
   if (checked?.kind === 'broken') return checked;
   const findings = checked?.kind === 'checked' ? checked.findings : null;
-  return withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
+  const whole = withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
+  return asked.kind === 'grade' && asked.replay ? asReplay(whole, asked.replay.invariant) : whole;
 }
 
 /** What runs an admitted source in this language. */

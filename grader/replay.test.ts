@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import type { GradeRequest } from '../contract/request.ts';
+import { violationsOf } from '../contract/verdict.ts';
 import { createJudge } from './judge.ts';
 import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 
@@ -49,5 +52,42 @@ describe.each([
     const thrown = "throw new Error('Cannot replay: mine');";
     for (const source of [toySolution(thrown), toySolution().replace('this.n = start;', thrown)])
       expect(await grade(source)).toMatchObject({ kind: 'crashed', error: 'Error: Cannot replay: mine' });
+  });
+});
+
+describe('a replay of payments, while a stage is not started', () => {
+  const judge = createJudge({ children: 1, katas: suiteFiles() });
+  afterAll(() => judge.close());
+  const plain = readFileSync(
+    new URL('../content/katas/idempotent-payments/solutions/plain.js', import.meta.url),
+    'utf8',
+  );
+  const [handler, table] = plain.split(/(?=export const (?:schema|failureModes))/) as [string, string];
+  const tableOf = (schema: string): string => `export const schema = '${schema}';\n`;
+  const grade = (source: string, more: Partial<GradeRequest>) =>
+    judge.grade({
+      ...{ kata: 'idempotent-payments', language: 'javascript', seed: 1, schedules: 1 },
+      source: `${source}export const failureModes = [];`,
+      ...more,
+    });
+  const replayOf = async (source: string): Promise<Partial<GradeRequest>> => {
+    const { invariant, counterexample } = violationsOf(await grade(source, {}))[0]!;
+    return { replay: { seed: counterexample.seed, schedule: counterexample.schedule, invariant } };
+  };
+
+  test('credits a mended handler, and checks the table only once there is one', async () => {
+    const asked = await replayOf(`export const handlePayment = async () => ({ status: 500, body: {} });${tableOf('')}`);
+    const verdict = await grade(handler + tableOf(''), asked);
+    expect(verdict).toMatchObject({ kind: 'passed', schedules: 1 });
+    expect(JSON.stringify(verdict)).not.toContain('"stages"');
+    expect(violationsOf(await grade(handler + tableOf('no table'), asked))).toMatchObject([
+      { invariant: 'schema-is-a-valid-table' },
+    ]);
+  });
+
+  test('credits a mended table, but not one that was deleted', async () => {
+    const asked = await replayOf(handler + tableOf('no table'));
+    expect(await grade(handler + table, asked)).toMatchObject({ kind: 'passed' });
+    expect(await grade(handler + tableOf(''), asked)).toMatchObject({ kind: 'failed', unfinished: true });
   });
 });

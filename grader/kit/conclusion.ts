@@ -48,7 +48,7 @@ export interface Found {
 const shrinkTries = 1_000;
 const shrinkEvents = 40_000;
 
-/** A crash or a broken rule comes before any stage that is not started. */
+/** A crash or a broken rule comes before any stage that is not started. A replay is never unfinished. */
 export function* conclusionOf(options: Concluding, found: Found): Steps<SessionResult> {
   const { tally, crashed } = found;
   if (crashed) {
@@ -56,7 +56,7 @@ export function* conclusionOf(options: Concluding, found: Found): Steps<SessionR
     return { kind: 'crashed', ...crash, ...tally };
   }
   const failed = tally.rules.some(({ id, bonus }) => !bonus && found.failures.has(id));
-  const missing = notStartedSentence(tally.stages ?? []);
+  const missing = options.replay ? '' : notStartedSentence(tally.stages ?? []);
   const result = missing !== '' && !failed ? unfinished(options, missing) : yield* judged(options, found, failed);
   return { ...tally, ...result, ...(result.kind === 'explored' ? yield* evidenceOf(options) : {}) };
 }

@@ -43,8 +43,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
   const sheet = ruleSheet(rules);
   const log = sessionLog();
-  // One schedule says nothing about a stage.
-  const stages = replayed ? [] : options.stages;
+  // One schedule says nothing about a stage, but the static checks must still know which stages to leave out.
+  const stages = options.stages.filter(({ staticRules }) => !replayed || staticRules);
   const directed = options.scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
   const failures = new Map<string, Broken>();
   let crashed: Found['crashed'];

@@ -53,6 +53,18 @@ export function withStaticRules(
   return { ...ending, rules: [...ending.rules, ...added], ...(stages && { stages }) };
 }
 
+/**
+ * Drops the stages from a replay's ending, once the static checks have used them. The replay of a static rule is an
+ * ordinary session of one schedule. It passes if that schedule and the rule held, even while a stage is not started.
+ */
+export function asReplay(ending: Ending, rule: string | undefined): Ending {
+  if (ending.kind !== 'failed' || !ending.unfinished) return { ...ending, stages: undefined };
+  const held = ending.rules?.some(({ id, outcome }) => id === rule && outcome === 'held');
+  if (!held || ending.schedules === 0) return ending;
+  const { violations, stages: _, unfinished: __, ...tally } = ending;
+  return { ...tally, kind: 'passed', bonus: [], bonusViolations: [], sample: violations[0]!.counterexample.trace };
+}
+
 /** Whether the learner has started the stage of this static rule. */
 const isStarted = ({ stages = [] }: Ending, rule: string): boolean =>
   !stages.some(({ outcome, staticRules }) => outcome === 'not-started' && staticRules?.includes(rule));
