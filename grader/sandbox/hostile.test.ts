@@ -65,6 +65,8 @@ describe.each(folders)('hostile programs that end as %s', (folder) => {
       source,
     });
     expect(folderOf(verdict), JSON.stringify(verdict)).toBe(folder);
+    // Each overruns a single execution, so none may get the time of a whole verdict.
+    if (folder === 'exhausted-time') expect(verdict).toMatchObject({ limit: limitsOf[folder]!.cpuMs });
     // jsonb takes neither U+0000 nor half a surrogate pair.
     expect(JSON.stringify(verdict)).not.toMatch(/\\u0000|\\ud[89a-f]/i);
 

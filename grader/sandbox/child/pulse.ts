@@ -1,12 +1,12 @@
 /**
  * Tells the parent that executions keep beginning, so that its time limit applies to each one. The realm counts them in
  * memory that it shares with this process: a call or a return per execution would cost more than most executions do.
- * Only the realm writes there, so the counter is no clock for a submission.
+ * Only the judge's code holds the counter, and this process never writes to it, so it is no clock for a submission.
  */
 import ivm from 'isolated-vm';
 import type { ChildReply } from '../processes/child-protocol.ts';
 
-/** Milliseconds between two reports. The parent may therefore date an execution's start this much too early. */
+/** The least milliseconds between two reports, and so roughly how well the parent knows when an execution began. */
 const pauseMs = 100;
 
 export interface Pulse {

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type * as processUsage from './process-usage.ts';
-import { usageSource } from './process-usage.ts';
-import { pauseMsBefore, within } from './watch-process.ts';
+import { readUsage, usageSource } from './process-usage.ts';
+import { patience, pauseMsBefore, within } from './watch-process.ts';
 
 /** Two of every three polls fail, including the first. */
 vi.mock('./process-usage.ts', async (original) => {
@@ -10,7 +10,7 @@ vi.mock('./process-usage.ts', async (original) => {
   let looks = 0;
   return {
     ...real,
-    readUsage: (pid: number) => (looks++ % 3 === 2 ? real.readUsage(pid) : Promise.resolve(undefined)),
+    readUsage: vi.fn((pid: number) => (looks++ % 3 === 2 ? real.readUsage(pid) : Promise.resolve(undefined))),
   };
 });
 
@@ -20,6 +20,21 @@ test('the time limit is enforced even if some polls fail', async () => {
   const outcome = await within(child.pid!, allowance, () => new Promise(() => {}));
   child.kill('SIGKILL');
   expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
+});
+
+test('a process that keeps reporting progress is still stopped at the limit for the whole job', async () => {
+  let cpuMs = 0;
+  let getsOn = (): void => undefined;
+  onTestFinished(() => void vi.mocked(readUsage).mockReset());
+  vi.mocked(readUsage).mockImplementation(() => {
+    getsOn();
+    return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
+  });
+  const outcome = await within(0, { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 }, (report) => {
+    getsOn = report;
+    return new Promise(() => {});
+  });
+  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: patience * 100 });
 });
 
 test.runIf(usageSource.name === '/proc').each([
