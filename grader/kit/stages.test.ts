@@ -104,6 +104,13 @@ describe('a stage that is not started', () => {
     expect(outcomes(result)).toEqual(['not-started', 'broken']);
   });
 
+  test('names only the part that is missing, if it is half written', () => {
+    const more = { stages: [{ ...twice, started: () => ({ missing: '`half`' }) }, thrice] };
+    const unfinished = { error: '`half` is not started.', stages: [{ id: 'twice', title: '`half`' }, {}] };
+    expect(judge(unwritten, 'return 3 * n', more)).toMatchObject(unfinished);
+    expect(suiteOf(more).run(guestOf(unwritten, 'return 3 * n'), { seed: 1 })).toMatchObject(unfinished);
+  });
+
   test('keeps a stage that needs it from being played', () => {
     const result = judge(unwritten, 'return 0', { stages: [twice, { ...thrice, needs: ['twice'] }] });
     expect(result).toMatchObject({ unfinished: true, schedules: 0 });

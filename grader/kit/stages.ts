@@ -4,6 +4,9 @@ import { isSteps, type Steps } from '../check/steps.ts';
 import type { Outcome, Play, Scenario } from './scenario.ts';
 import { Crash, type Subject } from './subject.ts';
 
+/** A half-written stage counts as not started, under the title of the part that is `missing`. */
+export type Started = boolean | { missing: string };
+
 /** One step of a kata that gives credit on the way. */
 export interface Stage {
   id: string;
@@ -19,7 +22,7 @@ export interface Stage {
    * False while the learner has left this step as the starter had it. Answer false only on evidence that no right
    * program can give. Default, and if it throws a `Crash`: started.
    */
-  started?(subject: Subject): boolean | Steps<boolean>;
+  started?(subject: Subject): Started | Steps<Started>;
 }
 
 /** Throws unless each scenario has exactly one stage, and each needed stage exists. A suite may have no stages. */
@@ -33,18 +36,22 @@ export function checkStages(stages: readonly Stage[], scenarios: readonly Scenar
     if (!stages.some(({ id }) => id === need)) throw new Error(`stage ${need} is needed but not listed`);
 }
 
-/** The ids of the stages that are not started. Asking records nothing, and every later execution reseeds the guest. */
+/**
+ * The titles of the stages that are not started, by id. Asking records nothing, and every later execution reseeds the
+ * guest.
+ */
 export function* unstartedOf(
   stages: readonly Stage[],
   { guest, subject, seed }: { guest: Guest; subject: Subject; seed: number },
-): Steps<ReadonlySet<string>> {
-  const unstarted = new Set<string>();
+): Steps<ReadonlyMap<string, string>> {
+  const unstarted = new Map<string, string>();
   for (const stage of stages) {
     if (!stage.started) continue;
     guest.reseed(seed);
     try {
-      const answer = stage.started(subject);
-      if (!(isSteps(answer) ? yield* answer : answer)) unstarted.add(stage.id);
+      const asked = stage.started(subject);
+      const answer = isSteps(asked) ? yield* asked : asked;
+      if (answer !== true) unstarted.set(stage.id, answer === false ? stage.title : answer.missing);
     } catch (error) {
       // The stage's own schedules will meet this crash again, and explain it.
       if (!(error instanceof Crash)) throw error;
@@ -64,7 +71,7 @@ export interface StageSheet {
 /** Follows a session's stages. A stage holds once all its directed schedules are played, and none has broken it. */
 export function stageSheet(
   stages: readonly Stage[],
-  unstarted: ReadonlySet<string>,
+  unstarted: ReadonlyMap<string, string>,
   bonus: ReadonlySet<string>,
 ): StageSheet {
   const isPlayed = ({ id, needs = [] }: Stage): boolean => ![id, ...needs].some((one) => unstarted.has(one));
@@ -86,7 +93,12 @@ export function stageSheet(
     results: () =>
       stages.map((stage) => {
         const { id, title, staticRules } = stage;
-        return { id, title, outcome: outcomeOf(stage), ...(staticRules && { staticRules }) };
+        return {
+          id,
+          title: unstarted.get(id) ?? title,
+          outcome: outcomeOf(stage),
+          ...(staticRules && { staticRules }),
+        };
       }),
   };
 }

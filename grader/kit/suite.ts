@@ -29,7 +29,7 @@ export interface SuiteDefinition {
   stages?: readonly Stage[];
   /** The kind of a verdict whose only fault is a stage that is not started. Default: `crashed`. */
   unfinishedAs?: 'crashed' | 'failed';
-  /** What the static checks need to know about the submission's behaviour. They get it in `texts`, beside the exports. */
+  /** What the static checks need to know about the submission's behaviour. They get it in `texts`. */
   evidence?(subject: Subject): Steps<Record<string, string>>;
   /**
    * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
@@ -92,7 +92,7 @@ function* running(definition: SuiteDefinition, guest: Guest, { seed }: { seed: n
   const unstarted = yield* unstartedOf(definition.stages ?? [], { guest, subject, seed });
   const stages = definition.stages?.map(({ id, title }) => ({
     id,
-    title,
+    title: unstarted.get(id) ?? title,
     outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
   }));
   const staged = stages && { stages };
