@@ -113,7 +113,7 @@ test('a real failure stays the headline while a stage is not started', () => {
 
 test('a pass of one part says so', () => {
   const verdict = { ...passedWith([ruleThat('held', 'a')]), part: 'process' };
-  expect(linesOf(verdict)[0]).toBe('● Passed: 1 rule held. Only the part "process" was judged.');
+  expect(linesOf(verdict)[0]).toBe('● Passed: 1 rule held. This pass covers the clock rules only.');
 });
 
 test('colours are used only where they are wanted', () => {

@@ -1,4 +1,5 @@
 /** A verdict as a person reads it in a terminal. */
+import { partOnly } from '../../content/words/part.ts';
 import { isUnfinished, notStartedSentence } from '../../contract/stages.ts';
 import { counted } from '../../contract/text/counted.ts';
 import {
@@ -62,8 +63,9 @@ function body(verdict: Verdict, paint: Paint): string[] {
       const held = countOf(verdict, 'held') ?? verdict.invariants;
       const bonuses = bonusLines(verdict);
       const all = held > 1 && held === verdict.invariants ? 'all ' : '';
+      const covers = verdict.part === undefined ? '' : ` This pass covers ${partOnly(verdict.part)}.`;
       return [
-        `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.${verdict.part ? ` Only the part "${shown(verdict.part)}" was judged.` : ''}`,
+        `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.${covers}`,
         ...bonuses,
         ...violationsLines(verdict, paint),
       ];
@@ -113,7 +115,7 @@ function timeAdvice({ limit, endless }: Extract<Verdict, { kind: 'exhausted' }>)
   return ` ${name ? `${shown(name)}()` : 'A function'}, which starts at line ${line}, never returned in schedule ${schedule}.`;
 }
 
-/** The harm comes first. The verdict lists causes first, so if it begins with another rule, the mistake starts there. */
+/** Opens with the harm. A verdict lists causes first, so the mistake starts at its first rule. */
 function violationsLines(verdict: Verdict, paint: Paint): string[] {
   const listed = violationsOf(verdict);
   return harmFirst(listed).flatMap((violation, index) => [

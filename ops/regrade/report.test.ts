@@ -17,7 +17,11 @@ const nothing = { judged: 0, left: 0, unjudged: [], gains: [] };
 
 it('an operator reads who gains a pass, in what, and what the old verdict had said', () => {
   expect(
-    reportText({ ...nothing, judged: 12, gains: [failure, { ...failure, kata: 'logical-clocks', said: '' }] }),
+    reportText({
+      ...nothing,
+      judged: 12,
+      gains: [failure, { ...failure, kata: 'logical-clocks', part: 'process', said: '' }],
+    }),
   ).toBe(
     `Ada Lovelace <ada@example.test>
   raft-election, submitted on 2026-03-01 at 10:05 UTC
@@ -25,7 +29,7 @@ it('an operator reads who gains a pass, in what, and what the old verdict had sa
     now   passed (timed, within the time limit)
   logical-clocks, submitted on 2026-03-01 at 10:05 UTC
     was   failed
-    now   passed (timed, within the time limit)
+    now   passed the clock rules only (timed, within the time limit)
 
 Rejudged 12 submissions. 2 passes for 1 learner.`,
   );

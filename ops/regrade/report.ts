@@ -1,5 +1,6 @@
 /** What `npm run regrade` tells the operator. Pure. */
 import { stripVTControlCharacters } from 'node:util';
+import { partOnly } from '../../content/words/part.ts';
 import { counted } from '../../contract/text/counted.ts';
 import type { StoredFailure, Worth } from './stored-failures.ts';
 
@@ -25,10 +26,10 @@ export function reportText({ judged, left, unjudged, gains }: Report): string {
   return [
     ...learners.flatMap((own) => [
       `${shown(own[0]!.name)} <${shown(own[0]!.email)}>`,
-      ...own.flatMap(({ kata, at, outcome, said, worth }) => [
+      ...own.flatMap(({ kata, part, at, outcome, said, worth }) => [
         `  ${kata}, submitted on ${at.toISOString().slice(0, 16).replace('T', ' at ')} UTC`,
         `    was   ${outcome}${said ? `: ${shown(said)}` : ''}`,
-        `    now   passed (${worthWords[worth]})`,
+        `    now   passed${part === null ? '' : ` ${partOnly(part)}`} (${worthWords[worth]})`,
       ]),
       '',
     ]),
