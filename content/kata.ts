@@ -30,8 +30,8 @@ export interface Kata {
   schedules: number;
   lineLimit?: LineLimit;
   /**
-   * Set if an attempt from memory asks for less than the whole kata. `part` names a suite in its suite/parts, and `asks`
-   * completes “It asks for …”, with code in backticks.
+   * Set if an attempt from memory asks for less than the whole kata. `part` names a suite in its suite/parts, and
+   * `asks` completes “You write …”, with code in backticks.
    */
   fromMemory?: { part: string; asks: string };
   /** The concepts that it drills. Their glossary pages link to it once it is open. */

@@ -9,7 +9,10 @@ import type { TraceEvent } from './trace.ts';
 export interface Submitted {
   source: string;
   language: Language;
-  /** The values of the exports that the contract declares as text, and the suite's `evidence`. They are hostile: parse them, never run them. */
+  /**
+   * The values of the exports that the contract declares as text, and the suite's `evidence`. They are hostile: parse
+   * them, never run them.
+   */
   texts: Readonly<Record<string, string>>;
 }
 

@@ -1,2 +1,2 @@
-/** A verdict shows this many violations at most, worst first and bonuses last, plus any further harm and static rule. */
+/** A verdict shows at most this many violations, worst first and bonuses last. Harm and static rules are extra. */
 export const violationsShown = 5;

@@ -29,8 +29,8 @@ export interface Judge {
    */
   warm(): Promise<void>;
   /**
-   * Judges a submission. Rejects with a RangeError if the kata or part is unknown or its suite cannot read `request.replay`.
-   * Every failure of ours is an `internal-error`.
+   * Judges a submission. Rejects with a RangeError if the kata or part is unknown, or its suite cannot read
+   * `request.replay`. Every failure of ours is an `internal-error`.
    */
   grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
   /** Executes the visible scenario once. */

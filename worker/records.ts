@@ -49,8 +49,8 @@ const telling = (news: PieceOfNews): Prisma.Sql =>
 
 export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
 
-/** A run has no attempt of its own. It belongs to the one that took work when the run was sent, even in overtime. */
-const attemptOf = {
+/** The mode of a row's attempt. For a run, that is the attempt that was open or in overtime when it was sent. */
+const attemptMode = {
   submission: Prisma.sql`select mode from "Attempt" where id = "Submission"."attemptId"`,
   run: Prisma.sql`
     select case when "endedAt" is null or "end" = 'expired' or "endedAt" > "Run"."createdAt" then mode end
@@ -64,9 +64,10 @@ export const takingRow = (kind: JudgingJob['kind'], id: Prisma.Sql, workerId: st
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
   returning ${kind}::text as kind, kata, language, source,
-    (${attemptOf[kind]}) is not distinct from 'from-memory' as "fromMemory",
-    ${kind === 'run' ? Prisma.sql`report` : Prisma.sql`null::jsonb`} as "order", pg_notify(${pagesChannel}, json_build_object(
-    'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
+    (${attemptMode[kind]}) is not distinct from 'from-memory' as "fromMemory",
+    ${kind === 'run' ? Prisma.sql`report` : Prisma.sql`null::jsonb`} as "order",
+    pg_notify(${pagesChannel}, json_build_object(
+      'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
 
 export function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
   const part = fromMemory ? findKata(kata)?.fromMemory?.part : undefined;

@@ -51,7 +51,7 @@ function wrongTime(said: string, index: number, { at }: TraceEvent): string | nu
   return isRounded(namedMs, at, time.includes('.')) ? null : `an event at ${at} ms`;
 }
 
-/** Sentences round to the millisecond or its tenth, from 10 s to tenths of a second, and then to seconds and minutes. */
+/** Sentences round to 1 or 0.1 ms at first, to 0.1 s from 10 s, to seconds from a minute, and then to minutes. */
 function isRounded(namedMs: number, at: number, hasTenths: boolean): boolean {
   // Hours drop their seconds.
   if (namedMs >= unitsMs.h!) return at > namedMs - 1_000 && at < namedMs + unitsMs.min!;

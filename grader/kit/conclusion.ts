@@ -63,7 +63,7 @@ export function* conclusionOf(options: Concluding, found: Found): Steps<SessionR
 
 function* judged(options: Concluding, found: Found, failed: boolean) {
   const { tally, failures, first } = found;
-  const violations = yield* violationsOf(options, found);
+  const violations = yield* shownViolations(options, found);
   // One schedule earns only a bonus that it put to the test.
   const bonus = tally.rules
     .filter(({ id, bonus, outcome }) => bonus && (options.replay ? outcome === 'held' : !failures.has(id)))
@@ -73,8 +73,8 @@ function* judged(options: Concluding, found: Found, failed: boolean) {
   return { kind: 'explored' as const, violations, sample: fitting(typical ?? first), bonus };
 }
 
-/** The worst broken rules, bonuses last, and every harm however late it comes. */
-function* violationsOf(options: Concluding, { tally, failures }: Found): Steps<LocatedViolation[]> {
+/** The worst broken rules, bonuses last, and every harm, even one that is far down the list. */
+function* shownViolations(options: Concluding, { tally, failures }: Found): Steps<LocatedViolation[]> {
   const { harms, replay, effort = 1 } = options;
   const shrinking = shrinkingOf(options);
   const broken = tally.rules.filter(({ id }) => failures.has(id)).toSorted((a, b) => Number(a.bonus) - Number(b.bonus));
@@ -98,7 +98,7 @@ const shrinkingOf = ({ guest, subject, replay, eventsMax, effort = 1 }: Concludi
   eventsMax: Math.min(shrinkEvents, eventsMax / 5) * effort,
 });
 
-/** The result if nothing is wrong but stages that are not started. No reader can take it for a pass. */
+/** The result if the only fault is a stage that is not started. Its kind keeps any reader from seeing a pass. */
 function unfinished({ unfinishedAs, seed }: Concluding, message: string) {
   if (unfinishedAs === 'crashed') return { kind: 'crashed', error: message, unfinished: true } as const;
   const standIn = violationWithoutExecution({ invariant: notStartedId, message, state: {} }, seed);
@@ -106,7 +106,7 @@ function unfinished({ unfinishedAs, seed }: Concluding, message: string) {
   return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
 }
 
-/** Gathered last of all, so that it changes nothing else. A guest that throws on the way gives none. */
+/** Gathers the evidence last, so that doing so changes nothing else. There is none if the guest throws. */
 function* evidenceOf({ evidence, guest, subject, seed }: Concluding): Steps<Pick<SessionResult, 'texts'>> {
   if (!evidence) return {};
   guest.reseed(seed);
@@ -120,7 +120,7 @@ function* evidenceOf({ evidence, guest, subject, seed }: Concluding): Steps<Pick
 
 const sampleEventsMax = 2_000;
 
-/** A right program may have a fast ticker. Its sample must not cost it the pass, by exceeding the limit on output. */
+/** Shortens a long sample, or a right program with a fast ticker would exceed the limit on output. */
 const fitting = (sample: Trace): Trace => (sample.events.length > sampleEventsMax ? endOf(sample) : sample);
 
 /** The first `count` ids. If `wanted` comes later, it takes the last place. */

@@ -9,8 +9,8 @@ import { withDetails } from './details.ts';
 import { mayBeObserved, playedClosely } from './playing.ts';
 
 /**
- * Adds the statement or else the function that broke the rule, if that is certain, and the details of its events. Call it
- * after everything else is concluded. It keeps nothing else from the execution, so a guest that detects it can only
+ * Adds the statement or else the function that broke the rule, if that is certain, and the details of its events. Call
+ * it after everything else is concluded. It keeps nothing else from the execution, so a guest that detects it can only
  * hide or change its own line and output.
  */
 export function* located(shrinking: Shrinking, { violation, last }: Told): Steps<LocatedViolation> {

@@ -8,8 +8,8 @@ import type { Limits } from './limits.ts';
 import type { Outcome } from './outcome.ts';
 import type { SourcePositions } from './admission/source-positions.ts';
 
-/** The fields that every verdict has, however its job ended. */
-export type Provenance = Pick<Verdict, 'kata' | 'suite' | 'seed' | 'elapsedMs' | 'invariants'> & Tally;
+/** The fields that a verdict has however its job ended. */
+export type Provenance = Pick<Verdict, 'kata' | 'part' | 'suite' | 'seed' | 'elapsedMs' | 'invariants'> & Tally;
 
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 /** The rest of a verdict or a report. It has a tally if anything was explored, and console output after a run. */

@@ -3,7 +3,10 @@
  * own limits.
  */
 export interface Limits {
-  /** Milliseconds of CPU time for one execution, over all threads of the sandbox process. A job gets `patience` times that. */
+  /**
+   * Milliseconds of CPU time for one execution, over all threads of the sandbox process. A whole job gets `patience`
+   * times as much.
+   */
   cpuMs: number;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission

@@ -30,7 +30,7 @@ export type Outcome =
 interface Observations {
   /** Added by the realm if the suite returned a result. */
   remarks?: LocatedRemark[];
-  /** For static checks: the suite's evidence, and the string exports, which the sandbox process adds if a session concluded. */
+  /** For static checks: the suite's evidence. If a session concluded, the sandbox process adds the string exports. */
   texts?: Record<string, string>;
   /** What the submission printed. Added by the sandbox process after a run. */
   console?: string;

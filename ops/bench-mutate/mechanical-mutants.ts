@@ -11,20 +11,8 @@ export interface MechanicalMutant extends Program {
   becomes: string;
 }
 
-const no = (): boolean => false;
-const nothing = (): void => undefined;
-const silent = {
-  ...{ isTraceEnabled: no, isDebugEnabled: no, isInfoEnabled: no, isWarnEnabled: no, isErrorEnabled: no },
-  ...{
-    isFatalEnabled: no,
-    trace: nothing,
-    debug: nothing,
-    info: nothing,
-    warn: nothing,
-    error: nothing,
-    fatal: nothing,
-  },
-};
+/** A logger whose methods do nothing, and answer that no level is enabled. */
+const silent = new Proxy({}, { get: () => () => false }) as ConstructorParameters<typeof Instrumenter>[0];
 
 /** Any other replacement is an expression, and needs parentheses to keep its place in its parent. */
 const isStatement = (code: string, mutator: string): boolean =>

@@ -30,10 +30,7 @@ const savedOf = ({ kata, part, suite }: Pick<Saved, 'kata' | 'part' | 'suite'>, 
 
 /** docs/executions.md describes an execution's file. That of a passing sample has no schedule. */
 const savedSchema = z.union([
-  verdictSchema.transform((verdict): Saved => ({
-    ...savedOf(verdict, replaysOf(verdict)),
-    seed: verdict.seed,
-  })),
+  verdictSchema.transform((verdict): Saved => ({ ...savedOf(verdict, replaysOf(verdict)), seed: verdict.seed })),
   z
     .looseObject({
       format: z.literal('quorum-dojo-execution'),

@@ -15,7 +15,7 @@ export interface Regrading {
   signal: AbortSignal;
 }
 
-/** The hash of the current suite of a kata or its part, or null if the judge fails. Judging an empty source is enough to get it. */
+/** The hash of today's suite for a kata or its part, or null if the judge fails. Judging an empty source gets it. */
 export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string, part?: string): Promise<string | null> {
   const verdict = await judge.grade({ kata, part, language: languages[0], source: '' });
   return verdict.kind === 'internal-error' ? null : verdict.suite;

@@ -53,7 +53,7 @@ export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFa
 export const listGains = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
   read(database, scope, Prisma.sql`r.suite = today.suite and r.pass is not null`, Prisma.sql`name, email, at, id`);
 
-/** An attempt's first pass stands for it, so an earlier pass of a part would take a whole pass away. */
+/** Only an attempt's first pass counts, so adding an earlier pass of a part would take a whole pass away. */
 const wholePassInTime = Prisma.sql`
   select from "Submission" other
   where other."attemptId" = s."attemptId" and other.outcome = 'passed' and other.verdict->>'part' is null

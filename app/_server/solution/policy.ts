@@ -7,9 +7,9 @@ export type SolutionAccess =
   { kind: 'shown'; pass: SubmissionRecord } | { kind: 'attempt-open'; attempt: AttemptRecord } | { kind: 'not-passed' };
 
 /**
- * Any pass of the whole kata unlocks the solutions, even in practice or overtime, unless its attempt was given up. A timed or from-memory
- * attempt hides them until its row says that it has ended, so a last-moment grant of time finds nothing revealed.
- * `records` are oldest first.
+ * Any pass of the whole kata unlocks the solutions, even in practice or overtime, unless its attempt was given up. A
+ * timed or from-memory attempt hides them until its row says that it has ended, so a last-moment grant of time finds
+ * nothing revealed. `records` are oldest first.
  */
 export function accessToSolutions(
   kata: string,

@@ -190,7 +190,7 @@ export function createPool(
             onProgress,
           );
           if (exchanged.kind === 'exhausted')
-            // If it used up the time for the whole job, every execution did return.
+            // Look for an endless loop only if a single execution ran out of time, not the job as a whole.
             return exchanged.resource === 'time' && exchanged.limit <= request.limits.cpuMs
               ? { ...exchanged, endless: await findEndless(slot, script, request) }
               : exchanged;

@@ -5,6 +5,8 @@
  *
  * The nodes are the submission's. Their calls only append to `step`, and nothing is checked until the handler has
  * returned.
+ *
+ * It is one class for speed: handling steps in an object of their own makes Raft's verdicts about 5 % slower.
  */
 import type { GuestRealm } from '../../../contract/judge-session.ts';
 import { Agenda } from './agenda.ts';
