@@ -21,6 +21,16 @@ test.each(cases)('$name at $width px, time to go $direction, can be read', ({ to
   expect(silentCauses(layout)).toEqual([]);
 });
 
+test.each(Object.entries({ twoLeaders, chargedTwice }))('%s, drawn tightly, is shorter and says as much', (_, told) => {
+  const [roomy, tight] = [false, true].map((tight) =>
+    layoutSpaceTime(told.trace, { size: 'mini', width: 374, tight, ...told }),
+  ) as [SpaceTimeLayout, SpaceTimeLayout];
+  const letters = ({ labels }: SpaceTimeLayout) => labels.flatMap(({ text }) => text).join(' ').length;
+  expect(tight.height).toBeLessThan(roomy.height * 0.85);
+  expect(letters(tight)).toBeGreaterThanOrEqual(letters(roomy));
+  expect([...troubleReading(tight), ...silentCauses(tight)]).toEqual([]);
+});
+
 describe('two leaders of one term', () => {
   const layout = layoutSpaceTime(twoLeaders.trace, { size: 'full', width: 806, ...twoLeaders });
   const said = layout.labels.map(({ text }) => text.join(' '));

@@ -24,6 +24,8 @@ export interface SpaceTimeOptions {
   height?: number;
   /** Pixels along the time axis to fill if possible. A short diagram spreads out. */
   fill?: number;
+  /** Whether to spend more work on a shorter diagram with as many words. */
+  tight?: boolean;
   direction?: Direction;
   /** Index of the event at which the rule broke; without one nothing is faded. */
   violatedAt?: number;

@@ -37,7 +37,7 @@ export interface SpaceTimeProps {
   onActive?: (index: number | null) => void;
   /** `false` if the page tells the story in its own way, such as a table. */
   list?: boolean;
-  /** Whether a diagram that is taller than the screen scrolls by itself, starting at the violation. */
+  /** Whether to keep to the first screen: the diagram is drawn tightly, and a tall one scrolls to the violation. */
   fits?: boolean;
 }
 
@@ -62,8 +62,8 @@ export function SpaceTime({
   const [box, width] = useWidth<HTMLDivElement>(size === 'mini' ? 376 : 760);
   const [own, setOwn] = useState<number | null>(null);
   const layout = useMemo(
-    () => layoutSpaceTime(trace, { size, width, violatedAt, causes, rule, arrivesLater }),
-    [trace, size, width, violatedAt, causes, rule, arrivesLater],
+    () => layoutSpaceTime(trace, { size, width, violatedAt, causes, rule, arrivesLater, tight: fits }),
+    [trace, size, width, violatedAt, causes, rule, arrivesLater, fits],
   );
   const direct = useMemo(() => causality(trace), [trace]);
   const here = own ?? active ?? null;
@@ -78,7 +78,15 @@ export function SpaceTime({
   const violationY = layout.rule?.y;
   useEffect(() => {
     const element = scroller.current;
-    if (element && violationY !== undefined) element.scrollTop = violationY + margin - element.clientHeight;
+    if (!element || violationY === undefined) return;
+    // A hidden pane cannot scroll, so wait until the diagram has a size.
+    const observer = new ResizeObserver(() => {
+      if (element.clientHeight === 0) return;
+      element.scrollTop = violationY + margin - element.clientHeight;
+      observer.disconnect();
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
   }, [violationY]);
   // An event that the page highlights may have scrolled out of view.
   const activeY = own === null ? layout.ys[active ?? -1] : undefined;

@@ -23,6 +23,8 @@ const fewEvents = 40;
  */
 const untangledEvents = 200;
 const manyEvents = 1500;
+/** Tightening costs up to two layouts per event, and a longer diagram scrolls anyway. */
+const tightenedEvents = 20;
 
 export function placeWords(plan: Plan, telling: Telling | null) {
   const room = new Map<number, number>();
@@ -34,7 +36,10 @@ export function placeWords(plan: Plan, telling: Telling | null) {
     const { marks } = laidOut;
     const { labels, crowded } = speak(plan, marks, telling, round <= 4 && trace.events.length <= fewEvents);
     const pierced = round < rounds && trace.events.length <= untangledEvents ? piercedBy(marks) : [];
-    if (round >= rounds || crowded.length + pierced.length === 0 || options.height) return { ...laidOut, labels };
+    if (round >= rounds || crowded.length + pierced.length === 0 || options.height) {
+      const spoken = { ...laidOut, labels };
+      return options.tight && trace.events.length <= tightenedEvents ? tightened(plan, telling, room, spoken) : spoken;
+    }
     for (const index of pierced) room.set(index, (room.get(index) ?? 0) + measures.row * 0.35);
     for (const index of crowded) {
       room.set(index, (room.get(index) ?? 0) + measures.row * 0.6);
@@ -42,6 +47,36 @@ export function placeWords(plan: Plan, telling: Telling | null) {
     }
     laidOut = layoutMarks(plan, room);
   }
+}
+
+type Spoken = ReturnType<typeof layoutMarks> & { labels: Label[] };
+
+/**
+ * Takes back room that bought nothing: a round gives room to every crowded event, although some labels never fit and
+ * others fit once a neighbour has moved.
+ */
+function tightened(plan: Plan, telling: Telling, given: ReadonlyMap<number, number>, roomy: Spoken): Spoken {
+  let [room, best] = [given, roomy];
+  for (const [index, pixels] of given)
+    for (const less of [0, pixels / 2]) {
+      const tried = new Map(room).set(index, less);
+      const laidOut = layoutMarks(plan, tried);
+      const spoken = { ...laidOut, labels: speak(plan, laidOut.marks, telling, false).labels };
+      if (!isAsClear(spoken, best)) continue;
+      [room, best] = [tried, spoken];
+      break;
+    }
+  return best;
+}
+
+function isAsClear(one: Spoken, other: Spoken): boolean {
+  const letters = ({ labels }: Spoken) => labels.flatMap(({ text }) => text).join(' ').length;
+  const numbers = ({ marks }: Spoken) => marks.events.filter(({ badgeAt }) => badgeAt).length;
+  return (
+    letters(one) >= letters(other) &&
+    numbers(one) >= numbers(other) &&
+    piercedBy(one.marks).length <= piercedBy(other.marks).length
+  );
 }
 
 /** `crowded` lists the events whose label, or whose message's label, did not fit. */
