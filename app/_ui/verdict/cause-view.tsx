@@ -12,8 +12,10 @@ export function CauseView({ finding: { violation, title }, ...links }: { finding
         <span className="mb-1 block text-12 font-normal text-ink-2">Where the mistake starts</span>{' '}
         <WithCode>{title}</WithCode>
       </h3>
-      {/* The sentence is about another execution than the one above, so it has no numbers here. */}
-      <p className="explain mt-1">{withCode(violation.message)}</p>
+      {/* The judge shrinks each counterexample by itself, so these nodes and times need not be in the picture above. */}
+      <p className="explain mt-1">
+        <span className="text-ink-2">From another counterexample:</span> {withCode(violation.message)}
+      </p>
       <Pointers violation={violation} {...links} />
     </div>
   );

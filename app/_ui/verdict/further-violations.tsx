@@ -37,7 +37,7 @@ function Folded({ finding: { violation, title, why }, ...links }: { finding: Fin
         </span>
         {violation.bonus && <span className="tag">missed bonus</span>}
       </button>
-      {open && <ViolationView {...{ violation, why }} {...links} />}
+      {open && <ViolationView {...{ violation, title, why }} {...links} />}
     </li>
   );
 }

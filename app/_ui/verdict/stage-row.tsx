@@ -11,7 +11,8 @@ const words: Record<StageResult['outcome'], string> = {
 };
 
 export function StageRow({ stages }: { stages: readonly StageResult[] | undefined }) {
-  if (!stages?.length) return null;
+  // A single stage would only repeat the heading.
+  if (!stages || stages.length < 2) return null;
   return (
     <ol className="stage-row" aria-label="Stages">
       {stages.map(({ id, title, outcome }) => (

@@ -33,11 +33,14 @@ it('opens with the harm and its picture, and says under it where the mistake sta
   const verdict = failed(
     { invariant: 'cause', message: 'A vote counted twice.', line: 23 },
     { invariant: 'other' },
-    { invariant: 'harm', message: 'Two led.', harm: true },
+    { invariant: 'harm', message: 'Two led.', harm: true, line: 99 },
   );
   const text = textOf(viewOf(verdict, { harm: { title: 'Today’s title', why: 'Writes get lost.' } }));
   expect(text).toMatch(/^ Failed [^T]* Title of harm Two led\. 1 ▣ .*Why it matters\. Writes get lost\./);
-  expect(text).toMatch(/▣ .*Where the mistake starts Title of cause A vote counted twice\. On line 23\./);
+  expect(text).toMatch(
+    /▣ .*Where the mistake starts Title of cause From another counterexample: A vote counted twice\. On line 23\./,
+  );
+  expect(text).not.toContain('line 99');
   expect(text).toContain('Other counterexamples Title of cause Title of other Rules');
 });
 
@@ -58,7 +61,7 @@ it('names the function, and no line, if the judge knows only the function', () =
 it('gives an older verdict today’s title, or words made from the id of a rule that is gone', () => {
   const verdict = { ...failed({ invariant: 'kept' }, { invariant: 'since-removed' }), rules: undefined };
   const text = textOf(viewOf(verdict, { kept: { title: 'Today’s title', why: 'Because.' } }));
-  expect(text).toMatch(/Today’s title It went wrong.*Rule kept .*Other counterexamples Since removed/);
+  expect(text).toMatch(/Today’s title It went wrong.*Other counterexamples Since removed/);
 });
 
 it('folds the seed, the hashes, the counts and the coverage under Details', () => {
@@ -118,4 +121,10 @@ it('says that a pass of a part covers only that part', () => {
   const pass = passedWith([ruleThat('held', 'a')]);
   expect(textOf(viewOf({ ...pass, part: 'process' }))).toContain('This pass covers the clock rules only.');
   expect(textOf(viewOf(pass))).not.toContain('covers');
+});
+
+it('draws no row for a single stage', () => {
+  const pass = passedWith([ruleThat('held', 'a')]);
+  expect(textOf(viewOf({ ...pass, stages: stages('held') }))).toContain('Process held');
+  expect(textOf(viewOf({ ...pass, stages: stages('held').slice(0, 1) }))).not.toContain('Process held');
 });

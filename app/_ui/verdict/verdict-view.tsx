@@ -106,8 +106,7 @@ function Failed({ verdict, explained, submission, lineNow, onReveal }: BodyProps
             <WithCode>{lead.title}</WithCode>
           </h3>
           <ViolationView
-            violation={lead.violation}
-            why={lead.why}
+            {...lead}
             cause={cause && <CauseView finding={cause} {...links} />}
             first
             {...{ submission, kata: verdict.kata, ...links }}

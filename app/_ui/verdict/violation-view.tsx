@@ -18,6 +18,8 @@ export interface ViolationLinks extends LineLinks {
 
 interface ViolationViewProps extends ViolationLinks {
   violation: Violation;
+  /** The rule's title. Here and in `why`, code is in backticks. */
+  title: string;
   /** Why the rule matters. */
   why?: string;
   /** Whether the verdict opens with it. */
@@ -28,6 +30,7 @@ interface ViolationViewProps extends ViolationLinks {
 
 export function ViolationView({
   violation,
+  title,
   why,
   first = false,
   cause,
@@ -38,15 +41,14 @@ export function ViolationView({
   const { invariant, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
-  const pointers = <Pointers violation={violation} {...links} />;
   return (
     <>
       <p className="explain mt-1">
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
-      {!cause && pointers}
+      {!cause && <Pointers violation={violation} {...links} />}
       <Execution
-        name={`Counterexample for ${invariant}`}
+        name={`Counterexample for “${title.replaceAll('`', '')}”`}
         rule={invariant}
         fits={first}
         {...{ counterexample, telling, active, setActive }}
@@ -57,10 +59,8 @@ export function ViolationView({
             <b className="font-medium text-ink">Why it matters.</b> <WithCode>{why}</WithCode>
           </p>
         )}
-        {cause && pointers}
-        <p className="mt-1 text-12 text-ink-3">
-          Rule <code translate="no">{invariant}</code>
-        </p>
+        {/* The harm's line is only where it came to light, so the cause alone names a place in the code. */}
+        {cause && <RuleLinks rule={invariant} />}
         {cause}
       </Execution>
     </>

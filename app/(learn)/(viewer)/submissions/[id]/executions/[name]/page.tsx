@@ -24,8 +24,10 @@ const executionWords = new Map([
 
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
   const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
-  const execution = executionWords.get(name) ?? decodeURIComponent(name);
-  return { title: executionTitle(execution, await selectOptionalSubmissionName(actor, id)) };
+  const submission = await selectOptionalSubmissionName(actor, id);
+  const rule = submission && (await findRule(submission.kata, decodeURIComponent(name)));
+  const execution = executionWords.get(name) ?? rule?.title.replaceAll('`', '') ?? decodeURIComponent(name);
+  return { title: executionTitle(execution, submission) };
 }
 
 export default async function ExecutionPage({ params }: { params: Params }) {
