@@ -38,6 +38,7 @@ execution(
   async ({ signedIn: page, address }) => {
     await page.goto(`${address}?at=99`);
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    expect(await page.title()).toContain(`${title}, step by step`);
     await expect(current(page)).toContainText('Receives a message');
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
     await takeScreenshots(page, 'execution', expectAccessible, { thorough: true });
@@ -62,6 +63,25 @@ execution(
     await expect(current(page)).toBeVisible();
     await page.getByRole('button', { name: 'State' }).click();
     await expect(page.getByRole('rowheader', { name: 'Lamport' }).first()).toBeVisible();
+  },
+);
+
+execution(
+  'a phone opens a tall diagram at its violation, and leaves the panes’ widths alone',
+  async ({ signedIn: page, store }) => {
+    await store(verdictShowing('raft-election', twoLeaders, twoLeadersCited), twoLeadersCited.rule);
+    const workbench = new Workbench(page);
+    await page.setViewportSize({ width: 390, height: 700 });
+    await page.goto('/katas/raft-election');
+    await page.locator('[data-editor=ready]').waitFor({ state: 'attached' });
+    await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: 'Verdict' }).click();
+    await expect(workbench.verdict.locator('.badge-broken')).toBeInViewport();
+    await expect(workbench.verdict.getByRole('img', { name: /^Node 0 starts/ })).not.toBeInViewport();
+
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.reload();
+    await workbench.untilReady();
+    expect((await workbench.editor.boundingBox())?.width).toBeGreaterThan(680);
   },
 );
 

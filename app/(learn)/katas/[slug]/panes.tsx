@@ -59,7 +59,8 @@ export function Panes({ layout, dock, front, side, ...panes }: PanesProps) {
       columns={columnsOf[dock]}
       rows={rowsOf[dock]}
       defaultLayout={kept[dock]}
-      onLayoutChanged={({ columns, rows }) => {
+      // A narrow window squeezes the panes, and a wide one must not inherit those sizes.
+      onLayoutChanged={(shown, { requestedLayout: { columns, rows } = shown }) => {
         const changed = withSizes({ ...kept, dock }, columns, rows);
         setKept(changed);
         document.cookie = layoutCookieText(changed);
