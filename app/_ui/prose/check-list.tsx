@@ -1,9 +1,7 @@
-/** The checks that an analysis must pass before it is submitted, one per line with its status and figure. */
+/** The checks that an analysis must pass before it is submitted, one per line with its status. */
 import { Check, CircleDashed, Flag } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { totalWords, type Finding } from '../../../content/katas/outage-postmortem/findings.ts';
 import { Status } from '../status.tsx';
-import { count } from '../verdict/words.ts';
 
 export function CheckList({ findings }: { findings: readonly Finding[] }) {
   return (
@@ -27,27 +25,10 @@ export function CheckList({ findings }: { findings: readonly Finding[] }) {
             {finding.message}
             {finding.check === 'words' && <WordsMeter words={finding.words} />}
           </span>
-          <span className="num text-ink-3">{figureOf(finding)}</span>
         </li>
       ))}
     </ul>
   );
-}
-
-function figureOf(finding: Finding): ReactNode {
-  switch (finding.check) {
-    case 'answers':
-      return `${finding.answered} of 6`;
-    case 'words':
-      return count(finding.words);
-    case 'concepts':
-      return `${finding.cited} of 15`;
-    case 'quotation':
-    case 'incident':
-    case 'verbatim':
-    case 'size':
-      return null;
-  }
 }
 
 /** The meter extends a hundred words past the maximum. */

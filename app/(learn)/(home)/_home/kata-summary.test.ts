@@ -30,6 +30,7 @@ it('nothing done: nothing to say, and nothing due', () => {
     attempts: 0,
     passed: 0,
     solved: false,
+    inPart: false,
     bestMs: null,
     running: null,
     waitingSince: null,
@@ -75,13 +76,13 @@ it('counts timed attempts, and practice that has a submission', () => {
 it('a whole pass opens the solutions even if a regrade put a pass of a part before it', () => {
   const started = attempt('logical-clocks', 'from-memory');
   const late = submission(started, { at: new Date(started.deadlineAt!.getTime() + minuteMs) });
-  expect(summary([submission(started, { part: 'process' }), late]).solved).toBe(true);
+  expect(summary([submission(started, { part: 'process' }), late])).toMatchObject({ solved: true, inPart: false });
 });
 
 it('a quick pass of a part sets no best time, opens no solutions and is repeated like an ordinary pass', () => {
   const started = attempt('logical-clocks', 'from-memory');
   const part = summary([submission(started, { part: 'process', usedMs: minuteMs })], started.startedAt);
-  expect(part).toMatchObject({ passed: 1, solved: false, bestMs: null });
+  expect(part).toMatchObject({ passed: 1, solved: false, inPart: true, bestMs: null });
   expect(part.again).toEqual(summary([submission(started, { usedMs: 15 * minuteMs })], started.startedAt).again);
 });
 

@@ -18,6 +18,8 @@ export interface KataSummary {
   passed: number;
   /** Whether one of them passed the whole kata, which opens the solutions. */
   solved: boolean;
+  /** Whether it has passes, but each covers only a part. */
+  inPart: boolean;
   /** The shortest time to a whole pass that counts. Null if there is none. */
   bestMs: number | null;
   /** The open timed attempt, if any. */
@@ -45,12 +47,15 @@ export function summariseKata(
   const waiting = evidence.find((one) => one.counting.kind === 'waits');
   const handedIn = new Set(evidence.map(({ attempt }) => attempt.id));
   const lastAt = Math.max(...records.filter((record) => record.kata === kata.slug).map(({ at }) => at.getTime()));
+  const passed = evidence.filter(hasPassed).length;
+  const solved = records.some(
+    (one) => one.kind === 'submission' && one.kata === kata.slug && one.outcome === 'passed' && one.part === null,
+  );
   return {
     attempts: own.filter(({ id, mode }) => mode !== 'practice' || handedIn.has(id)).length,
-    passed: evidence.filter(hasPassed).length,
-    solved: records.some(
-      (one) => one.kind === 'submission' && one.kata === kata.slug && one.outcome === 'passed' && one.part === null,
-    ),
+    passed,
+    solved,
+    inPart: !prose && passed > 0 && !solved,
     bestMs: counting.length > 0 ? Math.min(...counting.map(usedMsOf)) : null,
     running: own.find((attempt) => isOpen(attempt, now)) ?? null,
     waitingSince: waiting?.kind === 'analysis' ? waiting.writing.at : null,

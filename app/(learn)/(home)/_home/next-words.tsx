@@ -5,7 +5,6 @@ import type { Kata } from '../../../../content/kata.ts';
 import { wayInto } from '../../../../content/standing/next-best-step.ts';
 import type { SubmissionRecord } from '../../../../content/standing/standing-record.ts';
 import type { NextBestStep } from '../../../../content/standing/standing.ts';
-import { counted } from '../../../../contract/text/counted.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { ButtonLook } from '../../../_ui/button.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
@@ -68,12 +67,10 @@ export function nextWords(next: NextStep, violation: Violation | null): NextWord
 function advance({ step, kata, first, mend }: NextStep & { kind: 'advance' }, violation: Violation | null): NextWords {
   return {
     title: titleOf({ step, first }),
-    text:
-      (mend && mendText(mend, violation)) ??
-      (first && kata ? `${kata.summary}${step.kata === firstKata.slug ? ' This is the first kata.' : ''}` : step.text),
+    text: (mend && mendText(mend, violation)) ?? (first && kata ? kata.summary : step.text),
     acts: [
       { href: step.href, word: step.act, look: 'primary' },
-      ...(kata && kata.languages.length > 0 && step.kind === 'begin' ? [otherWay(kata, step)] : []),
+      ...(!first && kata && kata.languages.length > 0 && step.kind === 'begin' ? [otherWay(kata, step)] : []),
       ...(mend
         ? [
             {
@@ -108,15 +105,12 @@ function mendText({ outcome, unfinished, headline }: SubmissionRecord, violation
         <WithCode>{headline ?? ''}</WithCode>
       </>
     );
-  if (violation && headline) {
-    const events = violation.counterexample.trace.events.length;
+  if (violation && headline)
     return (
       <>
-        Your last submission broke the rule “<WithCode>{headline}</WithCode>”. The shortest counterexample found has{' '}
-        {counted(events, 'event')}.
+        Your last submission broke the rule “<WithCode>{headline}</WithCode>”.
       </>
     );
-  }
   switch (outcome) {
     case 'crashed':
       return 'Your last submission threw an error. The verdict shows the message and the line.';

@@ -7,7 +7,7 @@ import { Status } from '../../../_ui/status.tsx';
 import type { KataSummary } from './kata-summary.ts';
 
 export function ProgressCell({ summary, needed }: { summary: KataSummary; needed: RequirementStep | null }) {
-  const { running, passed, waitingSince, lastAt } = summary;
+  const { running, passed, inPart, waitingSince, lastAt } = summary;
   if (running)
     return (
       <>
@@ -30,7 +30,7 @@ export function ProgressCell({ summary, needed }: { summary: KataSummary; needed
   const left = passed > 0 && needed?.step.kind === 'begin' && needed.standing.missing;
   return (
     <>
-      <span>{passed === 0 ? 'Not passed yet' : 'Passed'}</span>
+      <span>{passed === 0 ? 'Not passed yet' : inPart ? 'Part passed' : 'Passed'}</span>
       {left && <span className="text-12 text-ink-2">{left}</span>}
       {passed === 0 && <Note before="last attempt" at={lastAt} />}
     </>

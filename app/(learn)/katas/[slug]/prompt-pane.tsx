@@ -34,7 +34,6 @@ export function PromptPane({ shown, contentChanged, note, kata, onShow, bodyRef 
   const foot = (
     <p className="pane-foot">
       <span className="grow truncate">{kata.source}</span>
-      <span className="whitespace-nowrap">{kata.limitMinutes} min when timed</span>
       {/* Opens in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
       {shown !== null && (
         <Link href="/concepts" target="_blank">

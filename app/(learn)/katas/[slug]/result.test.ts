@@ -43,7 +43,7 @@ test('a pass in time says how long it took, and how that compares', () => {
 test('a pass of a part sets no best time, and is compared with none', () => {
   const part = row('b', { mode: 'from-memory', passed: { ...passedAfter(3).passed, part: 'process' } });
   expect(personalBestMs([part, row('a')])).toBe(12 * minute);
-  expect(passedSentence(part, [part, row('a')])).toBe('Passed in 3:00 of 20:00. No hints used.');
+  expect(passedSentence(part, [part, row('a')])).toBe('Passed in 3:00 of 20:00.');
 });
 
 test('passes in overtime and practice are kept, with a note that they don’t count', () => {

@@ -13,8 +13,8 @@ const wasGivenUp = ({ mode, state }: AttemptRow): boolean =>
   isGivenUp({ mode, end: state.kind === 'ended' ? state.end : null });
 
 /**
- * The fastest time in milliseconds among attempts that count: timed, passed whole within the limit and not given up. Null if
- * there are none.
+ * The fastest time in milliseconds among attempts that count: timed, passed whole within the limit and not given up.
+ * Null if there are none.
  */
 export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
   const times = attempts.flatMap((one) =>
@@ -49,7 +49,8 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
           : `Your best is ${clockText(best)}.`,
       );
   }
-  return [...sentences, hintsSentence(attempt.hintsOpened)].join(' ');
+  if (mode !== 'from-memory') sentences.push(hintsSentence(attempt.hintsOpened));
+  return sentences.join(' ');
 }
 
 /** "The second requirement is met." Null if the attempt counts towards none. */

@@ -10,7 +10,8 @@ import { argumentSentence, passedSentence } from '../../result.ts';
 import { achievement } from './after-pass.ts';
 import type { Passed } from './load-passed.ts';
 
-export function PassedHead({ kata, passed: { pass, verdict, attempts, progress } }: { kata: Kata; passed: Passed }) {
+export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
+  const { pass, verdict, attempts, progress, compared } = passed;
   const { standing, read } = progress;
   const row = attempts.find(({ id }) => id === pass.attempt.id);
   const shortfall = argumentSentence(standing.requirements, pass.attempt.id);
@@ -19,7 +20,9 @@ export function PassedHead({ kata, passed: { pass, verdict, attempts, progress }
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
-        <h1>{kata.title}, passed</h1>
+        <h1>
+          {kata.title}, {compared ? 'passed' : 'part passed'}
+        </h1>
         <p className="mt-1 text-ink-2">
           {attemptName(pass.attempt)}. {row && passedSentence(row, attempts)}
         </p>

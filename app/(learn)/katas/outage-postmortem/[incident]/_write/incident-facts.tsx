@@ -27,7 +27,8 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
     <>
       <h2 className="prompt-title">{title}</h2>
       <p className="mt-1 text-13 text-ink-2">
-        {publisher}, {dayOf(incident)}; {duration}
+        {publisher}, {dayOf(incident)}
+        <span className="block">Outage lasted: {duration}</span>
       </p>
       <p className="my-3">
         <a className={buttonClass()} href={url} target="_blank" rel="noopener noreferrer">

@@ -49,7 +49,7 @@ export function StartPane({ page, controls }: { page: AnalysisDeskProps; control
             <h3>
               Practice <Limit text="no limit" />
             </h3>
-            <p>No time limit. Your analysis is still reviewed, but doesn’t count towards the standard.</p>
+            <p>Your analysis is still reviewed, but doesn’t count towards the standard.</p>
             <StartForm
               mode="practice"
               post={post}
