@@ -1,5 +1,5 @@
 'use client';
-/** Links from a broken rule to its sentence in the prompt and to its hint. The kata's own page follows them in place. */
+/** Links from a broken rule to its sentence in the prompt and to its hint. The kata's page follows them in place. */
 import { createContext, use, type ReactNode } from 'react';
 import type { RuleGuide } from '../../../content/kata-files/markers.ts';
 import { anchorOf, type Place } from './place.ts';

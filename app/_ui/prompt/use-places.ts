@@ -1,5 +1,5 @@
 'use client';
-/** Follows links to a rule's sentence or to a hint on a kata's own page, whether clicked there or given as its address. */
+/** Follows links to a rule's sentence or to a hint on a kata's page, whether clicked there or given as its address. */
 import { useEffect, useRef, type RefObject } from 'react';
 import type { HintsHandle } from '../attempt/hints.tsx';
 import { anchorOf, placeOf, type Place } from './place.ts';

@@ -18,7 +18,7 @@ const breaks = (id: string): ReplayFinding => ({
   violation: failedWith([], [id]).violations[0]!,
 });
 const throws: ReplayFinding = { kind: 'crashed', error: 'Error: no' };
-const nothing: ReplayFinding = { kind: 'nothing' };
+const nothing: ReplayFinding = { kind: 'nothing', trace: { nodes: 1, events: [] } };
 
 it.each([
   ['It still breaks', 'broken', 'broken', breaks('asked')],
@@ -26,6 +26,8 @@ it.each([
   ['Your code threw', 'broken', 'held', throws],
   ['It no longer breaks here', 'held', 'held', nothing],
   ['It no longer breaks here', 'held', 'not-reached', nothing],
+  ['It no longer breaks here', 'held', 'held', { kind: 'nothing' }],
+  ['Nothing to check', 'caution', 'not-reached', { kind: 'nothing' }],
   ['It still throws', 'broken', 'crash', throws],
   ['A rule breaks', 'broken', 'crash', breaks('other')],
   ['It no longer throws here', 'held', 'crash', nothing],

@@ -33,6 +33,13 @@ export function answerOf(report: ReplayReport): ReplayAnswer {
         sentence: `${whatChanged(rule)} But your code breaks the rule below.`,
       };
     case 'nothing':
+      // A rule about the source's text has no execution that could have taken another course.
+      if (rule?.outcome === 'not-reached' && found.trace === undefined)
+        return {
+          tone: 'caution',
+          heading: 'Nothing to check',
+          sentence: `The judge didn’t check “${rule.title}”, because that part isn’t written.`,
+        };
       // A right fix often avoids the rule's situation altogether: with one vote counted once, nobody becomes leader.
       return {
         tone: 'held',

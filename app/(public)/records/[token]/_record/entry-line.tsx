@@ -47,7 +47,7 @@ function factsOf(entry: RecordEntry): string {
     case 'attempt': {
       const { attempt, at, usedMs, part, argument } = entry;
       const argued = argument ? `, with an argument of ${argument.words} words${acceptedWords(argument)}` : '';
-      const how = [modeWords[attempt.mode], part && partOnly(part).replaceAll('`', '')].filter(Boolean).join(', ');
+      const how = [modeWords[attempt.mode], part && partOnly(part)].filter(Boolean).join(', ');
       return `${nameOf(entry)}, ${how}, passed ${dayOf(at)} in ${clockText(usedMs)} min${argued}`;
     }
     case 'analysis': {
