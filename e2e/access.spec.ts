@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { findRule } from '../content/kata-files/read-rules.ts';
 import { addresses, type Answer } from '../contract/access/addresses.ts';
 import { roles } from '../contract/access/roles.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
@@ -97,12 +98,13 @@ function answerOf({ status, headers }: Response): Answer | number {
 
 const ownerName = 'Olive Owner';
 const clocks = 'Lamport and vector clocks';
+const ruleTitle = (await findRule('logical-clocks', 'merge-takes-maximum'))!.title.replaceAll('`', '');
 
 /** What a parameterised page's title must name, by the start of its address. If two match, the first wins. */
 const subjects: [string, string][] = [
   ['/attempts/', `Attempt 1 · ${clocks}`],
   ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
-  ['/cohorts/[id]/rules/', `merge-takes-maximum · ${cohortName}`],
+  ['/cohorts/[id]/rules/', `${ruleTitle} · ${cohortName}`],
   ['/cohorts/', cohortName],
   ['/shared/', cohortName],
   ['/concepts/', 'Quorum'],

@@ -1,3 +1,4 @@
+import { findRule } from '../content/kata-files/read-rules.ts';
 import { signIn } from './harness/account.ts';
 import { cohortName, failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
@@ -79,7 +80,9 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   const reason = row.getByRole('button', { name: '4 tries, same rule' });
   await expect(reason).toBeVisible();
   await reason.focus();
-  await expect(page.getByRole('tooltip', { name: invariant })).toBeVisible();
+  const title = (await findRule('logical-clocks', invariant))!.title.replaceAll('`', '');
+  await expect(page.getByRole('tooltip', { name: `broke “${title}”` })).toBeVisible();
+  await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${invariant}$`));
   await takeScreenshots(page, 'cohort', expectAccessible, { thorough: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();

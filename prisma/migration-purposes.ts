@@ -18,4 +18,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261222190056_regrades': 'Adds a table for regrades and the verdicts that they replace.',
   '20261222190834_quota_use': 'Adds a table that counts each account’s use of its quotas.',
   '20261225125838_publication_undo': 'Adds titles, word counts and undo steps to imported outage reports.',
+  '20261226184000_stage_progress': 'Rewrites every submission to derive how far it got through its kata’s stages.',
 };

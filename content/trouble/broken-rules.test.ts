@@ -32,6 +32,18 @@ it('takes an unwritten part neither for a broken rule nor for a mended one', () 
   ]);
 });
 
+it('takes a rule for mended by a verdict that skips stages only if it held there', () => {
+  const progress = { unfinished: false, stages: 4, started: 2, held: 1, heldRules: ['a'] };
+  const partial: Try[] = [
+    { ...crashed, progress: { ...progress, unfinished: true } },
+    { ...failed('c'), progress },
+    { outcome: 'passed', rules: [], progress },
+  ];
+  for (const last of partial)
+    expect(brokenRulesOf([failed('a', 'b'), last]).slice(0, 2)).toMatchObject([{ mended: true }, { mended: false }]);
+  expect(brokenRulesOf([failed('a'), { ...crashed, progress }])).toMatchObject([{ mended: false }]);
+});
+
 it('finds the middle', () => {
   expect([[], [7], [9, 1, 5], [4, 1]].map(medianOf)).toEqual([null, 7, 5, 2.5]);
 });

@@ -15,7 +15,7 @@ export interface RuleBroken {
   mended: boolean;
 }
 
-/** Reads a submission's `brokenRules` column. A stage that is not started breaks no rule, so its stand-in is left out. */
+/** Reads a submission's `brokenRules` column, without the stand-in for a stage that is not started. */
 export const rulesIn = (column: string): string[] => column.split(',').filter((id) => id !== '' && id !== notStartedId);
 
 /** Returns rules in the order they were first broken. `tries` are one learner's tries of one kata, oldest first. */
@@ -23,17 +23,20 @@ export function brokenRulesOf(tries: readonly Try[]): RuleBroken[] {
   const counts = new Map<string, number>();
   for (const { rules } of tries) for (const rule of rules) counts.set(rule, (counts.get(rule) ?? 0) + 1);
   return [...counts].map(([rule, count]) => {
-    const latest = tries.findLast((one) => one.rules.includes(rule) || keepsOthers(one));
+    const latest = tries.findLast((one) => one.rules.includes(rule) || keeps(one, rule));
     return { rule, tries: count, mended: !latest?.rules.includes(rule) };
   });
 }
 
 /**
- * Whether the rules that a try doesn't name hold. A crash is inconclusive, and so is a verdict with no room for more
- * violations, or one that failed only because it is unfinished.
+ * Whether a try that doesn't name the rule shows that it holds. A crash is inconclusive, and so is a verdict with no
+ * room for more violations. If only some of the kata was judged, the verdict says nothing about the other rules.
  */
-const keepsOthers = ({ outcome, rules }: Try): boolean =>
-  outcome === 'passed' || (outcome === 'failed' && rules.length > 0 && rules.length < violationsShown);
+function keeps({ outcome, rules, progress }: Try, rule: string): boolean {
+  if (progress?.heldRules?.includes(rule) === false) return false;
+  if (outcome === 'passed' || progress?.unfinished) return true;
+  return outcome === 'failed' && rules.length > 0 && rules.length < violationsShown;
+}
 
 /** The middle figure, or the mean of the middle two. Null for an empty list. */
 export function medianOf(figures: readonly number[]): number | null {

@@ -1,6 +1,7 @@
 /** Words the reason a learner is stuck: a mark beside their name, and a sentence that explains it. */
 import { counted } from '../../contract/text/counted.ts';
 import { findKata } from '../catalogue.ts';
+import { stagesHeld } from './progress.ts';
 import { stuckThresholds, type Stuck, type Try } from './stuck.ts';
 
 const minuteMs = 60_000;
@@ -9,7 +10,7 @@ const dayMs = 24 * 60 * minuteMs;
 export interface StuckWords {
   /** A few words: "7 tries, same rule". */
   mark: string;
-  /** A sentence. Names the kata and, by its id, the rule. */
+  /** A sentence. Names the kata and the rule. */
   why: string;
 }
 
@@ -24,7 +25,8 @@ const endings: Record<Try['outcome'], [mark: string, why: string]> = {
   passed: ['passed', 'passed'],
 };
 
-export function stuckWords(stuck: Stuck): StuckWords {
+/** `nameRule` gives a rule's title for a page, and its id for an export. */
+export function stuckWords(stuck: Stuck, nameRule: (kata: string, rule: string) => string): StuckWords {
   const title = stuck.kata === null ? null : (findKata(stuck.kata)?.title ?? stuck.kata);
   switch (stuck.kind) {
     case 'time': {
@@ -39,13 +41,18 @@ export function stuckWords(stuck: Stuck): StuckWords {
           }
         : {
             mark: `${stuck.tries} tries, same rule`,
-            why: `${title}: each of the last ${stuck.tries} tries broke ${stuck.rule}.`,
+            why: `${title}: each of the last ${stuck.tries} tries broke ${nameRule(stuck.kata, stuck.rule)}.`,
           };
     case 'failures':
       return {
         mark: stuck.rules > 1 ? `${stuck.tries} tries, ${stuck.rules} rules` : `${stuck.tries} tries`,
         why: `${title}: the last ${stuck.tries} tries failed${stuck.rules > 1 ? `, breaking ${stuck.rules} different rules` : ''}.`,
       };
+    case 'same-stage': {
+      const held = stagesHeld(stuck.progress);
+      const where = held === null ? 'no stage holds' : `still at ${held} stages`;
+      return { mark: `${stuck.tries} tries, same stage`, why: `${title}: ${where} after ${stuck.tries} tries.` };
+    }
     case 'silent-after-failure':
       return {
         mark: `inactive ${spanOf(stuck.silentMs)} after a failure`,
@@ -66,6 +73,7 @@ export function stuckWords(stuck: Stuck): StuckWords {
 export const stuckRules: readonly string[] = [
   `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
   `${stuckThresholds.failedTries} tries in a row fail`,
+  `${stuckThresholds.sameStageTries} tries in a row stay at the same stage`,
   `no activity for ${spanOf(stuckThresholds.silentInAttemptMs)} after a failure, in an open attempt`,
   `no activity for ${spanOf(stuckThresholds.silentAfterFailureMs)} after a failure`,
   `no activity for ${spanOf(stuckThresholds.idleMs)}, with requirements still unmet`,

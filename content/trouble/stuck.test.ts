@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stuckOn, type KataWork, type LearnerWork, type Try } from './stuck.ts';
+import { stuckOn, type KataWork, type LearnerWork, type Stuck, type Try } from './stuck.ts';
 import { stuckRules, stuckWords } from './stuck-words.ts';
 
 const now = new Date('2026-03-10T12:00:00Z');
@@ -9,6 +9,11 @@ const day = 24 * 60;
 type At = Try & { at: Date };
 const failed = (minutesAgo: number, ...rules: string[]): At => ({ at: ago(minutesAgo), outcome: 'failed', rules });
 const ended = (minutesAgo: number, outcome: Try['outcome']): At => ({ at: ago(minutesAgo), outcome, rules: [] });
+/** Of four stages, `held` hold. With a rule, the next one breaks it. */
+const staged = (held: number, rule?: string, started = rule ? held + 1 : held): At => ({
+  ...(rule ? failed(15, rule) : ended(15, 'crashed')),
+  progress: { unfinished: !rule, stages: 4, started, held, heldRules: null },
+});
 const raft = (tries: At[], done = false): KataWork => ({
   kata: 'raft-election',
   done,
@@ -24,16 +29,17 @@ const open = (over: object = {}) => ({
   ...over,
 });
 
+const wordsOf = (stuck: Stuck) => stuckWords(stuck, (_, rule) => `“${rule}”`);
 /** The marks' texts. A row shows the first. */
 const marksOf = (work: Partial<LearnerWork>): string[] =>
-  stuckOn({ left: true, katas: [], open: [], seenAt: ago(1), ...work }, now).map((stuck) => stuckWords(stuck).mark);
+  stuckOn({ left: true, katas: [], open: [], seenAt: ago(1), ...work }, now).map((stuck) => wordsOf(stuck).mark);
 
 describe('a learner is stuck', () => {
   it('when the last tries all break one rule, even if they break others too', () => {
     const tries = [failed(40, 'x'), failed(30, 'a', 'b'), failed(20, 'b'), failed(10, 'c', 'b'), failed(5, 'b', 'c')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, same rule']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
-    expect(stuckWords(stuck!).why).toBe('Raft leader election: each of the last 4 tries broke b.');
+    expect(wordsOf(stuck!).why).toBe('Raft leader election: each of the last 4 tries broke “b”.');
     expect(marksOf({ katas: [raft(tries.slice(2))] })).toEqual([]);
   });
 
@@ -46,6 +52,23 @@ describe('a learner is stuck', () => {
     const tries = [...'abcdef'].map((rule, index) => failed(80 - index, rule));
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, 6 rules']);
     expect(marksOf({ katas: [raft([ended(90, 'passed'), ...tries.slice(1)])] })).toEqual([]);
+  });
+
+  it('when many tries stay at one stage, whether or not some of them fail', () => {
+    const tries = [staged(1), staged(2), staged(2, 'a'), staged(2, 'b'), staged(2, 'a'), staged(2, 'c')];
+    expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
+    const [stuck] = stuckOn({ left: true, katas: [raft([...tries, staged(2, 'a')])], open: [], seenAt: ago(1) }, now);
+    expect(wordsOf(stuck!).why).toBe('Raft leader election: still at 2 of 4 stages after 6 tries.');
+  });
+
+  it('when they add a broken stage and take it out again, over and over', () => {
+    const tries = [...'abc'].flatMap((rule) => [staged(1), staged(1, rule)]);
+    expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, same stage']);
+  });
+
+  it('when each fix breaks another stage', () => {
+    const tries = [...'abcdef'].map((rule, index) => staged(3 - (index % 2), rule, 4));
+    expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, 6 rules']);
   });
 
   it('when time runs out and nothing has passed in this attempt', () => {
@@ -73,13 +96,29 @@ describe('a learner is stuck', () => {
     expect(marksOf({ katas, seenAt: ago(9 * day) })).toEqual(['inactive 9 days']);
     expect(marksOf({ katas, seenAt: ago(6 * day) })).toEqual([]);
     const [idle] = stuckOn({ left: true, katas, open: [], seenAt: ago(9 * day) }, now);
-    expect(stuckWords(idle!).why).toBe('Raft leader election: no activity for 9 days, with requirements still unmet.');
+    expect(wordsOf(idle!).why).toBe('Raft leader election: no activity for 9 days, with requirements still unmet.');
   });
 });
 
 describe('a learner is not stuck', () => {
   it('before they have begun', () => {
     expect(marksOf({ katas: [raft([])], seenAt: null })).toEqual([]);
+  });
+
+  it('while they get further, stage after stage, even with failures on the way', () => {
+    const unfinished = [0, 0, 1, 1, 2, 2, 3, 3].map((held) => staged(held));
+    const failing = [...'abcdefgh'].map((rule, index) => staged(index >> 1, rule));
+    for (const tries of [unfinished, failing]) expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
+  });
+
+  it('when they begin again and climb the same stages', () => {
+    const tries = [3, 3, 1, 1, 2, 2, 3].map((held) => staged(held));
+    expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
+  });
+
+  it('when they pause after an unfinished try, which is no failure', () => {
+    const katas = [raft([staged(0, 'a'), staged(1)])];
+    expect(marksOf({ katas, open: [open({ workedAt: ago(12) })] })).toEqual([]);
   });
 
   it('on a finished kata, however it went, or with nothing left to do', () => {
@@ -93,6 +132,7 @@ it('says every threshold', () => {
   expect(stuckRules).toEqual([
     '4 tries in a row break the same rule or end the same way',
     '6 tries in a row fail',
+    '6 tries in a row stay at the same stage',
     'no activity for 10 min after a failure, in an open attempt',
     'no activity for 2 days after a failure',
     'no activity for 7 days, with requirements still unmet',

@@ -4,6 +4,7 @@
  */
 import { findKata } from '../catalogue.ts';
 import type { Verdict } from '../../contract/verdict.ts';
+import type { Progress } from './progress.ts';
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -11,8 +12,10 @@ const dayMs = 24 * 60 * minuteMs;
 export const stuckThresholds = {
   /** Judged submissions in a row that break the same rule or end the same way. */
   sameRuleTries: 4,
-  /** Judged submissions in a row that fail on any rule. */
+  /** Judged submissions in a row that fail on any rule, and get no stage further. */
   failedTries: 6,
+  /** Judged submissions in a row, unfinished ones included, that get no stage further than the first of them. */
+  sameStageTries: 6,
   /** Time without a saved keystroke after a failed submission, while its attempt is open. */
   silentInAttemptMs: 10 * minuteMs,
   /** Time without any work after a failed submission, once its attempt is over. */
@@ -28,7 +31,12 @@ export interface Try {
   outcome: Exclude<Verdict['kind'], 'internal-error'>;
   /** Ids of the rules it broke, worst first. */
   rules: readonly string[];
+  /** Absent if its verdict has no stages, or is a whole pass. */
+  progress?: Progress | undefined;
 }
+
+/** An unfinished try is no pass, but no failure either. */
+const isFailure = ({ outcome, progress }: Try): boolean => outcome !== 'passed' && !progress?.unfinished;
 
 /** A learner's work on one kata. */
 export interface KataWork {
@@ -69,6 +77,8 @@ export type Stuck =
    */
   | { kind: 'same-rule'; kata: string; tries: number; rule: string | null; outcome: Try['outcome'] }
   | { kind: 'failures'; kata: string; tries: number; rules: number }
+  /** `progress` is that of the try that got furthest. */
+  | { kind: 'same-stage'; kata: string; tries: number; progress: Progress | undefined }
   | { kind: 'silent-after-failure'; kata: string; silentMs: number }
   /** `kata` is the unfinished kata that they tried last. Null if they have tried none. */
   | { kind: 'idle'; kata: string | null; silentMs: number };
@@ -79,7 +89,7 @@ export function stuckOn({ left, katas, open, seenAt }: LearnerWork, now: Date): 
   // A learner who has not begun is not stuck, and one with nothing left to do may rest.
   return [
     ...open.flatMap((attempt) => runningOut(attempt, katas, now)),
-    ...undone.flatMap(failingAlike),
+    ...undone.flatMap(gettingNowhere),
     ...(left && seenAt ? silence(undone, open, seenAt, now) : []),
   ];
 }
@@ -93,18 +103,40 @@ function runningOut({ kata, startedAt, deadlineAt }: OpenAttempt, katas: readonl
 }
 
 /** The tries since the last pass. */
-const failedSince = (tries: readonly Try[]): readonly Try[] =>
+export const sincePass = (tries: readonly Try[]): readonly Try[] =>
   tries.slice(tries.findLastIndex(({ outcome }) => outcome === 'passed') + 1);
 
-function failingAlike({ kata, tries }: KataWork): Stuck[] {
-  const failed = failedSince(tries);
-  const last = failed.at(-1);
+/** Reports at most one reason, the most specific. */
+function gettingNowhere({ kata, tries }: KataWork): Stuck[] {
+  const unpassed = sincePass(tries);
+  const last = unpassed.at(-1);
   if (last === undefined) return [];
-  const worst = ruleBrokenLongest(failed, last);
+  const worst = ruleBrokenLongest(lastFailures(unpassed), last);
   if (worst.tries >= stuckThresholds.sameRuleTries)
     return [{ kind: 'same-rule', kata, outcome: last.outcome, ...worst }];
+  const level = sinceAdvance(unpassed);
+  const failed = lastFailures(level);
   const rules = new Set(failed.flatMap((one) => one.rules)).size;
-  return failed.length >= stuckThresholds.failedTries ? [{ kind: 'failures', kata, tries: failed.length, rules }] : [];
+  if (failed.length >= stuckThresholds.failedTries) return [{ kind: 'failures', kata, tries: failed.length, rules }];
+  return level.length >= stuckThresholds.sameStageTries
+    ? [{ kind: 'same-stage', kata, tries: level.length, progress: level[0]?.progress }]
+    : [];
+}
+
+/** The unbroken run of failures at the end. */
+const lastFailures = (tries: readonly Try[]): readonly Try[] => tries.slice(tries.length - countBack(tries, isFailure));
+
+/**
+ * The tries from the last one in which more stages held than in any before it. If even fewer stages are started
+ * than once held, the learner has begun again, and the earlier best no longer applies.
+ */
+function sinceAdvance(tries: readonly Try[]): readonly Try[] {
+  let [from, best] = [0, 0];
+  for (const [index, { progress }] of tries.entries()) {
+    if (progress === undefined) continue;
+    if (progress.held > best || progress.started < best) [from, best] = [index, progress.held];
+  }
+  return tries.slice(from);
 }
 
 /**
@@ -124,7 +156,7 @@ const countBack = (tries: readonly Try[], isOne: (one: Try) => boolean): number 
 /** Reports at most one silence: the one that best tells the instructor what to do. */
 function silence(undone: readonly KataWork[], open: readonly OpenAttempt[], seenAt: Date, now: Date): Stuck[] {
   const failures = undone
-    .flatMap(({ kata, tries, triedAt }) => (triedAt && failedSince(tries).length > 0 ? [{ kata, at: triedAt }] : []))
+    .flatMap(({ kata, tries, triedAt }) => (triedAt && tries.slice(-1).some(isFailure) ? [{ kata, at: triedAt }] : []))
     .toSorted((one, other) => other.at.getTime() - one.at.getTime());
   for (const { kata, startedAt, workedAt } of open) {
     const failure = failures.find((one) => one.kata === kata && one.at >= startedAt);

@@ -2,13 +2,24 @@ import { expect, it } from 'vitest';
 import type { SubmissionName } from '../../_server/submission/name.ts';
 import { comparisonTitle, executionTitle, submissionTitle } from './titles.ts';
 
-const third: SubmissionName = { kata: 'raft-election', attempt: 2, number: 3, outcome: 'failed', learner: null };
+const third: SubmissionName = {
+  kata: 'raft-election',
+  attempt: 2,
+  number: 3,
+  outcome: 'failed',
+  part: null,
+  learner: null,
+};
 
 it('tells submissions apart by verdict, number, learner and kata', () => {
   expect(submissionTitle(third)).toBe('Failed: submission 3 of attempt 2 · Raft leader election');
   expect(submissionTitle({ ...third, outcome: null, learner: 'Ada' })).toBe(
     'Submission 3 of attempt 2 · Ada · Raft leader election',
   );
+});
+
+it('tells a pass of a part from a whole one', () => {
+  expect(submissionTitle({ ...third, outcome: 'passed', part: 'process' })).toMatch(/^Passed the clock rules only: /);
 });
 
 it('names both sides of a comparison, and the submission of an execution', () => {

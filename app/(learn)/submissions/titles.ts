@@ -3,6 +3,7 @@
  * start.
  */
 import { findKata } from '../../../content/catalogue.ts';
+import { partOnly } from '../../../content/words/part.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
 import type { SubmissionName } from '../../_server/submission/name.ts';
 import { outcomes } from '../../_ui/status.tsx';
@@ -16,7 +17,8 @@ const titled = (head: string, { kata, learner }: SubmissionName): string =>
 export function submissionTitle(name: SubmissionName | null): string {
   if (name === null) return 'Submission';
   if (name.outcome === null) return titled(`Submission ${name.number} of attempt ${name.attempt}`, name);
-  return titled(`${outcomes[name.outcome].word}: ${place(name)}`, name);
+  const covers = name.outcome === 'passed' && name.part !== null ? ` ${partOnly(name.part)}` : '';
+  return titled(`${outcomes[name.outcome].word}${covers}: ${place(name)}`, name);
 }
 
 export function comparisonTitle(left: SubmissionName | null, right: SubmissionName | null): string {

@@ -1,6 +1,7 @@
 /** The history queries return only the actor's own work, nothing hidden, and nothing twice. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { failedWith, passedWith } from '../../../contract/testing/verdicts.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -205,4 +206,21 @@ it('gives an analysis no language, although its drafts were saved with one', asy
   await draft(id, 1, 1, '');
   expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ language: null }]);
   expect(await selectOptionalDraft(actor, id, 1)).toMatchObject({ language: null });
+});
+
+it('tells a rejudged submission’s earlier verdict by its rules’ titles, or as unfinished', async () => {
+  const actor = await someActor();
+  const attempt = await someAttempt(database(), actor.id, timed);
+  const earlier = async (earlierVerdict: object) => {
+    const { id: submissionId } = await submit(actor, attempt.id, 1, passedWith([]));
+    const regrade = { submissionId, suite: 'newer', outcome: 'passed', at: minute(30), addedAt: minute(30) };
+    await database().regrade.create({ data: { ...regrade, earlierVerdict } });
+    return (await selectSurroundings(actor, (await selectOptionalSubmission(actor, submissionId))!)).regraded;
+  };
+  expect(await earlier(failedWith([], ['one-rule', 'another-rule']))).toMatchObject({
+    outcome: 'failed',
+    said: '“One rule”, “Another rule”',
+  });
+  const unfinished = { kind: 'crashed', error: 'Not started.', unfinished: true, stages: [{ outcome: 'held' }] };
+  expect(await earlier(unfinished)).toMatchObject({ outcome: 'right-so-far', said: '' });
 });

@@ -1,7 +1,9 @@
 /** A learner's attempts, and the revisions of each attempt's draft. Hides the same work as queries.ts. */
 import { findKata } from '../../../content/catalogue.ts';
+import { progressIn } from '../../../content/trouble/progress.ts';
 import type { Mode } from '../../../contract/attempt.ts';
 import { languageSchema, type Language } from '../../../contract/languages.ts';
+import type { ShownOutcome } from '../../../contract/shown-outcome.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
@@ -36,7 +38,7 @@ export type AttemptRow = {
    */
   argument: 'complete' | 'unfinished' | null;
   /** The best submission's outcome: a pass, or else the last one judged. Null if there is none. */
-  outcome: Verdict['kind'] | null;
+  outcome: ShownOutcome | null;
   /** The first pass, if any. `usedMs` counts from the attempt's start. */
   passed: {
     submission: string;
@@ -58,6 +60,8 @@ interface Summary {
   passedAt: Date | null;
   part: string | null;
   last: Verdict['kind'] | null;
+  /** The `progress` column of the last submission that was judged. */
+  progress: unknown;
   argumentComplete: boolean | null;
 }
 
@@ -101,10 +105,16 @@ export async function listAttempts(
       submissions,
       draftHandedIn: byDeadline ?? false,
       argument: argumentComplete === null ? null : argumentComplete ? 'complete' : 'unfinished',
-      outcome: passed ? 'passed' : outcome.last,
+      outcome: passed ? 'passed' : lastOutcome(outcome),
       passed: passed && { ...passed, usedMs: usedMs(row, passed.at), inTime: inTime(row, passed.at) },
     };
   });
+}
+
+function lastOutcome({ last, progress: column }: Pick<Summary, 'last' | 'progress'>): ShownOutcome | null {
+  const progress = progressIn(column);
+  if (!progress?.unfinished) return last;
+  return progress.held > 0 ? 'right-so-far' : 'not-started';
 }
 
 /** Earlier versions saved analyses with a language, but an analysis has none. */
@@ -132,7 +142,8 @@ async function summariesOf(attempts: string[]): Promise<Map<string, Summary>> {
       select count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
         (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
         min("createdAt") filter (where outcome = 'passed') as "passedAt",
-        (array_agg(outcome order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as last
+        (array_agg(outcome order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as last,
+        (array_agg(progress order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as progress
       from "Submission" where "attemptId" = attempt.id) as submitted`;
   return new Map(rows.map((row) => [row.id, row]));
 }

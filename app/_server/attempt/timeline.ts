@@ -3,6 +3,7 @@ import { findKata } from '../../../content/catalogue.ts';
 import { countWords } from '../../../content/prose/prose.ts';
 import type { End, Mode } from '../../../contract/attempt.ts';
 import type { Language } from '../../../contract/languages.ts';
+import type { ShownOutcome } from '../../../contract/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -53,8 +54,10 @@ export type Timeline = {
   state: AttemptState;
   hintsOpened: number;
   submissions: number;
-  /** The first pass, if any. `usedMs` counts from the attempt's start. */
-  passed: { usedMs: number; inTime: boolean } | null;
+  /** The first pass, if any. `usedMs` counts from the attempt's start. `covers` is set if only a part passed. */
+  passed: { usedMs: number; inTime: boolean; covers: string | null } | null;
+  /** The last verdict. Null if there is none. */
+  last: ShownOutcome | null;
   /** Oldest first. */
   events: TimelineEvent[];
   /** The `before` that fetches earlier events; null if this page reaches back to the start. */
@@ -152,7 +155,10 @@ export async function selectOptionalTimeline(
     state,
     hintsOpened: row.hintUses.length,
     submissions: submissions.length,
-    passed: pass ? { usedMs: usedMs(row, pass.createdAt), inTime: inTime(row, pass.createdAt) } : null,
+    passed: pass
+      ? { usedMs: usedMs(row, pass.createdAt), inTime: inTime(row, pass.createdAt), covers: pass.summary }
+      : null,
+    last: submissions.find(({ shown }) => shown !== null)?.shown ?? null,
     events: inOrder(events).filter(
       ({ at }) => (before === undefined || at < before) && (earlier === null || at >= earlier),
     ),

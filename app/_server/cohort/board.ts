@@ -12,6 +12,8 @@ export interface BoardCell {
   bestMs: number | null;
   /** The number of judged submissions and submitted texts. */
   tries: number;
+  /** How many of the kata's stages hold in the latest try since a pass: "2 of 4". Null if none do. */
+  stages: string | null;
   /** Whether the fastest one's text arrived in a single paste. */
   pasted: boolean;
 }
@@ -36,7 +38,7 @@ export interface BoardRow {
   } | null;
 }
 
-/** How long learners took to pass a kata within its limit, with one time per learner who did. */
+/** How long learners took to pass a whole kata within its limit, with one time per learner who did. */
 export interface KataTimes {
   kata: string;
   limitMs: number;
@@ -49,6 +51,8 @@ export interface BrokenRule {
   kata: string;
   /** The rule's id. */
   rule: string;
+  /** Code is in backticks. */
+  title: string;
   /** `learners` counts those who ever broke it, and `still` those whose latest judged submission still does. */
   learners: number;
   still: number;

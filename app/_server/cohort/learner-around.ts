@@ -3,6 +3,8 @@
  * rules they broke.
  */
 import { rulesIn } from '../../../content/trouble/broken-rules.ts';
+import { progressIn } from '../../../content/trouble/progress.ts';
+import type { Try } from '../../../content/trouble/stuck.ts';
 import { database } from '../database.ts';
 
 export interface Granted {
@@ -44,11 +46,13 @@ export async function readAround(accountId: string): Promise<(attempt: string) =
   });
 }
 
-/** The ids of the rules that each submission broke, worst first, by submission id. Reads no verdicts. */
-export async function readBroken(accountId: string): Promise<Map<string, readonly string[]>> {
+/** The rules that each submission broke and how far it got, by submission id. Reads no verdicts. */
+export async function readResults(accountId: string): Promise<Map<string, Pick<Try, 'rules' | 'progress'>>> {
   const rows = await database().submission.findMany({
-    where: { accountId, brokenRules: { not: '' } },
-    select: { id: true, brokenRules: true },
+    where: { accountId },
+    select: { id: true, brokenRules: true, progress: true },
   });
-  return new Map(rows.map(({ id, brokenRules }) => [id, rulesIn(brokenRules!)]));
+  return new Map(
+    rows.map((row) => [row.id, { rules: rulesIn(row.brokenRules ?? ''), progress: progressIn(row.progress) }]),
+  );
 }

@@ -4,6 +4,7 @@
  */
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import { rulesIn } from '../../../content/trouble/broken-rules.ts';
+import { progressIn } from '../../../content/trouble/progress.ts';
 import type { Try } from '../../../content/trouble/stuck.ts';
 import { database } from '../database.ts';
 
@@ -13,7 +14,10 @@ export interface TriesRow {
   kata: string;
   triedAt: Date;
   passedAt: Date | null;
-  /** One entry per submission, oldest first: its broken rules separated by commas, or `!` followed by its outcome. */
+  /**
+   * One entry per submission, oldest first: its broken rules separated by commas, or `!` followed by its outcome. Then
+   * come `|` and its `progress` column, if it has one.
+   */
   tries: string;
 }
 
@@ -22,7 +26,7 @@ export const readTries = (ids: readonly string[], kata: string | null = null): P
   database().$queryRaw`
     select "accountId", kata, max("createdAt") as "triedAt",
       max("createdAt") filter (where outcome = 'passed') as "passedAt",
-      string_agg(coalesce(nullif("brokenRules", ''), '!' || outcome), ';' order by "createdAt", id) as tries
+      string_agg(concat_ws('|', coalesce(nullif("brokenRules", ''), '!' || outcome), progress), ';' order by "createdAt", id) as tries
     from "Submission"
     where "accountId" = any(${[...ids]}::uuid[]) and outcome <> 'internal-error'
       and (${kata}::text is null or kata = ${kata}::text)
@@ -39,9 +43,11 @@ function readTry(text: string): Try {
   const known = triesRead.get(text);
   if (known !== undefined) return known;
   if (triesRead.size >= triesReadMax) triesRead.clear();
-  const read: Try = text.startsWith('!')
-    ? { outcome: text.slice(1) as Try['outcome'], rules: [] }
-    : { outcome: 'failed', rules: rulesIn(text) };
+  const [result = '', column = 'null'] = text.split('|');
+  const progress = progressIn(JSON.parse(column));
+  const read: Try = result.startsWith('!')
+    ? { outcome: result.slice(1) as Try['outcome'], rules: [], progress }
+    : { outcome: 'failed', rules: rulesIn(result), progress };
   triesRead.set(text, read);
   return read;
 }

@@ -3,7 +3,7 @@ import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../content/standing/standing.ts';
-import { stuckOn } from '../../../content/trouble/stuck.ts';
+import { stuckOn, type Try } from '../../../content/trouble/stuck.ts';
 import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
 import { stuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
@@ -11,17 +11,15 @@ import { listHidings } from '../attempt/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
 import { now } from '../../../records/clock.ts';
 import { listRecords } from '../standing/records.ts';
+import { quoted, readRuleTitles } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from './learner.ts';
-import { readAround, readBroken } from './learner-around.ts';
+import { readAround, readResults } from './learner-around.ts';
 import type { Around } from './learner-around.ts';
 import { listLearnerFacts } from './learner-facts.ts';
 import { failedTryOf, selectTrouble } from './trouble.ts';
 import type { Trouble } from './trouble.ts';
 
-export interface SheetSubmission extends SubmissionRecord {
-  /** Ids of the rules it broke, worst first. */
-  rules: readonly string[];
-}
+export type SheetSubmission = SubmissionRecord & Pick<Try, 'rules' | 'progress'>;
 
 /** An attempt with everything that belongs to it. Each list is oldest first. */
 export interface SheetAttempt extends AttemptRecord, Around {
@@ -52,13 +50,13 @@ export interface LearnerSheet {
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
-  const [found, around, broken] = await Promise.all([listRecords([id], hidings), readAround(id), readBroken(id)]);
+  const [found, around, results] = await Promise.all([listRecords([id], hidings), readAround(id), readResults(id)]);
   const { attempts, records: own } = found.get(id)!;
   const records = forCohort(own);
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = records.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
   const submissions = seen.flatMap((record): SheetSubmission[] =>
-    record.kind === 'submission' ? [{ ...record, rules: broken.get(record.id) ?? [] }] : [],
+    record.kind === 'submission' ? [{ ...record, rules: [], ...results.get(record.id) }] : [],
   );
   const writings = seen.flatMap((record) => (record.kind === 'submission' || !reads ? [] : record));
   const sheet = attempts
@@ -86,8 +84,11 @@ const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
 });
 
 async function selectStuck(id: string, tries: readonly SheetSubmission[]): Promise<Pick<Work, 'stuck' | 'trouble'>> {
-  const facts = (await listLearnerFacts([id])).get(id)!;
-  const stuck = stuckOn(facts, now());
+  const [facts, titleOf] = await Promise.all([listLearnerFacts([id]), readRuleTitles()]);
+  const stuck = stuckOn(facts.get(id)!, now());
   const failed = failedTryOf(stuck, tries);
-  return { stuck: stuck.map(stuckWords), trouble: failed && (await selectTrouble(failed)) };
+  return {
+    stuck: stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
+    trouble: failed && (await selectTrouble(failed, titleOf)),
+  };
 }

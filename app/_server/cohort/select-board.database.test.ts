@@ -202,7 +202,7 @@ describe('a cohort’s dashboard', () => {
     const { atWork, work } = again.rows.find(({ id }) => id === learner.id)!;
     expect(atWork).toBe(true);
     expect(work!.stuck.map(({ why }) => why)).toEqual([
-      'Raft leader election: each of the last 5 tries broke election-timer-reset.',
+      'Raft leader election: each of the last 5 tries broke “Election timer reset”.',
     ]);
   });
 

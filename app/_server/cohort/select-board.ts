@@ -4,13 +4,16 @@ import { isOwed } from '../../../content/standing/next-best-step.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
 import { findKata } from '../../../content/catalogue.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
+import type { Requirement } from '../../../content/standing/requirement.ts';
 import { standard } from '../../../content/standing/standard.ts';
 import type { RequirementStanding, WhyNot } from '../../../content/standing/standing.ts';
-import { stuckOn } from '../../../content/trouble/stuck.ts';
+import { stagesHeld } from '../../../content/trouble/progress.ts';
+import { sincePass, stuckOn, type Try } from '../../../content/trouble/stuck.ts';
 import { stuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
 import { listDues } from '../assignment/list-dues.ts';
 import { now } from '../../../records/clock.ts';
+import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listAtWork } from './at-work.ts';
 import type { Board, BoardCell, BoardDue, BoardRow, BrokenRule, KataTimes } from './board.ts';
 import { listLearnerFacts } from './learner-facts.ts';
@@ -26,12 +29,19 @@ export async function selectOptionalBoard(actor: Actor, cohortId: string): Promi
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
   const learners = cohort.members.filter(({ role, removed }) => role === 'learner' && !removed);
-  const [facts, open, dues] = await Promise.all([
+  const [facts, open, dues, titleOf] = await Promise.all([
     listLearnerFacts(learners.filter(({ shares }) => shares).map(({ id }) => id)),
     listAtWork(actor, cohortId),
     listDues(cohort),
+    readRuleTitles(),
   ]);
-  return boardOf({ learners, facts, atWork: new Set(open.map(({ accountId }) => accountId)), dues }, now());
+  const atWork = new Set(open.map(({ accountId }) => accountId));
+  const sharing = [...facts.values()];
+  return {
+    ...boardOf({ learners, facts, atWork, dues, nameRule: quoted(titleOf) }, now()),
+    times: timesOf(sharing),
+    rules: rulesOf(sharing, titleOf),
+  };
 }
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
@@ -44,18 +54,31 @@ interface BoardSources {
   atWork: ReadonlySet<string>;
   /** By kata. */
   dues: ReadonlyMap<string, BoardDue>;
+  /** Names a rule in the sentence that says why a learner is stuck. */
+  nameRule: TitleOfRule;
 }
 
-/** Assembles the board from rows that were already read. Pure: `at` decides what is late. */
-export function boardOf({ learners, facts, atWork, dues: byKata }: BoardSources, at: Date): Board {
+/** Assembles the board's table from rows that were already read. Pure: `at` decides what is late. */
+export function boardOf(sources: BoardSources, at: Date): Pick<Board, 'dues' | 'rows'> {
+  const { learners, facts, atWork, dues: byKata, nameRule } = sources;
   const dues = standard.map(({ katas }) => (katas.length === 1 ? (byKata.get(katas[0]!) ?? null) : null));
   const rows = learners
-    .map(({ id, name }): BoardRow => ({ id, name, atWork: atWork.has(id), work: workOf(facts.get(id), dues, at) }))
+    .map(({ id, name }): BoardRow => ({
+      id,
+      name,
+      atWork: atWork.has(id),
+      work: workOf(facts.get(id), dues, nameRule, at),
+    }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
-  return { dues, rows, times: timesOf([...facts.values()]), rules: rulesOf([...facts.values()]) };
+  return { dues, rows };
 }
 
-function workOf(facts: LearnerFacts | undefined, dues: Board['dues'], at: Date): BoardRow['work'] {
+function workOf(
+  facts: LearnerFacts | undefined,
+  dues: Board['dues'],
+  nameRule: TitleOfRule,
+  at: Date,
+): BoardRow['work'] {
   if (facts === undefined) return null;
   const isLate = (one: RequirementStanding, column: number) =>
     (dues[column]?.atMs ?? Infinity) <= at.getTime() && isOwed(one);
@@ -63,7 +86,7 @@ function workOf(facts: LearnerFacts | undefined, dues: Board['dues'], at: Date):
     cells: facts.requirements.map((standing) => cellOf(standing, facts)),
     met: facts.requirements.filter(({ state }) => state === 'met').length,
     seenMs: facts.seenAt?.getTime() ?? null,
-    stuck: stuckOn(facts, at).map(stuckWords),
+    stuck: stuckOn(facts, at).map((stuck) => stuckWords(stuck, nameRule)),
     late: facts.requirements.flatMap((one, column) => (isLate(one, column) ? column : [])),
   };
 }
@@ -78,15 +101,20 @@ function cellOf({ requirement, state, have, need, evidence }: RequirementStandin
     need,
     bestMs: counts ? usedMs : null,
     tries: triesOf(requirement, facts),
+    stages: stagesHeld(sincePass(submitted(requirement, facts)).findLast(({ progress }) => progress)?.progress),
     pasted: counts && best.kind === 'attempt' && isPasted(best.submission.pastedPercent),
   };
 }
 
-function triesOf({ demand, katas }: RequirementStanding['requirement'], { katas: works, texts }: LearnerFacts): number {
-  if (demand === 'explanations') return texts.explanation;
-  if (demand === 'two-analyses') return texts.analysis;
-  return works.find(({ kata }) => kata === katas[0])?.tries.length ?? 0;
+function triesOf(requirement: Requirement, facts: LearnerFacts): number {
+  if (requirement.demand === 'explanations') return facts.texts.explanation;
+  if (requirement.demand === 'two-analyses') return facts.texts.analysis;
+  return submitted(requirement, facts).length;
 }
+
+/** The judged submissions for the requirement's kata. Empty if it has several. */
+const submitted = ({ katas }: Requirement, { katas: works }: LearnerFacts): readonly Try[] =>
+  (katas.length === 1 && works.find(({ kata }) => kata === katas[0])?.tries) || [];
 
 /** Returns the times for each kata that has its own requirement. */
 const timesOf = (learners: readonly LearnerFacts[]): KataTimes[] =>
@@ -107,13 +135,13 @@ function fastestMs({ evidence }: RequirementStanding): number | null {
     const { counting } = one;
     const inTime =
       counting.kind === 'counts' || (counting.kind === 'does-not-count' && lacksArgument.includes(counting.why));
-    if (!inTime || one.kind === 'explanation') return [];
+    if (!inTime || !isWhole(one) || one.kind === 'explanation') return [];
     return one.kind === 'attempt' ? one.submission.usedMs : one.usedMs;
   });
   return times.length > 0 ? Math.min(...times) : null;
 }
 
-function rulesOf(learners: readonly LearnerFacts[]): BrokenRule[] {
+function rulesOf(learners: readonly LearnerFacts[], titleOf: TitleOfRule): BrokenRule[] {
   const broken = learners.flatMap(({ katas }) =>
     katas.flatMap(({ kata, tries }) => brokenRulesOf(tries).map((one) => ({ kata, ...one }))),
   );
@@ -122,7 +150,8 @@ function rulesOf(learners: readonly LearnerFacts[]): BrokenRule[] {
       const { kata, rule } = ofRule[0]!;
       const mended = ofRule.filter((one) => one.mended);
       const triesUntilMended = medianOf(mended.map(({ tries }) => tries));
-      return { kata, rule, learners: ofRule.length, still: ofRule.length - mended.length, triesUntilMended };
+      const still = ofRule.length - mended.length;
+      return { kata, rule, title: titleOf(kata, rule), learners: ofRule.length, still, triesUntilMended };
     })
     .toSorted(
       (one, other) => other.learners - one.learners || other.still - one.still || byName.compare(one.rule, other.rule),

@@ -24,6 +24,12 @@ it('of tries that broke no rule counts those that ended in the same way', () => 
   });
 });
 
+it('neither shows an unfinished try nor counts it as a crash', () => {
+  const unfinished = { ...crashed('1'), unfinished: 'right-so-far' as const };
+  expect(failedTryOf([{ kind: 'time', kata, leftMs: 60_000 }], [unfinished])).toBeNull();
+  expect(failedTryOf([sameRule(null)], [unfinished, crashed('2')])).toMatchObject({ alike: 1, judged: 2 });
+});
+
 it('of a silence takes the worst rule that the last try broke', () => {
   const silent: Stuck = { kind: 'silent-after-failure', kata, silentMs: 0 };
   expect(failedTryOf([silent], [failed('1', 'a', 'b')])?.rule).toBe('a');

@@ -1,11 +1,11 @@
 /** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
 import type { Stuck } from '../../../content/trouble/stuck.ts';
 import type { SubmissionRecord } from '../../../content/standing/standing-record.ts';
-import { isUnfinished } from '../../../contract/stages.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import { verdictSchema } from '../../../contract/verdict.ts';
 import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
 import { database } from '../database.ts';
+import type { TitleOfRule } from '../submission/rule-titles.ts';
 
 export interface FailedTry {
   kata: string;
@@ -20,6 +20,8 @@ export interface FailedTry {
 }
 
 export interface Trouble extends FailedTry {
+  /** The rule's title, with code in backticks. Null if there is no rule. */
+  ruleTitle: string | null;
   source: string;
   /** The source line, from 1. Null if the judge reported none. */
   line: number | null;
@@ -28,23 +30,23 @@ export interface Trouble extends FailedTry {
     | { kind: 'ending'; text: string; counterexample: Counterexample | null };
 }
 
-type Try = Pick<SubmissionRecord, 'id' | 'kata' | 'outcome'> & { rules: readonly string[] };
+type Try = Pick<SubmissionRecord, 'id' | 'kata' | 'outcome' | 'unfinished'> & { rules: readonly string[] };
 
 const isVerdict = (outcome: Try['outcome']): outcome is Verdict['kind'] =>
   outcome !== 'queued' && outcome !== 'running' && outcome !== 'internal-error';
 
 /**
- * The newest try at the first problem in `stuck`, or null if the learner has solved everything they tried. `tries` is
- * oldest first.
+ * The newest try at the first problem in `stuck`, or null if nothing is wrong with the code that they last
+ * submitted. `tries` is oldest first.
  */
 export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): FailedTry | null {
   for (const reason of stuck) {
     const judged = tries.filter(({ kata, outcome }) => kata === reason.kata && isVerdict(outcome));
     const last = judged.at(-1);
-    if (last === undefined || !isVerdict(last.outcome) || last.outcome === 'passed') continue;
+    if (last === undefined || !isVerdict(last.outcome) || last.outcome === 'passed' || last.unfinished) continue;
     const rule = reason.kind === 'same-rule' ? reason.rule : (last.rules[0] ?? null);
-    const alike = judged.filter(({ rules, outcome }) =>
-      rule === null ? outcome === last.outcome : rules.includes(rule),
+    const alike = judged.filter(({ rules, outcome, unfinished }) =>
+      rule === null ? outcome === last.outcome && !unfinished : rules.includes(rule),
     );
     const { id: submission, kata, outcome } = last;
     return { kata, submission, rule, outcome, alike: alike.length, judged: judged.length };
@@ -53,21 +55,21 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
 }
 
 /** Adds the try's source and trace. Returns null if its verdict can no longer be parsed. */
-export async function selectTrouble(failed: FailedTry): Promise<Trouble | null> {
+export async function selectTrouble(failed: FailedTry, titleOf: TitleOfRule): Promise<Trouble | null> {
   const row = await database().submission.findUniqueOrThrow({
     where: { id: failed.submission },
     select: { source: true, verdict: true },
   });
   const verdict = verdictSchema.safeParse(row.verdict).data;
   if (verdict === undefined) return null;
-  return { ...failed, source: decodeText(row.source), ...whatWentWrong(verdict, failed.rule) };
+  const ruleTitle = failed.rule && titleOf(failed.kata, failed.rule);
+  return { ...failed, ruleTitle, source: decodeText(row.source), ...whatWentWrong(verdict, failed.rule) };
 }
 
 function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'line' | 'shown'> {
   switch (verdict.kind) {
     case 'failed': {
       const violation = verdict.violations.find(({ invariant }) => invariant === rule) ?? verdict.violations[0]!;
-      if (isUnfinished(verdict)) return ending(violation.message);
       return { line: violation.line ?? null, shown: { kind: 'violation', violation } };
     }
     case 'crashed':

@@ -41,7 +41,8 @@ export const matrix: Table<Work> = {
   },
   async read(learners) {
     const facts = await listLearnerFacts(learners.map(({ id }) => id));
-    const { rows } = boardOf({ learners, facts, atWork: new Set(), dues: new Map() }, now());
+    const nameRule = (_kata: string, id: string): string => id;
+    const { rows } = boardOf({ learners, facts, atWork: new Set(), dues: new Map(), nameRule }, now());
     return new Map(rows.map(({ id, work }) => [id, work === null ? [] : [work]]));
   },
 };

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { findRule } from '../../../content/kata-files/read-rules.ts';
 import { allOpen } from '../../../content/testing/standing-records.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import { graceMs } from '../../../contract/attempt.ts';
@@ -13,6 +14,9 @@ import { listRecords } from './records.ts';
 import { selectRecords, selectStanding } from './queries.ts';
 
 withServerDatabase();
+
+/** The tests' verdicts store no titles, so they get today's. */
+const ruleTitle = (await findRule('logical-clocks', 'stamps-never-change'))!.title;
 
 const minuteMs = 60_000;
 const monday = new Date(Date.UTC(2026, 10, 23, 9));
@@ -143,7 +147,7 @@ describe('a learner’s record list', () => {
     await handIn(actor, attempt, later(2), { ...common(attempt.kata), kind: 'crashed', error: 'TypeError: x' });
     await handIn(actor, attempt, later(3), null);
     expect((await selectRecords(actor)).records).toMatchObject([
-      { outcome: 'failed', headline: 'Stamps never change', bonus: [] },
+      { outcome: 'failed', headline: ruleTitle, bonus: [] },
       { outcome: 'crashed', headline: 'TypeError: x' },
       { outcome: 'queued', headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] },
     ]);
@@ -193,9 +197,9 @@ describe('a learner’s record list', () => {
     await handIn(actor, open, later(6), failed);
     const headlines = async () =>
       (await selectRecords(actor)).records.map((record) => record.kind === 'submission' && record.headline);
-    expect(await headlines()).toEqual([null, 'Stamps never change']);
+    expect(await headlines()).toEqual([null, ruleTitle]);
     await database().attempt.update({ where: { id: open.id }, data: { endedAt: later(20), end: 'expired' } });
-    expect(await headlines()).toEqual(['Stamps never change', 'Stamps never change']);
+    expect(await headlines()).toEqual([ruleTitle, ruleTitle]);
   });
 });
 

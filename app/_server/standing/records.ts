@@ -2,6 +2,7 @@
  * Reads the records behind standings and repetition. It takes a few queries for any number of learners, and
  * never reads a source or a trace.
  */
+import { readRules, type RuleWords } from '../../../content/kata-files/read-rules.ts';
 import type {
   AttemptRecord,
   Reviewer,
@@ -40,6 +41,10 @@ export async function listRecords(
     readWritings(ids),
   ]);
   const memberships = writings.length === 0 ? [] : await readMemberships(ids);
+  // Older verdicts store no titles.
+  const today = submissions.some(({ rule, title, unfinished }) => rule && !title && !unfinished)
+    ? await readRules()
+    : {};
   const byId = new Map(attempts.map(({ record }) => [record.id, record]));
   const inCohort = (row: WritingRow): boolean =>
     memberships.some((membership) => membership.accountId === row.accountId && isOfCohort(membership, row));
@@ -50,7 +55,7 @@ export async function listRecords(
       const records: StandingRecord[] = [
         ...submissions
           .filter(({ accountId }) => accountId === id)
-          .map((row) => submissionRecord(row, byId.get(row.attemptId)!, hiding)),
+          .map((row) => submissionRecord(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
         ...writings
           .filter(({ accountId }) => accountId === id)
           .map((row) =>
@@ -112,11 +117,12 @@ function submissionRecord(
   { accountId: _accountId, attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
   attempt: AttemptRecord,
   hiding: ReadonlyMap<string, string>,
+  rules: readonly RuleWords[] | undefined,
 ): SubmissionRecord {
   const hidden = hiding.has(row.kata) && hiding.get(row.kata) !== attempt.id;
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
-  const { shown, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, rule, title });
+  const { shown, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, rule, title }, rules);
   return {
     kind: 'submission',
     ...row,

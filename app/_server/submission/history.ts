@@ -1,9 +1,12 @@
 /** The context of one submission in its learner's history. */
+import { type ShownOutcome, shownOutcome } from '../../../contract/shown-outcome.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listSubmissions } from './queries.ts';
 import type { SubmissionDetail, SubmissionRow } from './queries.ts';
+import { quoted, readRuleTitles } from './rule-titles.ts';
+import type { Gist } from './summary.ts';
 
 export type Surroundings = {
   /** The other submissions for the same kata, newest first. */
@@ -20,10 +23,18 @@ export type Surroundings = {
 
 interface Regraded {
   at: Date;
-  outcome: Verdict['kind'];
-  /** The rules that the verdict reported as broken, worst first, or its error message. */
+  outcome: ShownOutcome;
+  /** The titles of the rules that the verdict reported as broken, worst first, or its error message. */
   said: string;
 }
+
+/** The verdict that a regrade replaced. `rules` are ids. */
+type EarlierRow = Pick<Gist, 'unfinished' | 'stages'> & {
+  at: Date;
+  kind: Verdict['kind'];
+  rules: string[];
+  ending: string;
+};
 
 /** Enough to choose from. */
 const othersMax = 200;
@@ -36,11 +47,10 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     listSubmissions(actor, { owner, kata, limit: othersMax }),
     database().hintUse.count({ where: { attemptId, openedAt: { lte: createdAt } } }),
     database().attempt.findUniqueOrThrow({ where: { id: attemptId }, select: { startedAt: true, deadlineAt: true } }),
-    database().$queryRaw<Regraded[]>`
-      select "addedAt" as at, verdict->>'kind' as outcome,
-        coalesce(
-          (select string_agg(violation->>'invariant', ', ') from jsonb_array_elements(verdict->'violations') as violation where not (violation->>'bonus')::bool),
-          verdict->>'error', verdict->>'message', verdict->>'resource', '') as said
+    database().$queryRaw<EarlierRow[]>`
+      select "addedAt" as at, verdict->>'kind' as kind, verdict->'unfinished' as unfinished, verdict->'stages' as stages,
+        jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
+        coalesce(verdict->>'error', verdict->>'message', verdict->>'resource', '') as ending
       from (select "addedAt", "earlierVerdict" as verdict from "Regrade" where "submissionId" = ${id}::uuid and "addedAt" is not null) as earlier`,
   ]);
   const others = rows.filter((row) => row.id !== id);
@@ -53,6 +63,15 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     previous: earlier?.id ?? null,
     hintsBefore,
     limitMs: deadlineAt && deadlineAt.getTime() - startedAt.getTime(),
-    regraded: regraded ?? null,
+    regraded: regraded ? await regradedOf(kata, regraded) : null,
   };
+}
+
+async function regradedOf(
+  kata: string,
+  { at, kind, unfinished, stages, rules, ending }: EarlierRow,
+): Promise<Regraded> {
+  if (unfinished) return { at, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
+  const nameRule = quoted(await readRuleTitles());
+  return { at, outcome: kind, said: rules.map((rule) => nameRule(kata, rule)).join(', ') || ending };
 }

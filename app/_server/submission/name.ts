@@ -12,6 +12,8 @@ export interface SubmissionName {
   attempt: number;
   number: number;
   outcome: ShownOutcome | null;
+  /** Set if only this part of the kata was judged. */
+  part: string | null;
   /** The learner's name; null for the reader's own work. */
   learner: string | null;
 }
@@ -22,11 +24,11 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
   if (sight.kind !== 'shown') return null;
   const [[row], learner] = await Promise.all([
     database().$queryRaw<(Omit<SubmissionName, 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
-      select s.kata, a.number as attempt, s.outcome, v.unfinished, v.stages,
+      select s.kata, a.number as attempt, s.outcome, v.part, v.unfinished, v.stages,
         (select count(*)::int from "Submission" as other
          where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
-      left join lateral jsonb_to_record(s.verdict) as v(unfinished boolean, stages jsonb) on true
+      left join lateral jsonb_to_record(s.verdict) as v(part text, unfinished boolean, stages jsonb) on true
       where s.id = ${id}::uuid`,
     selectWorkOwner(actor, sight.owner),
   ]);

@@ -7,29 +7,41 @@ const facts: OutcomeFacts = {
   state: { kind: 'ended', end: 'handed-in' },
   passed: null,
   submissions: 2,
+  last: 'failed',
   prose: false,
 };
 const ended = (end: End) => ({ kind: 'ended', end }) as const;
 
 test('an attempt that goes on is open, whatever it has reached', () => {
-  expect(outcomeOf({ ...facts, state: { kind: 'open' }, passed: { inTime: true } })).toBe('open');
+  expect(outcomeOf({ ...facts, state: { kind: 'open' }, passed: { inTime: true, whole: true } })).toBe('open');
   expect(outcomeOf({ ...facts, state: { kind: 'expiring' } })).toBe('expiring');
 });
 
 test.each(['handed-in', 'expired'] as const)('what passed in time has passed, though it %s', (end) => {
-  expect(outcomeOf({ ...facts, state: ended(end), passed: { inTime: true } })).toBe('passed');
+  expect(outcomeOf({ ...facts, state: ended(end), passed: { inTime: true, whole: true } })).toBe('passed');
 });
 
 test('a given-up attempt never shows as passed, but practice that the clock ended does', () => {
   const left = { ...facts, state: ended('abandoned') };
   expect(outcomeOf(left)).toBe('given-up');
-  expect(outcomeOf({ ...left, passed: { inTime: true } })).toBe('given-up');
+  expect(outcomeOf({ ...left, passed: { inTime: true, whole: true } })).toBe('given-up');
   expect(outcomeOf({ ...left, mode: 'practice' })).toBe('ended');
-  expect(outcomeOf({ ...left, mode: 'practice', passed: { inTime: true } })).toBe('passed');
+  expect(outcomeOf({ ...left, mode: 'practice', passed: { inTime: true, whole: true } })).toBe('passed');
+});
+
+test('a pass of a part is told from a whole one', () => {
+  expect(outcomeOf({ ...facts, passed: { inTime: true, whole: false } })).toBe('part-passed');
 });
 
 test('a pass in overtime is told from one in time', () => {
-  expect(outcomeOf({ ...facts, state: ended('expired'), passed: { inTime: false } })).toBe('passed-in-overtime');
+  expect(outcomeOf({ ...facts, state: ended('expired'), passed: { inTime: false, whole: true } })).toBe(
+    'passed-in-overtime',
+  );
+});
+
+test.each(['right-so-far', 'not-started'] as const)('an attempt that ends on %s is unfinished', (last) => {
+  expect(outcomeOf({ ...facts, last })).toBe('unfinished');
+  expect(outcomeOf({ ...facts, last, passed: { inTime: true, whole: true } })).toBe('passed');
 });
 
 test('without a pass it is said how it ended', () => {

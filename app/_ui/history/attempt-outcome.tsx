@@ -1,8 +1,9 @@
 /** An attempt's outcome, in two words and a glyph. */
-import { Check, Circle, CircleDot, CircleSlash, Hourglass } from 'lucide-react';
+import { Check, Circle, CircleDashed, CircleDot, CircleSlash, Hourglass } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import { isGivenUp } from '../../../content/standing/evidence.ts';
 import type { End, Mode } from '../../../contract/attempt.ts';
+import type { ShownOutcome } from '../../../contract/shown-outcome.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { Status, type Tone } from '../status.tsx';
 
@@ -10,8 +11,10 @@ export type AttemptOutcome =
   | 'open'
   | 'expiring'
   | 'passed'
+  | 'part-passed'
   | 'passed-in-overtime'
   | 'not-passed'
+  | 'unfinished'
   | 'handed-in'
   | 'nothing-handed-in'
   | 'expired'
@@ -25,16 +28,19 @@ export type AttemptOutcome =
 export interface OutcomeFacts {
   mode: Mode;
   state: { kind: 'open' } | { kind: 'expiring' } | { kind: 'ended'; end: End };
-  passed: { inTime: boolean } | null;
+  passed: { inTime: boolean; whole: boolean } | null;
   submissions: number;
+  /** The last verdict. It matters only if none passed. */
+  last: ShownOutcome | null;
   prose: boolean;
 }
 
 /** A pass within the limit counts unless the attempt was given up. A pass in overtime is labelled as such. */
-export function outcomeOf({ mode, state, passed, submissions, prose }: OutcomeFacts): AttemptOutcome {
+export function outcomeOf({ mode, state, passed, submissions, last, prose }: OutcomeFacts): AttemptOutcome {
   if (state.kind !== 'ended') return state.kind;
   if (isGivenUp({ mode, end: state.end })) return 'given-up';
-  if (passed) return passed.inTime ? 'passed' : 'passed-in-overtime';
+  if (passed?.inTime) return passed.whole ? 'passed' : 'part-passed';
+  if (passed) return 'passed-in-overtime';
   switch (state.end) {
     case 'expired':
       return 'expired';
@@ -42,6 +48,7 @@ export function outcomeOf({ mode, state, passed, submissions, prose }: OutcomeFa
       return 'ended';
     case 'handed-in':
       if (prose) return 'handed-in';
+      if (last === 'right-so-far' || last === 'not-started') return 'unfinished';
       return submissions > 0 ? 'not-passed' : 'nothing-handed-in';
   }
 }
@@ -50,8 +57,10 @@ export const attemptOutcomes: Record<AttemptOutcome, { tone: Tone; glyph: Lucide
   open: { tone: 'met', glyph: CircleDot, word: 'In progress' },
   expiring: { tone: 'caution', glyph: Hourglass, word: 'Submitting' },
   passed: { tone: 'held', glyph: Check, word: 'Passed' },
+  'part-passed': { tone: 'held', glyph: Check, word: 'Part passed' },
   'passed-in-overtime': { tone: 'caution', glyph: Check, word: 'Passed in overtime' },
   'not-passed': { tone: 'broken', glyph: DiamondX, word: 'Not passed' },
+  unfinished: { tone: 'none', glyph: CircleDashed, word: 'Unfinished' },
   'handed-in': { tone: 'held', glyph: Check, word: 'Submitted' },
   'nothing-handed-in': { tone: 'none', glyph: Circle, word: 'Nothing submitted' },
   expired: { tone: 'caution', glyph: Hourglass, word: 'Expired' },

@@ -20,6 +20,12 @@ test('waiting prose says who must review it, and since when', () => {
   expect(said({ kind: 'waiting', for: 'writer' })).toBe('Awaiting self-assessment since submitted');
 });
 
+test('an unfinished attempt is called so, unless it was given up', () => {
+  const submission = { unfinished: 'right-so-far' } as const;
+  expect(reasonWords({ counting: { kind: 'does-not-count', why: 'not-passed' }, submission })).toBe('unfinished');
+  expect(reasonWords({ counting: { kind: 'does-not-count', why: 'given-up' }, submission })).toMatch(/^given up/);
+});
+
 test('only uncounted evidence has a reason', () => {
   expect(reasonWords({ counting: { kind: 'counts' } })).toBeNull();
   expect(reasonWords({ counting: { kind: 'waits' } })).toBeNull();

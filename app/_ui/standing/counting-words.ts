@@ -1,6 +1,6 @@
 /** Says in a few words why evidence counts or doesn't. Pure. */
 import type { Evidence, WhyNot } from '../../../content/standing/standing.ts';
-import type { ReviewState } from '../../../content/standing/standing-record.ts';
+import type { ReviewState, SubmissionRecord } from '../../../content/standing/standing-record.ts';
 
 const reasons: Record<WhyNot, string> = {
   practice: 'practice, not counted',
@@ -19,8 +19,13 @@ const reasons: Record<WhyNot, string> = {
 };
 
 /** Null if it counts or awaits review. */
-export const reasonWords = ({ counting }: Pick<Evidence, 'counting'>): string | null =>
-  counting.kind === 'does-not-count' ? reasons[counting.why] : null;
+export function reasonWords({
+  counting,
+  submission,
+}: Pick<Evidence, 'counting'> & { submission?: Pick<SubmissionRecord, 'unfinished'> }): string | null {
+  if (counting.kind !== 'does-not-count') return null;
+  return counting.why === 'not-passed' && submission?.unfinished ? 'unfinished' : reasons[counting.why];
+}
 
 export interface ReviewWords {
   /** The text before the date. */

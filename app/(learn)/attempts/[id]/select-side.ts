@@ -8,7 +8,7 @@ import { selectOptionalDraft } from '../../../_server/attempt/history.ts';
 import { sightOfAttempt } from '../../../_server/attempt/history-sight.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
 import type { Prose } from '../../../../contract/draft.ts';
-import { type ShownOutcome, shownOutcome } from '../../../../contract/shown-outcome.ts';
+import type { Verdict } from '../../../../contract/verdict.ts';
 
 export interface Side {
   id: string;
@@ -20,7 +20,7 @@ export interface Side {
   source: string;
   prose: Prose | null;
   /** Set only for a judged submission. */
-  outcome: ShownOutcome | null;
+  verdict: Verdict | null;
 }
 
 const draftName = /^(?:([0-9a-f-]{36})\.)?d(\d{1,10})$/;
@@ -49,13 +49,13 @@ export async function selectOptionalSide(
       language,
       source,
       prose,
-      outcome: null,
+      verdict: null,
     };
   }
   const submission = await selectOptionalSubmission(actor, id);
   if (submission === null || submission.kata !== kata || submission.owner !== owner) return null;
   const { language, source, createdAt, state } = submission;
-  const outcome = state.kind === 'done' ? shownOutcome(state.verdict) : null;
+  const verdict = state.kind === 'done' ? state.verdict : null;
   const own = submission.attempt.id === attempt;
-  return { id, own, href: `/submissions/${id}`, at: createdAt, language, source, prose: null, outcome };
+  return { id, own, href: `/submissions/${id}`, at: createdAt, language, source, prose: null, verdict };
 }

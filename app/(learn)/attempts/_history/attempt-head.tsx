@@ -23,8 +23,10 @@ export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: n
     hintsOpened,
     submissions,
     passed,
+    last,
   } = timeline;
   const kata = findKata(slug);
+  const pass = passed && { inTime: passed.inTime, whole: passed.covers === null };
   const until = state.kind === 'ended' ? state.endedAt.getTime() : now;
   const limit = deadlineAt && deadlineAt.getTime() - startedAt.getTime();
   return (
@@ -34,10 +36,11 @@ export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: n
           {kata?.title ?? slug}, attempt {number}
         </h1>
         <AttemptOutcomeStatus
-          outcome={outcomeOf({ mode, state, passed, submissions, prose: kata?.languages.length === 0 })}
+          outcome={outcomeOf({ mode, state, passed: pass, submissions, last, prose: kata?.languages.length === 0 })}
         />
       </div>
       {incident && <p className="text-ink-2">{findIncident(incident)?.title ?? incident}</p>}
+      {passed?.covers && <p className="text-ink-2">{passed.covers}.</p>}
       <dl className="facts mt-4">
         <Fact name="Mode">{modeNames[mode]}</Fact>
         <Fact name="Started">

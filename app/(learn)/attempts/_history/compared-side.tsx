@@ -1,6 +1,8 @@
 /** The heading and the shown text of one side of a comparison. */
+import { partOnly } from '../../../../content/words/part.ts';
 import { type Language, languageRecords } from '../../../../contract/languages.ts';
-import type { ShownOutcome } from '../../../../contract/shown-outcome.ts';
+import { shownOutcome } from '../../../../contract/shown-outcome.ts';
+import type { Verdict } from '../../../../contract/verdict.ts';
 import type { ComparedSide } from '../../../_ui/history/compare-view.tsx';
 import { shownSource } from '../../../_ui/history/shown-source.ts';
 import { Moment } from '../../../_ui/moment.tsx';
@@ -11,12 +13,16 @@ export interface SideFacts {
   href: string;
   at: Date;
   language: Language | null;
-  outcome: ShownOutcome | null;
+  verdict: Verdict | null;
 }
 
-export function comparedSide({ name, href, at, language, outcome }: SideFacts, whole: string): ComparedSide {
+export function comparedSide({ name, href, at, language, verdict }: SideFacts, whole: string): ComparedSide {
   const { text, leftOut } = shownSource(whole);
-  const words = [language && languageRecords[language].name, outcome && outcomes[outcome].word].filter(Boolean);
+  const words = [
+    language && languageRecords[language].name,
+    verdict && outcomes[shownOutcome(verdict)].word,
+    verdict?.part && partOnly(verdict.part),
+  ].filter(Boolean);
   return {
     name,
     href,

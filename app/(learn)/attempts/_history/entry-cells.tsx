@@ -2,6 +2,7 @@
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { findKata } from '../../../../content/catalogue.ts';
 import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { partOnly } from '../../../../content/words/part.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
@@ -30,17 +31,22 @@ export function EntryCells({ entry, now }: { entry: HistoryEntry; now: number })
 }
 
 function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
-  const { id, kata, incident, mode, number, language, hintsOpened, submissions, state, passed } = attempt;
+  const { id, kata, incident, mode, number, language, hintsOpened, submissions, state, passed, outcome } = attempt;
   const prose = findKata(kata)?.languages.length === 0;
+  const pass = passed && { inTime: passed.inTime, whole: passed.part === null };
   const how = [
     modeNames[mode],
     language && languageRecords[language].name,
     state.kind === 'open' && passed && 'passed',
+    passed?.part && partOnly(passed.part),
   ];
   return (
     <>
       <td>
-        <AttemptOutcomeStatus outcome={outcomeOf({ mode, state, passed, submissions, prose })} small />
+        <AttemptOutcomeStatus
+          outcome={outcomeOf({ mode, state, passed: pass, submissions, last: outcome, prose })}
+          small
+        />
       </td>
       <th scope="row" className="what">
         <Link href={`/attempts/${id}`}>

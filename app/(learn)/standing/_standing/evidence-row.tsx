@@ -41,7 +41,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
     attempt.mode === 'from-memory' && 'from memory',
     submission.part !== null && partOnly(submission.part).replaceAll('`', ''),
     submission.outcome === 'passed' && languageRecords[submission.language].name,
-    !failed && (submission.unfinished && !givenUp ? 'unfinished' : reasonWords(evidence)),
+    !failed && reasonWords(evidence),
   ].filter(Boolean);
   return (
     <tr>

@@ -9,7 +9,7 @@ import { Button } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { outcomes } from '../../../_ui/status.tsx';
 
-type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown'>;
+type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown' | 'summary'>;
 
 /** `others`: newest first. */
 export function CompareWith({ id, others }: { id: string; others: readonly Other[] }) {
@@ -35,6 +35,7 @@ export function CompareWith({ id, others }: { id: string; others: readonly Other
               <option key={other.id} value={other.id}>
                 {awake ? momentLabel(new Date(other.createdAt), new Date()) : other.id.slice(-4)}
                 {other.shown && `, ${outcomes[other.shown].word}`}
+                {other.shown === 'passed' && other.summary && `. ${other.summary}`}
               </option>
             ))}
           </select>

@@ -93,6 +93,15 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
                 {ago !== 'now' && <span className="wide:hidden"> ago</span>}
               </>
             )}
+            {work.cells.map(
+              ({ state, stages }, column) =>
+                state === 'open' &&
+                stages !== null && (
+                  <span key={column} className="wide:hidden">
+                    , {requirementColumns[column]?.title} at {stages} stages
+                  </span>
+                ),
+            )}
             {work.late.length > 0 && (
               <span className="board-late wide:hidden">
                 , late on {work.late.map((column) => requirementColumns[column]?.title).join(', ')}
@@ -112,13 +121,13 @@ interface RequirementCellProps {
 }
 
 function RequirementCell({ cell, late, column }: RequirementCellProps) {
-  const { figure, tries, spoken } = cellWords(cell, late);
+  const { figure, aside, spoken } = cellWords(cell, late);
   return (
     <td className="board-cell" data-stop={column} tabIndex={-1}>
       <RequirementGlyph state={cell.state} />
       <span aria-hidden="true" className={cell.state === 'open' ? 'text-ink-3' : undefined}>
         {cell.pasted ? <u>{figure}</u> : figure}
-        {tries && <small>{tries}</small>}
+        {aside && <small>{aside}</small>}
         {late && <small className={`board-late ${figure === '' ? 'ml-0' : ''}`}>late</small>}
       </span>
       <span className="sr-only">{spoken}</span>

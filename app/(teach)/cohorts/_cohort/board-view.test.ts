@@ -7,6 +7,7 @@ const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
   have: 0,
   need: 1,
   bestMs: null,
+  stages: null,
   tries: 0,
   pasted: false,
   ...over,

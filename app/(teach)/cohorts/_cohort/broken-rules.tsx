@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { BrokenRule } from '../../../_server/cohort/board.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { Link } from '../../../_ui/link.tsx';
+import { WithCode } from '../../../_ui/prose/with-code.tsx';
 
 /** As many as one lesson can cover. */
 const firstRules = 4;
@@ -22,10 +23,10 @@ export function BrokenRules({
   return (
     <>
       <ol className="broken-rules">
-        {(all ? rules : rules.slice(0, firstRules)).map(({ kata, rule, learners: broke, triesUntilMended }) => (
+        {(all ? rules : rules.slice(0, firstRules)).map(({ kata, rule, title, learners: broke, triesUntilMended }) => (
           <li key={`${kata} ${rule}`}>
-            <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet invariant truncate" translate="no">
-              {rule}
+            <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
+              <WithCode>{title}</WithCode>
             </Link>
             <span className="meter">
               <i style={{ width: `${Math.round((100 * broke) / Math.max(learners, broke))}%` }} />

@@ -3,35 +3,41 @@ import type { BoardCell } from '../../../_server/cohort/board.ts';
 import { agoText, cellWords } from './cell-words.ts';
 
 const words = (cell: Partial<BoardCell>) =>
-  cellWords({ state: 'open', have: 0, need: 2, bestMs: null, tries: 0, pasted: false, ...cell });
+  cellWords({ state: 'open', have: 0, need: 2, bestMs: null, tries: 0, stages: null, pasted: false, ...cell });
 
 describe('a cell', () => {
   it('says the fastest time of what is met, and how many tries it took', () => {
     const met = { state: 'met', have: 2, bestMs: 664_000 } as const;
-    expect(words({ ...met, tries: 3 })).toEqual({ figure: '11:04', tries: '×3', spoken: 'met, 11:04, 3 tries' });
+    expect(words({ ...met, tries: 3 })).toEqual({ figure: '11:04', aside: '×3', spoken: 'met, 11:04, 3 tries' });
     expect(words({ ...met, tries: 1, pasted: true })).toEqual({
       figure: '11:04',
-      tries: '',
+      aside: '',
       spoken: 'met, 11:04, 1 try, pasted',
     });
   });
 
   it('says how much is there of what is written or half done', () => {
-    expect(words({ state: 'met', have: 2, tries: 2 })).toMatchObject({ figure: '2 of 2', tries: '×2' });
+    expect(words({ state: 'met', have: 2, tries: 2 })).toMatchObject({ figure: '2 of 2', aside: '×2' });
     expect(words({ state: 'in-review', have: 1 }).spoken).toBe('in review, 1 of 2');
     expect(words({ state: 'in-review', tries: 1 }).figure).toBe('0 of 2');
   });
 
+  it('says how many stages hold until something counts', () => {
+    const staged = { tries: 3, stages: '2 of 4' };
+    expect(words(staged)).toEqual({ figure: '2 of 4', aside: 'stages', spoken: 'not met, 2 of 4 stages, 3 tries' });
+    expect(words({ ...staged, state: 'partly', have: 1 }).figure).toBe('1 of 2');
+  });
+
   it('says tries where there is nothing else, and nothing where there were none', () => {
-    expect(words({ tries: 7 })).toEqual({ figure: '7 tries', tries: '', spoken: 'not met, 7 tries' });
+    expect(words({ tries: 7 })).toEqual({ figure: '7 tries', aside: '', spoken: 'not met, 7 tries' });
     expect(words({ tries: 1 }).figure).toBe('1 try');
-    expect(words({})).toEqual({ figure: '', tries: '', spoken: 'not met' });
+    expect(words({})).toEqual({ figure: '', aside: '', spoken: 'not met' });
   });
 });
 
 it('a cell that is late says so in the place of its tries', () => {
-  const half = { state: 'partly', have: 1, need: 2, bestMs: null, tries: 3, pasted: false } as const;
-  expect(cellWords(half, true)).toEqual({ figure: '1 of 2', tries: '', spoken: 'partly met, late, 1 of 2, 3 tries' });
+  const half = { state: 'partly', have: 1, need: 2, bestMs: null, tries: 3, stages: null, pasted: false } as const;
+  expect(cellWords(half, true)).toEqual({ figure: '1 of 2', aside: '', spoken: 'partly met, late, 1 of 2, 3 tries' });
 });
 
 it('says roughly when somebody was last seen', () => {

@@ -10,18 +10,21 @@ const stateWords: Record<BoardCell['state'], string> = {
 };
 
 export interface CellWords {
-  /** The fastest time, the progress, or the number of tries. Empty if nothing was done. */
+  /** The fastest time, the progress, the stages that hold, or the number of tries. Empty if nothing was done. */
   figure: string;
-  /** "×3": the tries, if the figure does not show them. */
-  tries: string;
+  /** In small print after the figure: "stages" if it counts those, or else the tries that it does not show, as "×3". */
+  aside: string;
   /** The whole cell, for screen readers. */
   spoken: string;
 }
 
 /** `late`: the kata is past due and not finished. */
-export function cellWords({ state, have, need, bestMs, tries, pasted }: BoardCell, late = false): CellWords {
+export function cellWords({ state, have, need, bestMs, tries, stages, pasted }: BoardCell, late = false): CellWords {
   const amount = `${have} of ${need}`;
   const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
+  // There is room for the stages or for "late".
+  if (state === 'open' && stages !== null && !late)
+    return { figure: stages, aside: 'stages', spoken: `${stateWords[state]}, ${stages} stages, ${triesText}` };
   const figure =
     state === 'met' && bestMs !== null ? clockText(bestMs) : state === 'open' && have === 0 ? triesText : amount;
   const spoken = [
@@ -34,7 +37,7 @@ export function cellWords({ state, have, need, bestMs, tries, pasted }: BoardCel
   return {
     figure,
     // There is room for one of the two.
-    tries: late || figure === triesText || tries < 2 ? '' : `×${tries}`,
+    aside: late || figure === triesText || tries < 2 ? '' : `×${tries}`,
     spoken: spoken.filter(Boolean).join(', '),
   };
 }

@@ -19,7 +19,7 @@ function partsOf(text: WrittenText): Part[] {
     case 'argument':
       return [{ heading: 'Argument', text: text.argument }];
     case 'explanation':
-      return [{ heading: 'Sentence', text: text.sentence }];
+      return [{ heading: 'Explanation', text: text.sentence }];
   }
 }
 

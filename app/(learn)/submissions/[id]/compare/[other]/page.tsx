@@ -68,7 +68,7 @@ export default async function ComparePage({ params }: { params: Params }) {
 }
 
 function sideOf({ id, language, createdAt, source, state, attempt }: SubmissionDetail) {
-  const outcome = state.kind === 'done' ? state.verdict.kind : null;
+  const verdict = state.kind === 'done' ? state.verdict : null;
   const name = `Submission from attempt ${attempt.number}`;
-  return comparedSide({ name, href: `/submissions/${id}`, at: createdAt, language, outcome }, source);
+  return comparedSide({ name, href: `/submissions/${id}`, at: createdAt, language, verdict }, source);
 }

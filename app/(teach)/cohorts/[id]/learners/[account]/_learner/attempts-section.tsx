@@ -57,6 +57,7 @@ export function AttemptsSection({ attempts, query, base, now }: AttemptsSectionP
       {chosen.length > 0 && (
         <p className="mt-2 flex flex-wrap gap-x-4 text-12 text-ink-3">
           <Key mark="failed">submission failed</Key>
+          <Key mark="undecided">unfinished or undecided</Key>
           <Key mark="passed">passed or accepted</Key>
           <Key mark="limit">time limit</Key>
         </p>

@@ -3,7 +3,7 @@ import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '../../../../../../../contract/text/counted.ts';
 import { DiamondX } from '../../../../../../_ui/diamond-x.ts';
 import { AttemptOutcomeStatus } from '../../../../../../_ui/history/attempt-outcome.tsx';
-import { Status, type StatusProps } from '../../../../../../_ui/status.tsx';
+import { outcomes, Status, type StatusProps } from '../../../../../../_ui/status.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 
 type Review = Extract<LineOutcome, { kind: 'prose' }>['review'];
@@ -26,6 +26,14 @@ export function RowOutcome({ outcome, open }: { outcome: LineOutcome; open: bool
           <span className="sr-only"> broken{open && ' so far'}</span>
         </Status>
       );
+    case 'stages': {
+      const { tone, glyph } = outcomes['right-so-far'];
+      return (
+        <Status tone={tone} glyph={glyph} small>
+          {outcome.held} stages
+        </Status>
+      );
+    }
     case 'prose': {
       const { tone, glyph, word } = reviewStatus[outcome.review];
       return (

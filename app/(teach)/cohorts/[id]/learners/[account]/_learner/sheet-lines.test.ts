@@ -22,7 +22,7 @@ const submission = (minutes: number, outcome: SheetSubmission['outcome'], rules:
   rules,
   pastedPercent: 97,
   part: null,
-  headline: null,
+  headline: rules[0] ? `Title of \`${rules[0]}\`` : null,
   schedules: 0,
   suite: '',
   traceHash: '',
@@ -41,7 +41,10 @@ describe('an attempt', () => {
 
   it('that passed only a part says which', () => {
     const submissions = [{ ...submission(2, 'passed'), part: 'process' }];
-    expect(line({ mode: 'from-memory', submissions }).about).toMatch(/from memory, the clock rules only$/);
+    const { about, marks, outcome } = line({ mode: 'from-memory', submissions });
+    expect(about).toMatch(/from memory, the clock rules only$/);
+    expect(outcome).toEqual({ kind: 'attempt', outcome: 'part-passed' });
+    expect(marks[0]!.name).toMatch(/: passed, the clock rules only/);
   });
 
   it('that failed says how many rules its last submission broke', () => {
@@ -65,8 +68,17 @@ describe('an attempt', () => {
 });
 
 it('a submission with a right first stage and nothing else is no failure', () => {
-  const { marks } = line({ submissions: [{ ...submission(5, 'crashed'), unfinished: 'right-so-far' }] });
-  expect(marks).toMatchObject([{ kind: 'undecided', name: 'Submission 1, after 5:00: right so far' }]);
+  const progress = { unfinished: true, stages: 4, started: 1, held: 1, heldRules: [] };
+  const { marks, outcome } = line({
+    submissions: [{ ...submission(5, 'crashed'), unfinished: 'right-so-far', progress }],
+  });
+  expect(marks).toMatchObject([{ kind: 'undecided', name: 'Submission 1, after 5:00: right so far, 1 of 4 stages' }]);
+  expect(outcome).toEqual({ kind: 'stages', held: '1 of 4' });
+});
+
+it('an attempt that submitted only the starter is unfinished', () => {
+  const { outcome } = line({ submissions: [{ ...submission(5, 'crashed'), unfinished: 'not-started' }] });
+  expect(outcome).toEqual({ kind: 'attempt', outcome: 'unfinished' });
 });
 
 it('each submission is named by its number, its minute and what became of it', () => {
@@ -78,7 +90,7 @@ it('each submission is named by its number, its minute and what became of it', (
     ],
   });
   expect(marks.map(({ name }) => name)).toEqual([
-    'Submission 1, after 9:00: failed, one-vote-per-term',
+    'Submission 1, after 9:00: broke “Title of one-vote-per-term”',
     'Submission 2, after 12:00: threw',
     'Submission 3, after 20:00: passed, pasted',
   ]);

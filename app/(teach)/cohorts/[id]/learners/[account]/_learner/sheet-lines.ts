@@ -3,6 +3,7 @@ import { arrivalWord } from '../../../../../../../content/attempt/arrival.ts';
 import { isGivenUp } from '../../../../../../../content/standing/evidence.ts';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
+import { stagesHeld } from '../../../../../../../content/trouble/progress.ts';
 import { partOnly } from '../../../../../../../content/words/part.ts';
 import { inTime } from '../../../../../../../records/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '../../../../../../_server/cohort/learner-sheet.ts';
@@ -18,7 +19,7 @@ export interface LineMark {
   afterMs: number;
   href: string;
   kind: 'passed' | 'failed' | 'undecided';
-  /** "Submission 3, after 28:10: failed, vote-durable-before-reply" */
+  /** "Submission 3, after 28:10: broke “A node’s term never decreases”" */
   name: string;
 }
 
@@ -26,6 +27,8 @@ export type LineOutcome =
   | { kind: 'attempt'; outcome: AttemptOutcome }
   /** How many rules the last submission broke. */
   | { kind: 'rules'; count: number }
+  /** How many stages hold in the last submission, which is unfinished: "2 of 4". */
+  | { kind: 'stages'; held: string }
   | { kind: 'prose'; review: WritingRecord['review']['kind'] };
 
 export interface AttemptLine extends LineAttempt {
@@ -80,30 +83,44 @@ function outcomeOfLine(
 ): LineOutcome {
   const writing = writings.at(-1);
   if (prose && writing) return { kind: 'prose', review: writing.review.kind };
-  const last = submissions.findLast(({ rules }) => rules.length > 0);
-  if (!pass && !isGivenUp({ mode, end }) && last && last === submissions.at(-1))
-    return { kind: 'rules', count: last.rules.length };
+  const last = submissions.at(-1);
+  if (!pass && !isGivenUp({ mode, end }) && last) {
+    if (last.rules.length > 0) return { kind: 'rules', count: last.rules.length };
+    const held = last.unfinished && stagesHeld(last.progress);
+    if (held) return { kind: 'stages', held };
+  }
   const state =
     end === null
       ? ({ kind: inTime({ deadlineAt }, now) ? 'open' : 'expiring' } as const)
       : ({ kind: 'ended', end } as const);
-  const passed = pass ? { inTime: inTime({ deadlineAt }, pass.at) } : null;
-  return { kind: 'attempt', outcome: outcomeOf({ mode, state, passed, submissions: submissions.length, prose }) };
+  const passed = pass ? { inTime: inTime({ deadlineAt }, pass.at), whole: pass.part === null } : null;
+  const facts = { mode, state, passed, submissions: submissions.length, last: last?.unfinished ?? null, prose };
+  return { kind: 'attempt', outcome: outcomeOf(facts) };
 }
 
 function submissionMark(submission: SheetSubmission, index: number): LineMark {
-  const { id, usedMs, rules, pastedPercent } = submission;
+  const { id, usedMs } = submission;
   const outcome = submission.unfinished ?? submission.outcome;
-  const { word, tone } = outcomes[outcome];
-  const more = outcome === 'passed' ? [arrivalWord(pastedPercent)] : rules.slice(0, 1);
-  const told = [outcome === 'crashed' ? 'threw' : word.toLowerCase(), ...more].filter(Boolean).join(', ');
+  const { tone } = outcomes[outcome];
   return {
     id,
     afterMs: usedMs,
     href: `/submissions/${id}`,
     kind: outcome === 'passed' ? 'passed' : tone === 'broken' || outcome === 'rejected' ? 'failed' : 'undecided',
-    name: `Submission ${index + 1}, after ${spanText(usedMs)}: ${told}`,
+    name: `Submission ${index + 1}, after ${spanText(usedMs)}: ${resultWords(submission)}`,
   };
+}
+
+function resultWords({ outcome, unfinished, headline, progress, part, pastedPercent }: SheetSubmission): string {
+  const word = outcomes[unfinished ?? outcome].word.toLowerCase();
+  if (unfinished) {
+    const held = stagesHeld(progress);
+    return held === null ? word : `${word}, ${held} stages`;
+  }
+  if (outcome === 'passed')
+    return [word, part && partOnly(part), arrivalWord(pastedPercent)].filter(Boolean).join(', ');
+  if (outcome === 'failed' && headline) return `broke “${headline.replaceAll('`', '')}”`;
+  return outcome === 'crashed' ? 'threw' : word;
 }
 
 const reviewed: Record<WritingRecord['review']['kind'], string> = {

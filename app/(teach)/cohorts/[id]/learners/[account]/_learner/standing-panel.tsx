@@ -1,6 +1,7 @@
 /** The ring, and the five requirements, each of which opens its evidence. */
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing/standing.ts';
+import { partOnly } from '../../../../../../../content/words/part.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
 import { Link } from '../../../../../../_ui/link.tsx';
@@ -77,7 +78,8 @@ function EvidenceLine({ evidence }: { evidence: Evidence }) {
           <Link href={`/submissions/${submission.id}`}>Attempt {attempt.number}</Link>
           <span className="text-ink-2">
             {attempt.mode !== 'practice' && `, ${clockText(submission.usedMs)}`}
-            {attempt.mode === 'from-memory' && ', from memory'}, <Moment ms={submission.at.getTime()} />
+            {attempt.mode === 'from-memory' && ', from memory'}
+            {submission.part !== null && `, ${partOnly(submission.part)}`}, <Moment ms={submission.at.getTime()} />
             {aside}
           </span>
         </>

@@ -6,6 +6,7 @@ import { visibleText } from '../../../../../../../content/words/visible-text.ts'
 import type { Trouble } from '../../../../../../_server/cohort/trouble.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
 import { Link } from '../../../../../../_ui/link.tsx';
+import { WithCode } from '../../../../../../_ui/prose/with-code.tsx';
 import { excerptOf, type ExcerptLine } from './excerpt.ts';
 import { TroubleFigure } from './trouble-figure.tsx';
 
@@ -16,7 +17,7 @@ interface TroubleViewProps {
 }
 
 export function TroubleView({ trouble, cohort }: TroubleViewProps) {
-  const { kata, submission, rule, alike, judged, source, line, shown } = trouble;
+  const { kata, submission, rule, ruleTitle, alike, judged, source, line, shown } = trouble;
   const title = findKata(kata)?.title ?? kata;
   const counterexample = shown.kind === 'violation' ? shown.violation.counterexample : shown.counterexample;
   const code = (
@@ -40,15 +41,15 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
       <div className="side-head flex-wrap gap-x-4">
         <h2 id="trouble">
           {rule === null || alike >= stuckThresholds.sameRuleTries ? 'Stuck on' : 'The last try broke'}{' '}
-          {rule === null ? (
+          {ruleTitle === null ? (
             title
           ) : cohort === null ? (
-            <span className="invariant text-shu" translate="no">
-              {rule}
+            <span className="text-shu">
+              “<WithCode>{ruleTitle}</WithCode>”
             </span>
           ) : (
-            <Link className="invariant text-shu" translate="no" href={`/cohorts/${cohort}/rules/${kata}/${rule}`}>
-              {rule}
+            <Link className="text-shu" href={`/cohorts/${cohort}/rules/${kata}/${rule}`}>
+              “<WithCode>{ruleTitle}</WithCode>”
             </Link>
           )}
         </h2>
@@ -61,7 +62,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           <TroubleFigure
             message={shown.kind === 'violation' ? shown.violation.message : null}
             counterexample={ofKata(kata, counterexample)}
-            name={rule ? `Counterexample for ${rule}` : 'Execution up to the failure'}
+            name={ruleTitle ? `Counterexample for “${ruleTitle.replaceAll('`', '')}”` : 'Execution up to the failure'}
             rule={rule ?? undefined}
           >
             {code}

@@ -25,7 +25,7 @@ interface RulePageProps {
 
 export async function generateMetadata({ params }: RulePageProps): Promise<Metadata> {
   const asked = await selectOptionalRule(await requireTeacher(), await params);
-  return asked ? titled(asked.rule.id, asked.cohort.name) : notFoundTitle;
+  return asked ? titled(asked.rule.title.replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
 }
 
 export default async function RulePage({ params }: RulePageProps) {
@@ -59,7 +59,7 @@ export default async function RulePage({ params }: RulePageProps) {
               </div>
               <div className="rule-example">
                 {example ? (
-                  <Example kata={kata.slug} violation={example} />
+                  <Example kata={kata.slug} title={rule.title} violation={example} />
                 ) : (
                   <p className="text-ink-2">This rule checks the source code, so there’s no execution to show.</p>
                 )}

@@ -5,7 +5,8 @@ import type { Violation } from '../../../../../../../../contract/verdict.ts';
 import { CitedSentence } from '../../../../../../../_ui/verdict/cited-sentence.tsx';
 import { Execution, useTelling } from '../../../../../../../_ui/verdict/execution.tsx';
 
-export function Example({ kata, violation }: { kata: string; violation: Violation }) {
+/** `title` is the rule's. */
+export function Example({ kata, title, violation }: { kata: string; title: string; violation: Violation }) {
   const { invariant, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
@@ -15,7 +16,7 @@ export function Example({ kata, violation }: { kata: string; violation: Violatio
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
       <Execution
-        name={`Counterexample for ${invariant}`}
+        name={`Counterexample for “${title.replaceAll('`', '')}”`}
         rule={invariant}
         {...{ counterexample, telling, active, setActive }}
       />

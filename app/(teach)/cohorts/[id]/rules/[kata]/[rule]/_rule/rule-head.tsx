@@ -23,7 +23,7 @@ export function RuleHead({ cohort, kata, rule, children }: CohortRule & { childr
         </p>
       </div>
       <p className="mt-2 text-13 text-ink-3">
-        <code translate="no">{rule.id}</code> · Source: <WithCode>{rule.source}</WithCode>
+        Source: <WithCode>{rule.source}</WithCode> · In exports: <code translate="no">{rule.id}</code>
       </p>
       <p className="rule-class">
         {children} <span className="text-13 text-ink-3">No names or code are shown.</span>

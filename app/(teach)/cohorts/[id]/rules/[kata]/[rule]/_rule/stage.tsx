@@ -53,10 +53,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
   return (
     <main id="main" tabIndex={-1} className="stage outline-none" style={{ '--zoom': zooms[zoom] } as CSSProperties}>
       <header className="stage-head">
-        <p className="grow font-mono text-ink-3" translate="no">
-          {rule.id}
-        </p>
-        <p className="text-ink-3 max-wide:hidden">{kata.title}</p>
+        <p className="grow text-ink-3">{kata.title}</p>
         <Button look="ghost" onClick={leave}>
           Exit <kbd translate="no">Esc</kbd>
         </Button>

@@ -13,7 +13,7 @@ interface ClassPageProps {
 
 export async function generateMetadata({ params }: ClassPageProps): Promise<Metadata> {
   const asked = await selectOptionalRule(await requireTeacher(), await params);
-  return asked ? titled('Class view', asked.rule.id, asked.cohort.name) : notFoundTitle;
+  return asked ? titled('Class view', asked.rule.title.replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
 }
 
 export default async function ClassPage({ params }: ClassPageProps) {
