@@ -39,7 +39,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   const failed = !givenUp && submission.outcome === 'failed' && !submission.unfinished && submission.headline;
   const details = [
     attempt.mode === 'from-memory' && 'from memory',
-    submission.part !== null && partOnly(submission.part).replaceAll('`', ''),
+    submission.part !== null && partOnly(submission.part),
     submission.outcome === 'passed' && languageRecords[submission.language].name,
     !failed && reasonWords(evidence),
   ].filter(Boolean);
