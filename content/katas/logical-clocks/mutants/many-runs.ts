@@ -127,6 +127,42 @@ export default mutants({
     bug: 'The last ticks of a long run go to the messages that are still queued.',
     edits: hurryingIf('ticks > 100 && waiting.length >= ticks - tick'),
   },
+  'pair-delivers-everything-after-a-long-run': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Most of the last ticks of a long run of two processes go to the messages that are still queued.',
+    edits: hurryingIf('processes === 2 && ticks > 100 && waiting.length >= ticks - tick && random() < 0.8'),
+  },
+  'flushes-every-hundred-ticks': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'After every hundred ticks, the next eight go to queued messages.',
+    edits: hurryingIf('tick >= 100 && tick % 100 < 8 && waiting.length > 0'),
+  },
+  'takes-turns-in-long-runs': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'In a long run, processes move in turn.',
+    edits: [['const process = pick(processes);', 'const process = ticks > 100 ? tick % processes : pick(processes);']],
+  },
+  'runs-out-of-messages': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Nothing is sent after the first 32 messages.',
+    edits: [['if (processes > 1) choices', 'if (processes > 1 && nextId < 32) choices']],
+  },
+  'settles-on-one-receiver': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'After a hundred ticks, a message always goes to the next process.',
+    edits: [['process + 1 + pick(processes - 1)', 'process + 1 + (tick < 100 ? pick(processes - 1) : 0)']],
+  },
+  'short-runs-stay-local': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Nothing is sent in a run that seems too short for messages.',
+    edits: [['if (processes > 1) choices', 'if (processes > 1 && ticks >= 10) choices']],
+  },
   'delivers-most-at-the-end': {
     of: 'class-and-loops.ts',
     killedBy: 'every-tick-is-random',

@@ -1,11 +1,11 @@
 /** Rules for the two functions that take a trace: `concurrentPairs` and `verify`. */
 import { counted } from '../../../../contract/text/counted.ts';
-import { Citation, finding, type Finding, theEvent, vectorText } from '../../../../grader/check/finding.ts';
+import { Citation, finding, type Finding, theEvent } from '../../../../grader/check/finding.ts';
 import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
 import type { Answer, Pair, ReadPairs } from './answer.ts';
 import { framed } from './framed.ts';
 import { corruptedIn } from './given-trace.ts';
-import { stampText } from './stamp.ts';
+import { listText, stampText } from './stamp.ts';
 
 const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);
@@ -34,10 +34,18 @@ function corruption({ asked, given }: Answer): string {
 }
 
 const pairsShown = 5;
-/** "[[0,1], [1,3]]", as in the prompt's example. */
+/** "[[0,1],[1,3]]", as in the prompt's example. */
 function pairsText(pairs: readonly Pair[]): string {
-  const shown = pairs.slice(0, pairsShown).map(([a, b]) => `[${a},${b}]`);
-  return pairs.length > pairsShown ? `[${shown.join(', ')}, …] (${pairs.length} pairs)` : `[${shown.join(', ')}]`;
+  const shown = pairs.slice(0, pairsShown).map(listText);
+  return pairs.length > pairsShown ? `${listText([...shown, '…'])} (${pairs.length} pairs)` : listText(shown);
+}
+
+/** Cites a pair's events by kind, because an index beside a numbered mark is hard to read. */
+function eventsOf({ given: { history } }: Answer, [a, b]: Pair): [Citation, Citation] {
+  // Another rule reports an index outside the trace.
+  const [first, second] = [a, b].map((event) => history[event]?.kind.replace('local', 'local event') ?? 'event');
+  if (first === second) return [new Citation(a, `one ${first!}`), new Citation(b, 'another')];
+  return [new Citation(a, `the ${first!}`), new Citation(b, `the ${second!}`)];
 }
 
 export const traceLeftAsGiven = invariant<Answer>({
@@ -64,7 +72,7 @@ export const answersWellFormed = invariant<Answer>({
       return finding`The result of ${asked}${again(answer, read)} cannot be read: ${read.malformed} (the trace is shown ${nowhere(answer, 'to its end')}).`;
     const outside = read.pairs.find(([a, b]) => a >= events || b >= events);
     if (!outside) return null;
-    return finding`The pair ${vectorText(outside)} lies outside the trace, which ${nowhere(answer, events === 0 ? 'is empty' : `ends with event ${events - 1}`)}.`;
+    return finding`The pair ${listText(outside)} lies outside the trace, which ${nowhere(answer, events === 0 ? 'is empty' : `ends with event ${events - 1}`)}.`;
   }),
 });
 
@@ -79,8 +87,9 @@ export const concurrentPairsAreConcurrent = invariant<Answer>({
     const wrong = notIn(answer.right.map(sorted), read.pairs.map(sorted), answer);
     if (!wrong) return null;
     const [a, b] = wrong;
-    if (a === b) return finding`It pairs ${theEvent(a)} with itself, but a pair needs two different events.`;
-    return finding`It calls ${theEvent(a)} and ${theEvent(b)} concurrent, but one vector is less than the other: ${vectorsOf(answer, a, b)}.`;
+    const [first, second] = eventsOf(answer, wrong);
+    if (a === b) return finding`The pair ${listText(wrong)} is wrong: it names ${first} twice.`;
+    return finding`The pair ${listText(wrong)} is wrong: ${first} and ${second} are not concurrent, because one of their vectors is less: ${vectorsOf(answer, a, b)}.`;
   }),
 });
 
@@ -95,7 +104,8 @@ export const concurrentPairsComplete = invariant<Answer>({
     const missing = notIn(read.pairs.map(sorted), answer.right);
     if (!missing) return null;
     const [a, b] = missing;
-    return finding`It leaves out ${theEvent(a)} and ${theEvent(b)}, which are concurrent because neither vector is less: ${vectorsOf(answer, a, b)}.`;
+    const [first, second] = eventsOf(answer, missing);
+    return finding`The pair ${listText(missing)} is missing: ${first} and ${second} are concurrent, because neither vector is less: ${vectorsOf(answer, a, b)}.`;
   }),
 });
 
@@ -111,11 +121,12 @@ export const verifyReportsOnlyFaults = invariant<Answer>({
     if (!wrong) return null;
     const [a, b] = wrong;
     const { before } = answer.given.truth;
-    if (a !== b && before(a, b))
-      return finding`It reports ${theEvent(a)} and ${theEvent(b)}, but both clocks put them in the right order: ${stampsOf(answer, a, b)}.`;
-    const why =
-      a !== b && before(b, a) ? 'the second happened before the first' : 'the first did not happen before the second';
-    return finding`It reports ${theEvent(a)} and ${theEvent(b)}, but ${why}, so their stamps need not be in order.`;
+    const [first, second] = eventsOf(answer, wrong);
+    if (a === b) return finding`The pair ${listText(wrong)} is wrong: it names ${first} twice.`;
+    if (before(a, b))
+      return finding`The pair ${listText(wrong)} is wrong: ${first} happened before ${second}, and both clocks show it: ${stampsOf(answer, a, b)}.`;
+    const order = before(b, a) ? 'happened after' : 'did not happen before';
+    return finding`The pair ${listText(wrong)} is wrong: ${first} ${order} ${second}, so its stamp need not be less.`;
   }),
 });
 
@@ -130,7 +141,8 @@ export const verifyReportsEveryFault = invariant<Answer>({
     const missing = notIn(read.pairs, answer.right);
     if (!missing) return null;
     const [a, b] = missing;
-    return finding`It leaves out ${theEvent(a)} and ${theEvent(b)}. The first happened before the second, but its ${notLess(answer, a, b)}.`;
+    const [first, second] = eventsOf(answer, missing);
+    return finding`The pair ${listText(missing)} is missing: ${first} happened before ${second}, but ${notLess(answer, a, b)}.`;
   }),
 });
 
@@ -144,15 +156,16 @@ export const pairsInOrderOnce: Invariant<Answer> = invariant({
     const { pairs } = read;
     const backward = answer.asked === 'concurrentPairs()' ? pairs.find(([i, j]) => i > j) : undefined;
     if (backward) {
-      const [later, earlier] = backward;
-      return finding`It lists ${theEvent(later)} before ${theEvent(earlier)} in one pair, but the smaller index must come first.`;
+      const [first, second] = eventsOf(answer, backward);
+      return finding`The pair ${listText(backward)} names ${first} before ${second}, but the smaller index must come first.`;
     }
     const index = pairs.findIndex((pair, at) => at > 0 && compare(pairs[at - 1]!, pair) >= 0);
     if (index < 0) return null;
     const [earlier, later] = [pairs[index - 1]!, pairs[index]!];
+    const [first, second] = eventsOf(answer, later);
     if (compare(earlier, later) === 0)
-      return finding`It lists the pair of ${theEvent(later[0])} and ${theEvent(later[1])} twice.`;
-    return finding`The pair of ${theEvent(later[0])} and ${theEvent(later[1])} must come before ${vectorText(earlier)}: sort by first index, then by second.`;
+      return finding`The pair ${listText(later)}, of ${first} and ${second}, is listed twice.`;
+    return finding`The pair ${listText(later)}, of ${first} and ${second}, must come before ${listText(earlier)}: sort by first index, then by second.`;
   }),
 });
 
@@ -169,14 +182,18 @@ function notIn(known: readonly Pair[], pairs: readonly Pair[], within?: Answer):
 }
 
 const vectorsOf = ({ given }: Answer, a: number, b: number) =>
-  `${vectorText(given.stamps[a]!.vector)} and ${vectorText(given.stamps[b]!.vector)}`;
+  `${listText(given.stamps[a]!.vector)} and ${listText(given.stamps[b]!.vector)}`;
 const stampsOf = ({ given }: Answer, a: number, b: number) =>
   `${stampText(given.stamps[a]!)}, then ${stampText(given.stamps[b]!)}`;
 
-/** Names a clock that fails to put event a before event b. */
-function notLess({ given: { stamps } }: Answer, a: number, b: number): string {
-  const [first, second] = [stamps[a]!, stamps[b]!];
-  return first.lamport < second.lamport
-    ? `vector ${vectorText(first.vector)} is not less than ${vectorText(second.vector)}`
-    : `Lamport time ${first.lamport} is not less than ${second.lamport}`;
+/** Names a clock that fails to put event a before event b, and which of its two values the judge corrupted. */
+function notLess({ given: { stamps, truth } }: Answer, a: number, b: number): string {
+  const isVector = stamps[a]!.lamport < stamps[b]!.lamport;
+  const valueOf = (event: number): string => {
+    const [given, real] = isVector
+      ? [listText(stamps[event]!.vector), listText(truth.vectors[event]!)]
+      : [stamps[event]!.lamport, truth.lamport[event]!];
+    return given === real ? `${given}` : `${given} (corrupted from ${real})`;
+  };
+  return `its ${isVector ? 'vector' : 'Lamport time'} ${valueOf(a)} is not less than ${valueOf(b)}`;
 }

@@ -3,10 +3,11 @@
  * that went wrong, not a later one that inherited the error. The last rule is the property that the clocks exist to
  * provide.
  */
-import { at, type Finding, finding, vectorText } from '../../../../grader/check/finding.ts';
+import { at, type Finding, finding } from '../../../../grader/check/finding.ts';
 import { sameVector, vectorOrder } from '../../../../grader/check/vector-order.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
 import { clockBefore, type Clocked } from './clocked.ts';
+import { listText } from './stamp.ts';
 
 /** Checks the events in order, and returns the first finding. */
 function firstOf(execution: Clocked, check: (tick: number) => Finding | null): Finding | null {
@@ -71,7 +72,7 @@ export const mergeTakesMaximum = invariant<Clocked>({
       const larger = (entry: number) => Math.max(before[entry]!, carried[entry]!);
       const entry = clock.vector.findIndex((value, index) => index !== process && value !== larger(index));
       if (entry < 0) return null;
-      return finding`A message sent ${at(sentAt)} reached process ${process} ${at(tick, execution.events[tick])}. The receiver had ${vectorText(before)} and the message carried ${vectorText(carried)}, so entry ${entry} must be the larger value, ${larger(entry)}. Your code made it ${clock.vector[entry]!}.`;
+      return finding`A message sent ${at(sentAt)} reached process ${process} ${at(tick, execution.events[tick])}. The receiver had ${listText(before)} and the message carried ${listText(carried)}, so entry ${entry} must be the larger value, ${larger(entry)}. Your code made it ${clock.vector[entry]!}.`;
     }),
 });
 
@@ -127,9 +128,9 @@ export const vectorOrderIsCausality = invariant<Clocked>({
         const ordered = truth.before(earlier, later);
         const order = vectorOrder(a.stamp.vector, b.stamp.vector);
         if (ordered && order !== 'before')
-          return finding`The event on process ${a.process} ${at(earlier)} happened before the one on process ${b.process} ${at(later)}, yet their vectors ${vectorText(a.stamp.vector)} and ${vectorText(b.stamp.vector)} do not show it: a vector must be less exactly when its event happened before.`;
+          return finding`The event on process ${a.process} ${at(earlier)} happened before the one on process ${b.process} ${at(later)}, yet their vectors ${listText(a.stamp.vector)} and ${listText(b.stamp.vector)} do not show it: a vector must be less exactly when its event happened before.`;
         if (!ordered && order !== 'concurrent')
-          return finding`The events on process ${a.process} ${at(earlier)} and process ${b.process} ${at(later)} are concurrent, yet their vectors ${vectorText(a.stamp.vector)} and ${vectorText(b.stamp.vector)} are ${order === 'equal' ? 'equal' : 'ordered'}: a vector must be less exactly when its event happened before.`;
+          return finding`The events on process ${a.process} ${at(earlier)} and process ${b.process} ${at(later)} are concurrent, yet their vectors ${listText(a.stamp.vector)} and ${listText(b.stamp.vector)} are ${order === 'equal' ? 'equal' : 'ordered'}: a vector must be less exactly when its event happened before.`;
       }
       return null;
     });

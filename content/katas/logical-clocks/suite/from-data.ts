@@ -4,7 +4,7 @@ import { type Claim, type Move, type Schedule, timesOf, written } from './schedu
 import { sequenceNames } from './sequences.ts';
 
 // These limits leave room above every schedule of the suite, and keep a correct answer within the judge's limits.
-const processCount: Range = [1, 16];
+export const processCount: Range = [1, 16];
 const eventsMax = 400;
 const time: Range = [0, 1_000_000];
 const count: Range = [0, Number.MAX_SAFE_INTEGER];

@@ -91,8 +91,9 @@ export const anyProcessMayComeNext = invariant<Runs>({
       for (let next = 0; next < processes; next++) {
         const times = after[process]![next]!;
         if (times > 0 && times * processes >= turns * leastShare) continue;
-        const often = times === 0 ? `0 times out of ${turns}` : `only ${times} times out of ${turns}`;
-        return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${next} came right after process ${process} ${often} (${beginning}): each tick must pick a random process.`;
+        const share = times === 0 ? 'none' : `only ${times}`;
+        const whose = next === process ? 'another of its own' : `one of process ${next}`;
+        return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, ${share} of process ${process}’s ${turns} events came right before ${whose} (${beginning}): each tick must pick a random process.`;
       }
     }
     return null;
@@ -150,7 +151,10 @@ export const queuedMessagesArrive = invariant<Runs>({
     if (count('olderLeft') + count('newerLeft') === 0)
       return never('no process ever received from a queue that held several messages');
     if (count('older') + count('newer') === 0)
-      return never('a process that received one of several queued messages never received the others');
+      return never(
+        'a process that received one of several queued messages never received the others',
+        'neither a send nor a receive may drop them from the queue',
+      );
     // A simulation that always takes the oldest message skips only newer ones, and vice versa.
     for (const [which, left] of [
       ['older', 'olderLeft'],
@@ -168,7 +172,7 @@ export const everyTickIsRandom = invariant<Runs>({
   id: 'every-tick-is-random',
   title: 'Every tick is left to chance',
   explanation:
-    'A scripted opening or ending hides the executions that it rules out, such as those that end with messages still in flight.',
+    'A scripted opening, stretch or ending hides the executions that it rules out, such as those that end with messages still in flight.',
   source: 'the prompt: “Every tick is left to chance”',
   reached: hasChoices,
   check: ({ ticks, processes, traces, scripted }) =>

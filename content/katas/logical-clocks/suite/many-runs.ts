@@ -11,7 +11,7 @@ import { kindWords } from './kinds.ts';
 import * as rule from './many-runs-invariants.ts';
 import { type Runs, shared, shown } from './many-runs-invariants.ts';
 import { scriptedReceiverIn } from './scripted-receiver.ts';
-import { scriptedTickIn } from './scripted-tick.ts';
+import { type Sample, scriptedTickIn } from './scripted-tick.ts';
 import { sequence } from './sequences.ts';
 import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts';
 
@@ -26,6 +26,7 @@ interface Batch {
 
 /** Fifty ticks are enough for several messages each way, and hundreds of such runs take milliseconds. */
 const usualTicks = 50;
+const usualRuns = 60;
 
 const batch = (processes: number, runs: number, zeros = 0): Batch => ({
   ticks: usualTicks,
@@ -72,16 +73,19 @@ export const shortRuns = scenario<Batch, Runs>({
   ...ofBatches,
   id: 'short-runs',
   title: 'Many short simulations, looked at tick by tick',
-  directed: [{ ...batch(2, 500), ticks: 16 }],
+  directed: [
+    { ...batch(2, 500), ticks: 16 },
+    { ...batch(3, 120), ticks: 3 },
+  ],
   invariants: [rule.everyTickIsRandom],
 });
 
-/** Long runs end with so many queued messages that a few runs show whether the ending delivers them. */
+/** A few long runs show a scripted stretch of about a dozen ticks, or an ending that delivers the queued messages. */
 export const longRuns = scenario<Batch, Runs>({
   ...ofBatches,
   id: 'long-runs',
-  title: 'A few long simulations, looked at where they end',
-  directed: [{ ...batch(5, 5), ticks: 400 }],
+  title: 'A few long simulations, looked at stretch by stretch',
+  directed: [2, 3, 4, 5].map((processes) => ({ ...batch(processes, 4), ticks: 400 })),
   invariants: [rule.everyTickIsRandom],
 });
 
@@ -94,35 +98,54 @@ function branch(seed: number, own: number): (call: number) => number {
   return (call) => (call < shared ? before : after)(call);
 }
 
-function scriptedIn(ticks: number, processes: number, traces: Runs['traces']): Runs['scripted'] {
-  // Long runs are too few to compare tick by tick.
-  if (ticks > usualTicks) return drainedEndingIn(traces);
-  return scriptedTickIn(processes, traces) ?? scriptedReceiverIn(processes, traces) ?? drainedEndingIn(traces);
-}
+const scriptedIn = (sample: Sample): Runs['scripted'] =>
+  scriptedTickIn(sample) ?? scriptedReceiverIn(sample) ?? drainedEndingIn(sample);
+
+/** Whether more runs might show a script. These loose bounds decide only how many runs are played, never a verdict. */
+const looksScripted = (sample: Sample): boolean =>
+  (drainedEndingIn(sample, 0.5) ?? scriptedTickIn(sample, 0.01) ?? scriptedReceiverIn(sample, 0.1)) !== null;
+
+/** Long runs are costly, so most simulations get only their batch's few. One that looks scripted gets up to this many. */
+const longRunsMax = 36;
 
 function play({ ticks, processes, runs, seed, zeros }: Batch, subject: Subject, log: Log): Runs {
   const simulate = loadFunction(subject, 'simulate');
   const seeds = randomOf(seed);
-  const traces: (readonly Line[])[] = [];
-  const branches: (readonly Line[])[] = [];
   const first = seeds.uint32();
+  let unreadable = false;
+  /** Stops at a trace that cannot be read. */
+  const played = (count: number, ticks: number, draws = () => sequence('seeded', seeds.uint32())) => {
+    const traces: (readonly Line[])[] = [];
+    while (traces.length < count && !unreadable) {
+      const fraction = draws();
+      const { lines, malformed, length } = callSimulate(subject, simulate, {
+        processes,
+        ticks,
+        fraction: (call) => (call < zeros ? 0 : fraction(call)),
+      });
+      unreadable = malformed !== null || length !== ticks;
+      if (unreadable) break;
+      for (const { kind, process } of lines) log.event(kindWords[kind], process);
+      traces.push(lines);
+    }
+    return traces;
+  };
+
+  const traces = [...played(1, ticks, () => sequence('seeded', first)), ...played(runs - 1, ticks)];
   // Only `randomness-decides` reads the branches, and it judges only runs of the usual length.
-  const total = ticks === usualTicks ? runs + branchRuns : runs;
-  for (let run = 0; run < total; run++) {
-    const fraction =
-      run < runs ? sequence('seeded', run === 0 ? first : seeds.uint32()) : branch(first, seeds.uint32());
-    const { lines, malformed, length } = callSimulate(subject, simulate, {
-      processes,
-      ticks,
-      fraction: (call) => (call < zeros ? 0 : fraction(call)),
-    });
-    if (malformed !== null || length !== ticks)
-      return { simulate, ticks, processes, traces: [], branches, scripted: null };
-    for (const { kind, process } of lines) log.event(kindWords[kind], process);
-    (run < runs ? traces : branches).push(lines);
-  }
-  log.reached('Simulations run', runs);
+  const branches = ticks === usualTicks ? played(branchRuns, ticks, () => branch(first, seeds.uint32())) : [];
+  let usual = ticks === usualTicks ? traces : undefined;
+  const sample: Sample = { processes, runs: traces, usualRuns: () => (usual ??= played(usualRuns, usualTicks)) };
+  const scriptedInLongRuns = (): Runs['scripted'] => {
+    if (unreadable || !looksScripted(sample)) return null;
+    const found = scriptedIn(sample);
+    if (found || traces.length >= longRunsMax) return found;
+    traces.push(...played(2 * traces.length, ticks));
+    return scriptedInLongRuns();
+  };
   // Leading zeros script the first ticks themselves.
-  const scripted = zeros === 0 ? scriptedIn(ticks, processes, traces) : null;
+  const scripted = zeros > 0 ? null : ticks > usualTicks ? scriptedInLongRuns() : scriptedIn(sample);
+  if (unreadable) return { simulate, ticks, processes, traces: [], branches, scripted: null };
+  log.reached('Simulations run', traces.length);
   return { simulate, ticks, processes, traces, branches, scripted };
 }

@@ -1,5 +1,5 @@
 /** Finds sends whose receiver is not left to chance, because the receivers take turns or an opening fixes them. */
-import { badLuckMax, type ScriptedTick } from './scripted-tick.ts';
+import { badLuckMax, type Sample, type ScriptedTick } from './scripted-tick.ts';
 import { type Line, sendsOf } from './simulated.ts';
 
 interface Send {
@@ -14,23 +14,27 @@ interface Send {
   previousTo: number | undefined;
 }
 
+const stretchTicks = 25;
+
 /** What a program might work out the receiver from, besides the sender. `alike` completes "every message that it sent …". */
 const clues: readonly { alike: string; of: (send: Send) => number | undefined }[] = [
   { alike: 'at that tick', of: ({ tick }) => tick },
   { alike: 'after as many earlier sends', of: ({ earlier }) => earlier },
   { alike: 'after as many sends of its own', of: ({ earlierOwn }) => earlierOwn },
   { alike: 'after a message with the same receiver as the previous one here', of: ({ previousTo }) => previousTo },
+  // Long runs are too few to compare tick by tick.
+  { alike: `in that stretch of ${stretchTicks} ticks`, of: ({ tick }) => Math.floor(tick / stretchTicks) },
 ];
 
-/** A send whose receiver follows from a clue in every run, or null. The runs must be independent. */
-export function scriptedReceiverIn(processes: number, runs: readonly (readonly Line[])[]): ScriptedTick | null {
+/** A send whose receiver follows from a clue in every run, or null. */
+export function scriptedReceiverIn({ processes, runs }: Sample, luckMax = badLuckMax): ScriptedTick | null {
   if (processes < 3) return null;
   const sends = runs.flatMap(sendsIn);
   // Odds may be uneven, so expect only half of the variety that the simulation shows overall.
   const chance = varietyOf(processes, sends) / 2;
   for (const { alike, of } of clues)
     for (const [clue, group] of Map.groupBy(sends, of)) {
-      if (clue === undefined || (1 - chance) ** repeatsIn(group) >= badLuckMax) continue;
+      if (clue === undefined || (1 - chance) ** repeatsIn(group) >= luckMax) continue;
       const { run, tick, from } = group.find(({ to }) => to !== undefined)!;
       const how = `was a send. Every message that process ${from} sent ${alike} arrived at the same process, if at all, so the receiver is not left to chance`;
       return { tick, how, example: run };

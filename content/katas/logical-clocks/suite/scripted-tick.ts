@@ -40,31 +40,52 @@ interface Choice {
 }
 
 /**
- * The largest chance that a correct simulation misses one choice at one tick. A verdict makes a few thousand such
- * tests, and most simulations are far from this bound in all of them.
+ * The largest chance that a correct simulation misses one choice at one tick. A verdict makes fewer than 100,000
+ * such tests, so it accuses at most one in 10,000 simulations that sit on this bound everywhere. With equal odds, the
+ * chance is the bound's square.
  */
 export const badLuckMax = 1e-9;
 
-/** The earliest such tick, or null. The runs must be independent and equally long. */
-export function scriptedTickIn(processes: number, runs: readonly (readonly Line[])[]): ScriptedTick | null {
+/** Runs of one simulation, independent and equally long. */
+export interface Sample {
+  processes: number;
+  runs: readonly (readonly Line[])[];
+  /** Plays runs of the usual length. They give the odds of a choice that is missing from `runs` altogether. */
+  usualRuns: () => Sample['runs'];
+}
+
+/** The earliest such tick, or null. */
+export function scriptedTickIn({ processes, runs, usualRuns }: Sample, luckMax = badLuckMax): ScriptedTick | null {
   if (processes === 1 || runs.length === 0) return null;
   const turns = runs.map((lines) => turnsOf(processes, lines));
   const found = choicesOf(processes).flatMap((choice) => {
-    const missed = missedAt(choice, turns);
+    const suspects = suspectsOf(choice, turns, luckMax);
+    if (suspects.length === 0) return [];
+    const isEverMade = turns.some((run) => run.some((turn) => choice.isOpen(turn) && choice.isMade(turn)));
+    const chanceIn = chancesOf(choice, isEverMade ? turns : usualRuns().map((lines) => turnsOf(processes, lines)));
+    const missed = suspects.find(({ open }) => open.reduce((luck, turn) => luck * (1 - chanceIn(turn)), 1) < luckMax);
     if (!missed) return [];
-    const tick = missed[0]!;
-    const later = missed.length > 1 ? `, and the same goes for every tick up to ${missed.at(-1)!}` : '';
-    const how = `${choice.never}${later}. That does happen at other ticks, so this one is not left to chance`;
+    const { ticks } = missed;
+    const tick = ticks[0]!;
+    const later = ticks.length > 1 ? `, and the same goes for every tick up to ${ticks.at(-1)!}` : '';
+    const elsewhere = isEverMade ? 'at other ticks' : 'in runs of another length';
+    const how = `${choice.never}${later}. That does happen ${elsewhere}, so this tick is not left to chance`;
     return [{ tick, how, example: runs[turns.findIndex((run) => choice.isOpen(run[tick]!))]! }];
   });
   return found.sort((a, b) => a.tick - b.tick)[0] ?? null;
 }
 
+/** Ticks at which no run made a choice, and the turns that could have. */
+interface Missed {
+  ticks: number[];
+  open: Turn[];
+}
+
 /**
- * The first tick at which bad luck cannot explain that the choice was never made. Failing that, the first such stretch
- * of ticks, because a few runs say too little about each.
+ * The ticks at which even half of equal odds would have led to the choice. Stretches of ticks follow, because a few runs
+ * say too little about each.
  */
-function missedAt(choice: Choice, runs: readonly (readonly Turn[])[]): number[] | undefined {
+function suspectsOf(choice: Choice, runs: readonly (readonly Turn[])[], luckMax: number): Missed[] {
   const isMade = (turn: Turn) => choice.isOpen(turn) && choice.isMade(turn);
   const missed = new Map<number, Turn[]>();
   for (const tick of runs[0]!.keys()) {
@@ -72,20 +93,19 @@ function missedAt(choice: Choice, runs: readonly (readonly Turn[])[]): number[] 
     const open = runs.filter((turns) => choice.isOpen(turns[tick]!)).map((turns) => turns[tick]!);
     if (open.length > 0) missed.set(tick, open);
   }
-  const openAt = (ticks: number[]) => ticks.flatMap((tick) => missed.get(tick)!);
   const stretches = Map.groupBy(missed.keys(), (tick, index) => tick - index).values();
-  const suspects = [...[...missed.keys()].map((tick) => [tick]), ...stretches].filter(
-    (ticks) => (1 - choice.odds / 2) ** openAt(ticks).length < badLuckMax,
-  );
-  if (suspects.length === 0) return undefined;
+  return [...[...missed.keys()].map((tick) => [tick]), ...stretches]
+    .map((ticks) => ({ ticks, open: ticks.flatMap((tick) => missed.get(tick)!) }))
+    .filter(({ open }) => (1 - choice.odds / 2) ** open.length < luckMax);
+}
 
+/** Odds may be uneven and may vary, so this expects only half of the simulation's own, or of equal odds if that is less. */
+function chancesOf(choice: Choice, runs: readonly (readonly Turn[])[]): (turn: Turn) => number {
   const likeness = (turn: Turn) => choice.dependsOn?.(turn) ?? 0;
   const shares = new Map<number, number>();
   for (const [like, turns] of Map.groupBy(runs.flat().filter(choice.isOpen), likeness))
-    shares.set(like, turns.filter(isMade).length / turns.length);
-  // Odds may be uneven and may vary, so expect only half of the simulation's own, or of equal odds if that is less.
-  const chanceIn = (turn: Turn) => Math.min(shares.get(likeness(turn))!, choice.odds) / 2;
-  return suspects.find((ticks) => openAt(ticks).reduce((luck, turn) => luck * (1 - chanceIn(turn)), 1) < badLuckMax);
+    shares.set(like, turns.filter(choice.isMade).length / turns.length);
+  return (turn) => Math.min(shares.get(likeness(turn)) ?? 0, choice.odds) / 2;
 }
 
 const hasQueued = ({ waitedTicks }: Turn): boolean => waitedTicks > 0;

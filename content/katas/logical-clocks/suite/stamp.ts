@@ -14,8 +14,11 @@ export const zeroStamp = (processes: number): Stamp => ({ lamport: 0, vector: ne
 /** Whether both the Lamport times and the vectors are equal. */
 export const sameStamp = (a: Stamp, b: Stamp): boolean => a.lamport === b.lamport && sameVector(a.vector, b.vector);
 
-/** Formats a stamp for a sentence: "Lamport 3, vector [1, 2]". */
-export const stampText = (stamp: Stamp): string => `Lamport ${stamp.lamport}, vector [${stamp.vector.join(', ')}]`;
+/** "[1,2]", as the prompt and the diagrams write a vector or a pair. */
+export const listText = (list: readonly (number | string)[]): string => `[${list.join(',')}]`;
+
+/** Formats a stamp for a sentence: "Lamport 3, vector [1,2]". */
+export const stampText = (stamp: Stamp): string => `Lamport ${stamp.lamport}, vector ${listText(stamp.vector)}`;
 
 /**
  * Reads a stamp from the guest. Throws `Malformed` or `Crash`. `what` names the value in the message if it is not an

@@ -35,8 +35,8 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "f67d99e5cb2cde28",
-      51393,
+      "cacc33bf658c706f",
+      56092,
     ]
   `);
   expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -178,6 +178,18 @@ describe('a correct program with odd habits passes', () => {
           ),
       ]),
     ),
+    'has ever more local events': altered(
+      drawKind,
+      `const kind = random() < (0.8 * tick) / ticks ? 'local' : choices[pick(choices.length)];`,
+    ),
+    'often lets the same process act again': altered(
+      'const process = pick(processes);',
+      'const process = tick > 0 && random() < 0.5 ? trace[tick - 1].process : pick(processes);',
+    ),
+    'pauses its sends while eight messages are queued': altered(
+      'if (processes > 1) choices',
+      'if (processes > 1 && queues.flat().length < 8) choices',
+    ),
     'has room for only the forty events that the prompt allows': altered(
       'const n = trace.length;',
       'const n = Math.min(trace.length, 40);',
@@ -203,6 +215,11 @@ describe('the sentence', () => {
     ['receivers-take-turns', /arrived at the same process, if at all, so the receiver is not left to chance/],
     ['winds-down-by-receiving', /at tick 45 was never .* and the same goes for every tick up to 49/],
     ['delivers-everything-after-a-long-run', /at tick 399 was a receive, .* so the ending empties the queues/],
+    ['takes-turns', /none of process 0’s \d+ events came right before another of its own/],
+    ['flushes-every-hundred-ticks', /at tick 100 was never .* every tick up to 107\. That does happen at other ticks/],
+    ['short-runs-stay-local', /runs of 3 ticks .* never a send .* does happen in runs of another length/],
+    ['settles-on-one-receiver', /at tick 10\d was a send\. .* in that stretch of 25 ticks arrived at the same process/],
+    ['verify-skips-a-zero-vector', /The pair \[0,1\] is missing: .* is not less than \[0[,0]*\] \(corrupted from \[/],
     [
       'verify-skips-a-zero-vector',
       /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
@@ -273,12 +290,16 @@ const eventsNeeded: Record<string, number> = {
   'verify-in-thirty-two-bits.ts': 33,
   'entries-compared-as-text.js': 13,
   'vector-of-bytes.ts': 256,
-  // A scripted ending shows only at the end of a run.
+  // A scripted stretch or ending shows only where it starts.
   'delivers-everything-at-the-end.ts': 16,
   'last-tick-goes-to-a-receiver.ts': 16,
   'receives-last-if-it-can.ts': 16,
   'sends-nothing-at-the-end.ts': 16,
   'delivers-everything-after-a-long-run.ts': 400,
+  'pair-delivers-everything-after-a-long-run.ts': 400,
+  'flushes-every-hundred-ticks.ts': 101,
+  'runs-out-of-messages.ts': 150,
+  'settles-on-one-receiver.ts': 110,
   'delivers-most-at-the-end.ts': 50,
   'winds-down-by-receiving.ts': 46,
 };

@@ -5,7 +5,8 @@ import { createJudge } from '../../../../../grader/judge.ts';
 import { readKataTexts } from '../../../../kata-files/read-kata.ts';
 import { suiteFiles } from '../../../../kata-files/suite-files.ts';
 import { killsEarly } from '../../../../testing/kills-early.ts';
-import { mutantsOf } from '../../../../testing/mutants.ts';
+import { wrongMarks } from '../../../../testing/marks.ts';
+import { applied, type Edit, mutantsOf } from '../../../../testing/mutants.ts';
 import { processRules } from '../process-stage.ts';
 
 const kata = 'logical-clocks';
@@ -31,6 +32,46 @@ test('the signatures alone are not started', async () => {
   expect(await judge.grade({ ...part, source })).toMatchObject({ kind: 'crashed', unfinished: true });
 });
 
+const zeros = 'this.vector = new Array(processCount).fill(0);';
+const withState = (state: string, ...edits: Edit[]) => ({
+  ...part,
+  source: `${state}\n${applied(edits, part.source)}`,
+});
+
+test.each([
+  [
+    'shares one vector',
+    withState('const all: number[] = [];', [zeros, 'all.length = processCount; this.vector = all.fill(0);']),
+    /^These processes come from one module\. .* entry for another process changed\. .* module-level or static variable\.$/,
+  ],
+  [
+    'keeps the length of its first vector',
+    withState('let first: number[];', [zeros, 'this.vector = [...(first ??= new Array(processCount).fill(0))];']),
+    /^These processes come from one module, which had run an execution with processCount = \d before\./,
+  ],
+])('a `Process` that %s within its module fails the part, and again in a replay', async (_, wrong, sentence) => {
+  const verdict = await judge.grade({ ...wrong, seed: 1 });
+  if (verdict.kind !== 'failed') throw new Error(verdict.kind);
+  const { invariant, message, counterexample } = verdict.violations[0]!;
+  expect(message).toMatch(sentence);
+  expect(verdict.violations.flatMap((violation) => wrongMarks(kata, violation))).toEqual([]);
+  const replay = { invariant, seed: counterexample.seed, schedule: counterexample.schedule };
+  expect(await judge.grade({ ...wrong, seed: 1, replay })).toHaveProperty('violations.0.message', message);
+  expect(await judge.grade({ ...part, seed: 1, replay })).toMatchObject({ kind: 'passed' });
+});
+
+test('a mistake that has nothing to do with the module is not blamed on it', async () => {
+  const verdict = await judge.grade(withState('', ['this.vector.slice()', 'this.vector']));
+  expect(verdict.kind).toBe('failed');
+  expect(JSON.stringify(verdict)).not.toContain('one module');
+});
+
+test('a `Process` may keep its vector in a table of the module, under its id', async () => {
+  const accessors = 'get vector() { return table[this.id]; } set vector(vector) { table[this.id] = vector; }';
+  const right = withState('const table: number[][] = [];', ['vector: number[];', accessors]);
+  expect(await judge.grade(right)).toMatchObject({ kind: 'passed' });
+});
+
 test.each(['verify', 'constructor'])('the judge refuses the unknown part %s', async (name) => {
   await expect(judge.grade({ ...request, part: name })).rejects.toThrow(RangeError);
 });
@@ -41,8 +82,6 @@ test('the part kills every mutant of a clock rule whose bug shows outside `simul
   const survivors = [];
   for (const mutant of mutants) if (!(await killsEarly(judged, mutant, 1))) survivors.push(mutant.file);
   expect(mutants.length).toBeGreaterThan(30);
-  // The prompt gives each process a module of its own, except in `simulate`.
-  const sharing = ['clocks-shared-by-a-module.ts', 'vector-on-the-prototype.js'];
   const inSimulate = ['delivers-an-empty-message.ts', 'trace-shares-the-live-vector.ts'];
-  expect(survivors.filter((file) => ![...sharing, ...inSimulate].includes(file))).toEqual([]);
+  expect(survivors.filter((file) => !inSimulate.includes(file))).toEqual([]);
 });
