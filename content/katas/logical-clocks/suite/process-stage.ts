@@ -1,6 +1,6 @@
 /** The first stage, `Process`. It is also all that an attempt from memory asks for. */
 import { readParts } from '../../../../grader/kit/reading.ts';
-import type { Stage } from '../../../../grader/kit/stages.ts';
+import type { Stage, Started } from '../../../../grader/kit/stages.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import * as clock from './clock-invariants.ts';
 import { drivenProcesses } from './driven-processes.ts';
@@ -11,7 +11,7 @@ export const processStage = {
   id: 'process',
   title: '`Process`',
   scenarios: [drivenProcesses],
-  started: hasWrittenMethod,
+  started,
 } satisfies Stage;
 
 /** Worst first. */
@@ -31,12 +31,17 @@ export const processRules = [
   clock.vectorOrderIsCausality,
 ];
 
-function hasWrittenMethod(subject: Subject): boolean {
+/** The schedules need all three methods, so a half-written class waits for the first that it lacks. */
+function started(subject: Subject): Started {
   const { Process } = readParts(subject, 'the module', subject.load(), ['Process']);
   const made = subject.touch(() => new (Process as new (...all: number[]) => Record<string, unknown>)(0, 2));
   const message = subject.handOver({ from: 1, to: 0, lamport: 1, vector: [0, 1] });
-  return Object.entries({ localEvent: [], send: [1], receive: [message] }).some(([name, args]) => {
+  const calls = Object.entries({ localEvent: [], send: [1], receive: [message] });
+  const unwritten = calls.filter(([name, args]) => {
     const method = subject.touch(() => made[name]);
-    return !isUnwritten(subject, name, method, () => Reflect.apply(method as () => unknown, made, args));
+    return isUnwritten(subject, name, method, () => Reflect.apply(method as () => unknown, made, args));
   });
+  const [name] = unwritten[0] ?? [];
+  if (name === undefined) return true;
+  return unwritten.length < calls.length && { missing: `\`Process.${name}\`` };
 }

@@ -79,6 +79,22 @@ describe('Submit', { timeout: 60_000 }, () => {
     expect(outcomesOf(verdict)).toBe('held not-started not-started not-started');
   });
 
+  const onlyLocal = written(
+    'simulate',
+    `if (kind !== 'local') ${placeholder('simulate')} trace.push({ process, kind, ...nodes[process].localEvent() });`,
+  );
+  const rest = '`concurrentPairs` and `verify` are not started.';
+  test.each([
+    ['one method', process.slice(0, 1), `\`Process.send\`, \`simulate\`, ${rest}`, 'not-started not-started'],
+    ['two methods', process.slice(0, 2), `\`Process.receive\`, \`simulate\`, ${rest}`, 'not-started not-started'],
+    ['one kind of event in simulate', [...process, onlyLocal], `The rest of \`simulate\`, ${rest}`, 'held not-started'],
+    ['simulate before Process', [simulate], `\`Process\`, ${rest}`, 'not-started not-reached'],
+  ])('calmly names what is left after %s', async (_, edits, error, outcomes) => {
+    const verdict = await grade(starterWith(...edits));
+    expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true, error });
+    expect(outcomesOf(verdict)).toBe(`${outcomes} not-started not-started`);
+  });
+
   test('passes the starter once its placeholders are filled in', async () => {
     const verdict = await grade(starterWith(...process, simulate, concurrentPairs, ...verify));
     expect([verdict.kind, outcomesOf(verdict)]).toEqual(['passed', 'held held held held']);
@@ -118,6 +134,11 @@ describe('Run', { timeout: 60_000 }, () => {
 
   test('has nothing to show of the starter', async () => {
     expect(await run()).toMatchObject({ kind: 'crashed', unfinished: true });
+  });
+
+  test('waits for the whole Process, even if simulate is written', async () => {
+    const error = expect.stringMatching(/^`Process.receive`, /) as string;
+    expect(await run(...process.slice(0, 2), simulate)).toMatchObject({ kind: 'crashed', unfinished: true, error });
   });
 
   test('drives a Process itself until simulate is written', async () => {

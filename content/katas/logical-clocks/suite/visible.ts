@@ -19,7 +19,7 @@ interface Shown {
 
 /** Shows as much as the learner has written. A `Crash` in `simulate` or `Process` propagates. */
 export function visible(subject: Subject, seed: number, started: (stage: string) => boolean): RunResult | null {
-  if (!started(simulateStage.id) && !started(processStage.id)) return null;
+  if (!started(processStage.id)) return null;
   const { ran, lines } = started(simulateStage.id) ? simulated(subject, seed) : driven(subject, seed);
   if (lines === null || !started(concurrentPairsStage.id)) return ran;
   return { ...ran, ...pairsOf(subject, lines, ran.complaints) };

@@ -32,6 +32,14 @@ test('the signatures alone are not started', async () => {
   expect(await judge.grade({ ...part, source })).toMatchObject({ kind: 'crashed', unfinished: true });
 });
 
+test('a method that is still a signature is named as not started', async () => {
+  const source = part.source.replace(/(receive\(.*\{)[^]*?return .*/, '$1 throw new Error();');
+  expect(await judge.grade({ ...part, source })).toMatchObject({
+    unfinished: true,
+    error: '`Process.receive` is not started.',
+  });
+});
+
 const zeros = 'this.vector = new Array(processCount).fill(0);';
 const withState = (state: string, ...edits: Edit[]) => ({
   ...part,
