@@ -76,4 +76,41 @@ export default mutants({
     bug: 'Keeps keys a second less than 24 hours.',
     edits: [['86400000', '86399000']],
   },
+  'second-claim-lives-too-long': {
+    of: 'state-machine.js',
+    killedBy: 'keys-expire',
+    bug: 'If it claims the key at a second try, the record lives five seconds too long.',
+    edits: [
+      [
+        "if (!c.seen) return 'claim';",
+        "if (!c.seen) return (await c.environment.store.insert(c.key, c.record, { ttlMs: ttlMs + 5_000 })) ? 'charge' : 'look';",
+      ],
+    ],
+  },
+  'second-claim-expires-early': {
+    of: 'state-machine.js',
+    killedBy: 'keys-live-24-hours',
+    bug: 'If it claims the key at a second try, the record expires five seconds early.',
+    edits: [
+      [
+        "if (!c.seen) return 'claim';",
+        "if (!c.seen) return (await c.environment.store.insert(c.key, c.record, { ttlMs: ttlMs - 5_000 })) ? 'charge' : 'look';",
+      ],
+    ],
+  },
+  'frees-the-key-a-minute-early': {
+    of: 'state-machine.js',
+    killedBy: 'completed-is-terminal',
+    bug: 'Deletes a record in its last minute, as if it had expired.',
+    edits: [
+      [
+        "if (!c.seen) return 'claim';",
+        [
+          "if (!c.seen) return 'claim';",
+          'if (c.environment.now() - c.seen.createdAt > ttlMs - 60_000)',
+          "  return c.environment.store.delete(c.key).then(() => 'claim');",
+        ],
+      ],
+    ],
+  },
 });

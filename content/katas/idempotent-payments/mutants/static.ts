@@ -77,6 +77,12 @@ export default mutants({
     bug: 'The table refuses a claim, which has no response yet.',
     edits: [['response jsonb,', 'response jsonb NOT NULL,']],
   },
+  'schema-that-requires-a-charge': {
+    of: 'key-trimmed.ts',
+    killedBy: 'schema-is-a-valid-table',
+    bug: 'The table refuses a claim, which has no charge yet.',
+    edits: [['response jsonb,', 'response jsonb, charge_id text NOT NULL,']],
+  },
   'schema-with-other-statuses': {
     of: 'refuses-and-releases.ts',
     killedBy: 'schema-is-a-valid-table',

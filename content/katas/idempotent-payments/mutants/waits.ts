@@ -9,12 +9,68 @@ const releases: Edit = [
   ],
 ];
 
+/** Makes room for more lines in the handler of refuses-and-releases.ts. */
+const shorterRecord: Edit = [
+  [
+    'const record: IdempotencyRecord = {',
+    '  requestHash: hash(request.body),',
+    "  status: 'in_progress',",
+    '  response: null,',
+    '  createdAt: now(),',
+    '};',
+  ],
+  "const record = { requestHash: hash(request.body), status: 'in_progress' as const, response: null, createdAt: now() };",
+];
+
 export default mutants({
   'waiter-compares-the-hash-once': {
     of: 'waits-with-sleep.ts',
     killedBy: 'answer-names-a-charge',
     bug: 'Compares the hash only on its first look, although the key may be released and taken while it waits.',
     edits: [releases, ['if (record && record.requestHash', 'if (look === 0 && record && record.requestHash']],
+  },
+  'second-claim-skips-the-hash': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'answer-names-a-charge',
+    bug: 'Claims again if the record has gone. If it loses again, it repeats the answer without comparing the hash.',
+    edits: [
+      [
+        ['if (!(await store.insert(key, record, { ttlMs: day }))) {', '  const found = await store.get(key);'],
+        [
+          'const insert = () => store.insert(key, record, { ttlMs: day });',
+          'claim: if (!(await insert())) {',
+          '  const found = await store.get(key);',
+          '  if (!found && (await insert())) break claim;',
+        ],
+      ],
+      ['if (!found) return {', 'if (!found) return (await store.get(key))?.response ?? {'],
+      shorterRecord,
+    ],
+  },
+  'lost-takeover-skips-the-hash': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'answer-names-a-charge',
+    bug: 'After losing a takeover, it reads the record again and repeats its answer without comparing the hash.',
+    edits: [
+      [
+        'if (!taken) return {',
+        [
+          'const latest = !taken && now() - found.createdAt > stale ? await store.get(key) : null;',
+          'if (!taken) return latest?.response ?? {',
+        ],
+      ],
+    ],
+  },
+  'gives-up-on-a-slow-read': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'replay-repeats-the-answer',
+    bug: 'Answers 503 if a read takes five seconds, although the store has not failed.',
+    edits: [
+      [
+        'await store.get(key);',
+        'await Promise.race([store.get(key), environment.sleep(5_000).then(() => Promise.reject())]);',
+      ],
+    ],
   },
   'retries-outlive-the-claim': {
     of: 'state-machine.js',

@@ -126,7 +126,7 @@ export const failureModesHold = invariant<Tested>({
   id: 'failure-modes-hold',
   title: 'Every row of the failure-mode table is true',
   explanation:
-    'Each row must describe your own handler. A false claim is worse than a missing one, because someone will rely on it.',
+    'In an outage, people act on this table instead of reading the code. A false row makes them refund or repeat the wrong payments.',
   source: 'the prompt: “Every row must be true of your own handler”',
   reached: ({ table, fault }) => table.claims.some((claim) => claim.fault === fault),
   check(tested): Finding | null {

@@ -6,7 +6,7 @@ import { at0, callMsMax, duringCharge, later, request, type Schedule, staleMs, t
 /** As slow as a call can be without a tie against a handler's own 30-second timer. */
 const slowestMs = callMsMax - 100;
 
-/** Four such calls, with short pauses between them, still fit into a claim's two minutes. */
+/** The prompt promises that a claim, three charges and a last write take at most 117 seconds: four such calls. */
 const slowMs = callMsMax - 1_000;
 const timesOutSlowly = (nth: number): Trouble[] => [chargeFails(0, nth, 'CHARGE_TIMEOUT'), slowCharge(0, slowMs, nth)];
 
@@ -35,7 +35,21 @@ export const changingHands: readonly Schedule[] = [
       ),
     ),
   ),
-  // The same between two polls, for a duplicate that sleeps for long.
+  // A duplicate finds the record gone and claims again, but another body is quicker.
+  schedule(
+    [request(at0), request(duringCharge), request(later(45_000), { body: 1 })],
+    [{ kind: 'charges-down', until: 2 }, slowStore(1, 1, slowestMs), slowStore(1, 2, slowestMs)],
+  ),
+  // A takeover is slow and loses. By then the winner has released the key, and another body has paid.
+  schedule(
+    [request(at0), request(stale), request(later(1_000)), request(later(20_000), { body: 1 })],
+    [
+      killedAtCharge(false),
+      slowStore(1, 2, slowestMs),
+      ...range(9).map((nth) => chargeFails(2, nth, 'CHARGE_UNAVAILABLE')),
+    ],
+  ),
+  // The key changes hands between two polls, for a duplicate that sleeps for long.
   ...[300, 2_500].map((ms) =>
     schedule(
       [request(at0), request(duringCharge), request(later(ms), { body: 1 })],

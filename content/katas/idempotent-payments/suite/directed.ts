@@ -216,7 +216,8 @@ export const storeFailures: readonly Schedule[] = [
 export const crashes: readonly Schedule[] = [
   ...(['store', 'charge', 'sleep'] as const).flatMap((on) =>
     range(on === 'store' ? 6 : 2).flatMap((nth) =>
-      [false, true].flatMap((applied) => {
+      // A sleep has no effect to apply.
+      (on === 'sleep' ? [false] : [false, true]).flatMap((applied) => {
         const killed: Trouble = { kind: 'killed', request: 0, on, nth, applied };
         return [
           schedule([request(at0), request(soon), request(stale), request(soon)], [killed]),
@@ -255,6 +256,15 @@ export const crashes: readonly Schedule[] = [
   ),
 ];
 
+/** The first request releases the key while its duplicate reads the record, so the duplicate claims it at a second try. */
+const claimedAgain: Trouble[] = [
+  ...range(9).map((nth) => chargeFails(0, nth, 'CHARGE_UNAVAILABLE')),
+  slowStore(1, 1, callMsMax - 1_000),
+];
+
+/** A retry in the key's last second. A right handler may be too slow to find the record, but never removes it. */
+export const lastSecond: readonly Schedule[] = [schedule([request(at0), request(later(dayMs - 1_000))])];
+
 export const expiry: readonly Schedule[] = [
   schedule([request(at0), request(nearlyADay)]),
   schedule([request(at0), request(forgotten, { body: 1 }), request(soon, { body: 1 })]),
@@ -262,6 +272,12 @@ export const expiry: readonly Schedule[] = [
   // The second request reaches the store at the very moment when the key expires.
   schedule([request(at0), request({ kind: 'forgotten', ms: 0 }, { body: 1 })], [slowCharge(0, 0), slowStore(1, 0, 0)]),
   schedule([request(at0), request(forgotten, { body: 2 })], [killedAtCharge(true)]),
+  // A handler's second insert may stand elsewhere in its code, with a time to live of its own.
+  schedule([request(at0), request(duringCharge), request(nearlyADay)], claimedAgain),
+  schedule(
+    [request(at0), request(duringCharge), request({ kind: 'forgotten', ms: 0 }, { body: 1 })],
+    [...claimedAgain, slowCharge(1, 0), slowStore(2, 0, 0)],
+  ),
   // The second request finds the key taken, but it expires before that request reads the record.
   schedule([request(at0), request(later(dayMs - 10_000))], [killedAtCharge(false), slowStore(1, 1, callMsMax - 1_000)]),
   schedule(

@@ -1,7 +1,7 @@
 /** How long a handler's calls take in virtual time. */
 import { type Deeds, troubleWith } from './deeds.ts';
 import type { Call, Run } from './history.ts';
-import { dayMs, type Schedule } from './schedule.ts';
+import { dayMs, type Schedule, staleMs } from './schedule.ts';
 import { Unreadable } from './store.ts';
 
 /** The usual durations of a store call and of a charge. */
@@ -10,7 +10,7 @@ const chargeMs = 120;
 
 /**
  * The store slows down for a handler that polls, so that minutes of polling cost few steps. This first slowdown is
- * limited: a handler that counts its polls instead of reading the clock waits about twice as long as it intended.
+ * limited: a handler that counts its polls instead of reading the clock waits a minute or two longer than it intended.
  */
 const patience = {
   /**
@@ -25,6 +25,8 @@ const patience = {
   sleeping: {
     /** The slowdown starts after this many calls in all, sleeps included. */
     afterCalls: 40,
+    /** It ends once the request has waited this long, which is long enough to take over any claim. */
+    untilMs: staleMs + 30_000,
     /** A store call then takes this fraction of the handler's last sleep. */
     shareOfSleep: 0.8,
     /** The cap on that duration, which matters after a long sleep. */
@@ -55,22 +57,23 @@ export const isHurried = ({ calls }: Run, { timed }: Schedule): boolean =>
 export function durationOf(call: Call, run: Run, deeds: Deeds): number {
   const slow = troubleWith(deeds, call, 'slow');
   if (call.name === 'create') return slow?.ms ?? chargeMs;
-  const usualMs = call.name === 'sleep' ? sleepMs(call) : storeCallMs(run);
+  const waitedMs = call.issuedAt - run.arrivedAt;
+  const usualMs = call.name === 'sleep' ? sleepMs(call) : storeCallMs(run, waitedMs);
   // A sleep overruns only in a loop that has no store call to slow down.
   const isPoll = call.name !== 'sleep' || run.calls.at(-2)?.name === 'sleep';
   const hurried = isPoll && isHurried(run, deeds.schedule);
   call.slowed = hurried || slow !== undefined;
-  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(call.issuedAt - run.arrivedAt)) : usualMs);
+  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs)) : usualMs);
 }
 
 const hurriedMs = (waitedMs: number): number =>
   Math.min(hurry.callMsMax, storeMs + Math.round(hurry.shareOfWait * waitedMs));
 
-function storeCallMs({ calls, polling }: Run): number {
+function storeCallMs({ calls, polling }: Run, waitedMs: number): number {
   const { spinning, sleeping } = patience;
   if (polling.calls > spinning.long.afterCalls) return spinning.long.callMs;
   if (polling.calls > spinning.brief.afterCalls) return spinning.brief.callMs;
-  if (polling.sleptMs === 0 || calls.length <= sleeping.afterCalls) return storeMs;
+  if (polling.sleptMs === 0 || calls.length <= sleeping.afterCalls || waitedMs > sleeping.untilMs) return storeMs;
   const leastMs = calls.length > sleeping.long.afterCalls ? sleeping.long.callMsMin : storeMs;
   return Math.max(leastMs, Math.min(sleeping.callMsMax, sleeping.shareOfSleep * polling.sleptMs));
 }

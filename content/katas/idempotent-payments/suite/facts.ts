@@ -83,6 +83,12 @@ export function chargeState(run: Run): ChargeState {
   return last.faulted ? 'failed' : 'refused';
 }
 
+/** The request's last charge call, if the processor refused it with KEY_REUSED. */
+export function reusedKey(run: Run): Call | undefined {
+  const last = creates(run).at(-1);
+  return last?.outcome?.kind === 'failed' && last.outcome.code === 'KEY_REUSED' ? last : undefined;
+}
+
 /** Whether the processor declined the card in this call. */
 export const isDecline = ({ outcome }: Call): boolean => outcome?.kind === 'failed' && outcome.code === 'CARD_DECLINED';
 

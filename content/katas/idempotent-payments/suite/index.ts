@@ -60,7 +60,12 @@ const rules = [
   failures.answersFitWhatHappened,
 ];
 
-const play = (id: string, title: string, schedules: readonly Schedule[], share = 0) =>
+const play = (
+  id: string,
+  title: string,
+  schedules: readonly Schedule[],
+  { share = 0, invariants = [...rules, failures.staleClaimRecovered] } = {},
+) =>
   scenario<Schedule, History>({
     id,
     title,
@@ -68,7 +73,7 @@ const play = (id: string, title: string, schedules: readonly Schedule[], share =
     share,
     seeded: seededSchedule,
     play: playSchedule,
-    invariants: [...rules, failures.staleClaimRecovered],
+    invariants,
     smaller: smallerSchedules,
     asData,
     fromData,
@@ -90,9 +95,12 @@ const directedScenarios = [
   play('other-bodies', 'Another body under the same key', directed.otherBodies),
   play('duplicates', 'Duplicates in flight, every interleaving', directed.duplicates),
   play('expiry', 'A key before and after its 24 hours', directed.expiry),
+  play('last-second', 'A retry just before the key expires', directed.lastSecond, {
+    invariants: [processing.chargedWithAClaim, processing.completedIsTerminal],
+  }),
   play('changing-hands', 'The key changes hands while a request waits or works', waiting.changingHands),
 ];
-const seeded = play('seeded', 'Anything, in any order', [], 1);
+const seeded = play('seeded', 'Anything, in any order', [], { share: 1 });
 
 export default defineSuite({
   exports: { handlePayment: 'function', schema: 'string', failureModes: 'array' },

@@ -1,4 +1,6 @@
 /** Right handlers pass, however long they wait, and the judge spends few steps on their waiting. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sample } from '../../../../contract/testing/depth.ts';
 import { silent } from '../../../../grader/kit/log.ts';
@@ -7,7 +9,8 @@ import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.
 import { catalogue } from './catalogue.ts';
 import { callsMax } from './environment.ts';
 import { schedule } from './directed-parts.ts';
-import { isBefore } from './facts.ts';
+import { changingHands } from './directed-waits.ts';
+import { creates, hasClaimed, isBefore } from './facts.ts';
 import { everyRequestAnswered } from './rules/failures.ts';
 import { after, at0, request } from './schedule.ts';
 import { brokenBy, inTime } from './testing/judge-in-process.ts';
@@ -29,6 +32,20 @@ test('a timer that outlasts the response does not keep its request in flight', a
   const { runs } = await inTime(playSchedule(retries, subjectOf(inProcessGuest(guardedWaiter)), silent));
   expect(runs[1]!.calls.at(-1)!.settledAt).toBeGreaterThan(runs[2]!.endedAt);
   expect(isBefore(runs[1]!, runs[2]!)).toBe(true);
+});
+
+test('a claim, three charges and a last write take at most the 117 seconds that the prompt promises', async () => {
+  const triesThreeTimes = readFileSync(join(import.meta.dirname, '../solutions/state-machine.js'), 'utf8');
+  const subject = subjectOf(inProcessGuest(triesThreeTimes));
+  const totalsMs: number[] = [];
+  for (const one of changingHands) {
+    const { runs } = await inTime(playSchedule(one, subject, silent));
+    for (const { calls } of runs.filter((run) => creates(run).length > 0)) {
+      const held = calls.slice(calls.findIndex(hasClaimed)).filter(({ name }) => name !== 'sleep');
+      totalsMs.push(held.reduce((sum, { issuedAt, settledAt }) => sum + (settledAt ?? issuedAt) - issuedAt, 0));
+    }
+  }
+  expect(Math.max(...totalsMs)).toBe(116_008);
 });
 
 test.each(Object.entries(longWaiters))('a handler that %s costs few steps, and is on time', async (_, source) => {

@@ -101,8 +101,12 @@ export function readResponse(value: unknown): StoredResponse | Unreadable {
 export const sameResponse = (a: StoredResponse, b: StoredResponse): boolean =>
   a.status === b.status && a.body === b.body;
 
-/** Whether the response is a transient failure, which a handler may store and retry later. */
-export const isTransient = (response: StoredResponse | null): boolean => response !== null && response.status >= 500;
+/**
+ * Whether a handler may store the response and reopen the record later: a transient failure, or the 422 that follows
+ * KEY_REUSED, which must give way to the first body.
+ */
+export const isTransient = (response: StoredResponse | null): boolean =>
+  response !== null && (response.status >= 500 || response.status === 422);
 
 /** Whether the response must never change: money moved, or the card was declined. */
 export const isFinal = ({ status }: StoredResponse): boolean => status === 200 || status === 201 || status === 402;

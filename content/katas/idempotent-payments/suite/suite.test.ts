@@ -34,8 +34,8 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "03f81fd1d5961c5b",
-      6753,
+      "ae73835b056af870",
+      6742,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);
@@ -133,7 +133,10 @@ describe('a finding', () => {
       'stored its 201 resolved to false at 2 min 30 s: it expected a createdAt 16 ms',
     ],
     ['takes-over-with-its-arrival-time', 'with a createdAt that was already'],
-    ['retries-outlive-the-claim', 'was still working two minutes later, so request B could take it over'],
+    ['retries-outlive-the-claim', 'when its createdAt was two minutes old, so request B could take it over'],
+    ['release-outlives-the-claim', 'Finish within two minutes'],
+    ['gives-up-on-a-slow-read', 'answered while that call was pending'],
+    ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
   ])('about %s begins with the cause', async (name, words) => {
     const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 540 });

@@ -1,17 +1,19 @@
 /** Rules for the body behind a key: a different body is refused, and the same body is recognised. */
-import { finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import {
   answerOf,
   chargeState,
   creates,
   isBefore,
+  isCharged,
   isSettled,
   matesOf,
   metBeforeAnswer,
   movesOf,
   ofAnyRun,
   overlap,
+  reusedKey,
   sameBody,
   sawRecordVanish,
   untroubled,
@@ -21,8 +23,9 @@ import {
 import type { History, Run } from '../history.ts';
 import { bodies } from '../schedule.ts';
 import { claimFound, repeated, sameBodyAgain } from '../situations.ts';
-import { arrived, differenceText, done, ended, made, moneyText, Name, name } from '../words.ts';
+import { arrived, because, differenceText, done, ended, made, moneyText, Name, name, when } from '../words.ts';
 import { expiredEarly } from './retention.ts';
+import { gaveUpOnRead } from './slow-reads.ts';
 
 export const otherBodyRefused = invariant<History>({
   id: 'other-body-refused',
@@ -47,7 +50,10 @@ export const otherBodyRefused = invariant<History>({
           !run.storeFailed &&
           !matesOf(run, history).some((mate) => overlap(mate, run))
         )
-          return finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`;
+          return because(
+            finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`,
+            gaveUpOnRead(run),
+          );
       } else if (creates(run).some(({ rival }) => rival?.request === first.index)) {
         return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${other} called create ${made(creates(run).find(({ rival }) => rival?.request === first.index)!)}.`;
       } else if (
@@ -59,12 +65,23 @@ export const otherBodyRefused = invariant<History>({
         answer
       ) {
         if (answer.status !== 422 && answer.status !== 409 && !(answer.status === 503 && sawRecordVanish(run)))
-          return finding`${Name(first)} arrived ${arrived(first)}, and ${other} overlapped with it and got ${answer.status} ${ended(run)}; expected 422 or 409.`;
+          return because(
+            finding`${Name(first)} arrived ${arrived(first)}, and ${other} overlapped with it and got ${answer.status} ${ended(run)}; expected 422 or 409.`,
+            gaveUpOnRead(run) ?? changedHands(run, first),
+          );
       }
     }
     return null;
   }),
 });
+
+/** Explains why a request that came first repeated the answer to a later body. */
+function changedHands(run: Run, other: Run): Finding | null {
+  const claim = other.calls.find(hasClaimed);
+  if (!claim || run.index > other.index || !run.calls.some((call) => settledBy(call, other.startedIn))) return null;
+  if (!isCharged(answerOf(run)!)) return null;
+  return finding`${Name(other)} claimed the key ${when(claim.effectIn!, claim.effectAt!)}, after ${name(run)} had first looked at it. Compare the hash on every read.`;
+}
 
 /** The next rule reports this, so its consequences are not reported here. */
 const tookAnothersClaim = (run: Run, { runs }: History): boolean =>
@@ -81,6 +98,8 @@ export const leftClaimKeepsItsBody = invariant<History>({
     const taken = owner.lostBy;
     const run = taken && runs[taken.request]!;
     if (!run || sameBody(run, owner) || run.payment !== owner.payment) return null;
+    // A body that the processor refused has no right to the key.
+    if (reusedKey(owner) && owner.endedIn < taken.effectIn!) return null;
     const call = creates(run).find(({ id }) => id > taken.id);
     if (!call) return null;
     return finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key for ${bodyText(owner)}. ${Name(run)}, for ${bodyText(run)}, took over that claim ${done(taken)} and called create ${made(call, taken)}. A different body must be refused, however old the claim is.`;

@@ -11,6 +11,7 @@ import {
   leftBehind,
   matesOf,
   ofAnyRun,
+  reusedKey,
   sameBody,
   untroubled,
 } from '../facts.ts';
@@ -22,7 +23,7 @@ import { clock, differenceText, done, ended, Name, name, when } from '../words.t
 export const noClaimLeftBehind = invariant<History>({
   id: 'no-claim-left-behind',
   title: 'A request that answers leaves no claim behind',
-  explanation: 'No handler is working on such a claim, yet it turns the client’s retries away.',
+  explanation: 'A claim that no handler is working on turns the client’s retries away, so the customer cannot pay.',
   source: 'the prompt: “Leave no claim behind”',
   reached: answered(({ calls }) => calls.some(hasClaimed)),
   check: ofAnyRun((run, history) => {
@@ -69,11 +70,6 @@ function lastWriteRefused(run: Run, history: History): Finding | null {
   const gap = `${clock(Math.abs(record.createdAt - expected))} ${expected < record.createdAt ? 'earlier' : 'later'}`;
   return finding`${Name(run)} wrote its claim ${done(claim)}. The update that should have stored its ${answerOf(run)!.status} resolved to false ${done(update)}: it expected a createdAt ${gap} than the claim’s. So the key stayed claimed. Expect the createdAt that you last wrote.`;
 }
-
-const reusedKey = (run: Run): Call | undefined => {
-  const last = creates(run).at(-1);
-  return last?.outcome?.kind === 'failed' && last.outcome.code === 'KEY_REUSED' ? last : undefined;
-};
 
 export const firstBodyNotLockedOut = invariant<History>({
   id: 'first-body-not-locked-out',

@@ -82,7 +82,7 @@ export const transientFailureStoredOrReleased = invariant<History>({
   id: 'transient-failure-stored-or-released',
   title: 'A transient failure is stored, or its key is released',
   explanation:
-    'Otherwise the key stays claimed with no handler working on it, and the client’s retries are turned away.',
+    'A 5xx invites the client to retry. If the key stays claimed, each retry hears that a payment is in flight, although no handler is working on it.',
   source: 'the prompt: “After a transient failure”',
   reached: retried((first) => chargeState(first) === 'failed' && !leftBehind(first)),
   check: ofAnyRun((run, history) => {
@@ -139,7 +139,8 @@ const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];
 export const answersWellFormed = invariant<History>({
   id: 'answers-well-formed',
   title: 'A response has a valid status and a body',
-  explanation: 'Clients act on the status, and know only 200, 201, 400, 402, 409, 422, 502, 503 and 504.',
+  explanation:
+    'Clients know only 200, 201, 400, 402, 409, 422, 502, 503 and 504. Any other answer leaves them guessing whether the customer has paid.',
   source: 'the prompt: “Statuses”',
   reached: answered(() => true),
   check: ofAnyRun((run) => {
@@ -155,7 +156,7 @@ export const answersFitWhatHappened = invariant<History>({
   id: 'answers-fit-what-happened',
   title: 'The status matches what happened',
   explanation:
-    'The status tells the client what to do next: give up on 402, wait on 409, mend the request on 422, and retry on 5xx.',
+    'A client gives up on 402, waits on 409, mends its request on 422, and retries on 5xx. The wrong status makes it drop a good payment, or pursue a hopeless one.',
   source: 'the prompt: “Statuses”',
   reached: answered((run) => answerOf(run)!.status > 400 && statuses.includes(answerOf(run)!.status)),
   check: ofAnyRun((run, history) => {
@@ -200,7 +201,7 @@ export const callsAsAgreed = invariant<History>({
   id: 'calls-as-agreed',
   title: 'Store and processor calls follow the contract',
   explanation:
-    'A real service would refuse the call. `createdAt` must come from now(), because other handlers use it to decide whether a claim is abandoned.',
+    'A real store or processor refuses a malformed call, and the payment fails. A `createdAt` that is not from `now()` misleads other handlers about whether a claim is abandoned.',
   source: 'the contract: IdempotencyRecord, IdempotencyStore, ChargeApi',
   reached: ({ calls }) => calls.length > 0,
   check: ofAnyRun((run, { calls }): Finding | null => {
@@ -225,7 +226,7 @@ export const staleClaimRecovered = invariant<History>({
   id: 'stale-claim-recovered',
   title: 'An abandoned claim is taken over',
   explanation:
-    'Otherwise one crash blocks the payment for a day. After two minutes, a retry can take over the claim with `update` and the expected `createdAt`.',
+    'A dead server never releases its claim. Unless a retry takes it over, one crash keeps the customer from paying for a day.',
   source: 'the prompt: “Bonus”',
   reached: repeated((run, first) => claimFound(run) === 'abandoned' && sameBody(first, run) && untroubled(run)),
   check: ofAnyRun((run, history) => {

@@ -91,11 +91,15 @@ export const keysLiveForADay = invariant<History>({
 
 /**
  * No retry can probe the very last moment, because a right handler may take a while to read the record. So if a payment
- * has a single record, this compares its time to live.
+ * has a single record, this compares its time to live. A handler that replaced a record may give it the time that is
+ * left.
  */
 function onlyJustInTime(first: Run, run: Run, { calls }: History): Finding | null {
-  const [insert, another] = calls.filter((call) => livesMs(call) !== null);
-  if (insert?.request !== first.index || another || livesMs(insert)! >= dayMs) return null;
+  const inserts = calls.filter((call) => livesMs(call) !== null);
+  const insert = inserts.at(-1);
+  if (insert?.request !== first.index || livesMs(insert)! >= dayMs) return null;
+  const isSingle = inserts.every(({ storeKey }) => storeKey === insert.storeKey);
+  if (!isSingle || (inserts.length > 1 && first.calls.some((call) => call.name === 'delete'))) return null;
   return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, which is ${clock(dayMs - livesMs(insert)!)} short of 24 hours (${dayMs} ms). ${Name(run)} arrived ${when(run.startedIn, run.arrivedAt, insert)}, just in time, but a later retry would be charged again.`;
 }
 
@@ -117,7 +121,8 @@ export const keysExpire = invariant<History>({
       matesOf(run, history).length > 0
     )
       return null;
-    const before = history.runs.find((other) => other.epoch < run.epoch && other.plan.key === run.plan.key);
+    const earlier = history.runs.filter((other) => other.epoch < run.epoch && other.plan.key === run.plan.key);
+    const before = earlier.findLast(({ calls }) => calls.some((call) => livesMs(call) !== null)) ?? earlier[0];
     const answer = answerOf(run);
     if (!before || !answer || (isCharged(answer) && run.calls.some(({ moved }) => moved))) return null;
     const insert = before.calls.find((call) => (livesMs(call) ?? 0) > dayMs);

@@ -142,7 +142,8 @@ export const differentKeysAreDifferentPayments = invariant<History>({
 export const chargeIsWhatWasAsked = invariant<History>({
   id: 'charge-is-what-was-asked',
   title: 'The charge matches the request',
-  explanation: 'The customer agreed to this amount, in this currency, on this card.',
+  explanation:
+    'The customer agreed to one amount, currency and card. Any other charge takes money without their consent.',
   source: 'the prompt: “Charge the request’s amount, currency and card”',
   reached: charging,
   check: ofAnyRun((run): Finding | null => {
@@ -162,7 +163,8 @@ export const chargeIsWhatWasAsked = invariant<History>({
 export const answerNamesACharge = invariant<History>({
   id: 'answer-names-a-charge',
   title: 'A 200 or 201 names the request’s own charge',
-  explanation: 'The client takes that response as proof that this very payment was made.',
+  explanation:
+    'The client takes a success as proof of payment. If the charge is missing or another’s, the shop delivers an order that nobody paid for.',
   source: 'the prompt: “A 200 or 201 names a charge”',
   reached: answered(wasCharged),
   check: ofAnyRun((run, history) => {

@@ -45,7 +45,7 @@ export const savedBeforeAnswered = invariant<History>({
   id: 'saved-before-answered',
   title: 'The record is written before the response is sent',
   explanation:
-    'Otherwise a retry can find a claim that no handler is working on, and a write that fails after the response goes unnoticed.',
+    'A client may retry as soon as it has an answer. If the write comes later, that retry finds the key still claimed, and nobody notices if the write fails.',
   source: 'the prompt: “Answer last”',
   reached: answered(({ calls }) => calls.some(({ settlesClaim }) => settlesClaim)),
   check: ofAnyRun((run) => {
@@ -58,7 +58,7 @@ export const savedBeforeAnswered = invariant<History>({
 });
 
 /**
- * Explains a needless charge call of `run`, if it comes from a takeover that was in order: a claim looked abandoned,
+ * Explains a needless charge or a late write of `run`, if it comes from a takeover that was in order: a claim looked abandoned,
  * although its handler was still working.
  */
 function lookedAbandoned(run: Run, call: Call, { runs }: History): Finding | null {
@@ -66,7 +66,8 @@ function lookedAbandoned(run: Run, call: Call, { runs }: History): Finding | nul
     const taken = owner.lostBy;
     if (!taken || !('expected' in taken.deed) || taken.deed.expected === null) continue;
     if (owner !== run && taken.request !== run.index) continue;
-    if (taken.effectIn! > call.issuedIn || owner.endedIn < taken.effectIn!) continue;
+    const decidedIn = call.name === 'create' ? call.issuedIn : call.effectIn!;
+    if (taken.effectIn! > decidedIn || owner.endedIn < taken.effectIn!) continue;
     const { expected } = taken.deed;
     const claim = owner.calls.findLast((one) => one.wrote && one.effectIn! < taken.effectIn!);
     if (!claim || taken.issuedAt - (expected - epochMs) <= staleMs) continue;
@@ -75,8 +76,9 @@ function lookedAbandoned(run: Run, call: Call, { runs }: History): Finding | nul
     const takeover = when(taken.effectIn!, taken.effectAt!, claim);
     if (createdAtOf(claim) === null || ageMs > callMsMax || taken.issuedAt - claim.issuedAt <= staleMs)
       return finding`${Name(owner)} had written its claim ${done(claim)} with a createdAt that was already ${clock(ageMs)} old, so ${taker} could take it over ${takeover}. Write a fresh now() when you claim.`;
-    const retry = creates(owner).findLast(({ issuedIn }) => issuedIn <= call.issuedIn) ?? claim;
-    return finding`${Name(owner)} had written its claim ${done(claim)}, and was still working two minutes later, so ${taker} could take it over ${when(taken.effectIn!, taken.effectAt!, retry)}. Finish within two minutes, or renew createdAt.`;
+    const retry =
+      call.name === 'create' ? (creates(owner).findLast(({ issuedIn }) => issuedIn <= call.issuedIn) ?? claim) : call;
+    return finding`${Name(owner)} had written its claim ${done(claim)}, and was still working when its createdAt was two minutes old, so ${taker} could take it over ${when(taken.effectIn!, taken.effectAt!, retry)}. Finish within two minutes, or renew createdAt.`;
   }
   return null;
 }
@@ -131,7 +133,8 @@ export const completedIsTerminal = invariant<History>({
     'Retries are answered from this record. If it changes, or is completed before the charge has an outcome, clients hear different things about one payment.',
   source: 'rocket-rides-atomic: a finished key only replays; the prompt: “A completed record stays”',
   reached: answered(({ found }) => found?.status === 'completed'),
-  check({ overwrites, runs, calls, happenings }) {
+  check(history) {
+    const { overwrites, runs, calls, happenings } = history;
     const early = calls.find((call) => call.completes && hasNoOutcomeYet(runs[call.request]!, call));
     if (early) {
       const run = runs[early.request]!;
@@ -141,6 +144,8 @@ export const completedIsTerminal = invariant<History>({
     const [first] = overwrites;
     if (!first) return null;
     const { call, was, words } = first;
-    return finding`The record was completed ${was.response ? `with ${was.response.status}` : 'without a response'} ${when(was.event, happenings[was.event]!.at)}, but ${name(runs[call.request]!)} ${words} ${done(call)}.`;
+    const run = runs[call.request]!;
+    const found = finding`The record was completed ${was.response ? `with ${was.response.status}` : 'without a response'} ${when(was.event, happenings[was.event]!.at)}, but ${name(run)} ${words} ${done(call)}.`;
+    return because(found, run.lostBy && lookedAbandoned(run, call, history));
   },
 });

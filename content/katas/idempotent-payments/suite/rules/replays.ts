@@ -22,6 +22,7 @@ import { duplicateInFlight, retried, wasCharged } from '../situations.ts';
 import { sameResponse } from '../store.ts';
 import { answerText, arrived, because, done, ended, made, Name, name } from '../words.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
+import { gaveUpOnRead } from './slow-reads.ts';
 
 export const inFlightDuplicate = invariant<History>({
   id: 'in-flight-duplicate-refused-or-waits',
@@ -38,7 +39,10 @@ export const inFlightDuplicate = invariant<History>({
     if (![run, ...mates].every((one) => untroubled(one) && sameBody(one, run))) return null;
     if (answer.status === 402 && [run, ...mates].some(wasDeclined)) return null;
     if (!isCharged(answer) && !mates.some((mate) => creates(mate).length > 0 && wasRepeated(run, mate)))
-      return finding`${Name(first)} arrived ${arrived(first)}, and ${name(run)}, its duplicate, overlapped with it and got ${answer.status} ${ended(run)}; expected 409 or the first request’s response.`;
+      return because(
+        finding`${Name(first)} arrived ${arrived(first)}, and ${name(run)}, its duplicate, overlapped with it and got ${answer.status} ${ended(run)}; expected 409 or the first request’s response.`,
+        gaveUpOnRead(run),
+      );
     if (!isCharged(answer)) return null;
     const winner = history.runs[movesOf(run, history)[0]?.request ?? run.index]!;
     const told = answerOf(winner);
@@ -52,9 +56,11 @@ const wasRepeated = (run: Run, first: Run): boolean => {
   return !answer || !told || sameResponse(answer, told);
 };
 
-/** A retry got another response than the first request. Blames the first one's last write if that explains it. */
+/** A retry got another response than the first request. Blames a read or a write if that explains it. */
 function unlike(first: Run, run: Run): Finding {
   const found = finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
+  const impatient = gaveUpOnRead(run);
+  if (impatient) return because(found, impatient);
   const write = first.calls.findLast(({ wrote }) => wrote);
   if (write?.name === 'delete') return because(found, finding`${Name(first)} had deleted its record ${done(write)}.`);
   const stored = run.found?.response ?? null;

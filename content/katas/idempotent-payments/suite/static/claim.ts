@@ -1,4 +1,4 @@
-/** Checks that a table can hold what the handler writes: its key, its hash, both statuses and a claim's null response. */
+/** Checks that a table can hold what the handler writes: its key, its hash, both statuses and a new claim. */
 import { refuses, type Row } from './conditions.ts';
 import type { Column, Table } from './read-tables.ts';
 import { textsIn } from './tree.ts';
@@ -22,16 +22,16 @@ export type Candidates = Record<'key' | 'hash' | 'status' | 'response' | 'time',
 const uuidLength = 36;
 const statuses = ['in_progress', 'completed'];
 const characterTypes = ['text', 'varchar', 'bpchar', 'name'];
-const narrowTypes = ['int2', 'int4', 'int8', 'float4', 'float8', 'bool'];
+const narrowTypes = ['int2', 'int4', 'int8', 'float4', 'float8', 'numeric', 'bool'];
 
 /** Describes the first thing that the table cannot hold. Null if it can hold everything. */
 export function misfitOf(table: Table, candidates: Candidates, claim: Claim | null): string | null {
   const why =
-    (claim && keyMisfit(candidates.key, claim.key)) ??
+    (claim && keyMisfit(table, candidates.key, claim.key)) ??
     (claim && ofEvery(candidates.hash, (column) => hashMisfit(table, column, claim.hash))) ??
     statusMisfit(table, candidates.status) ??
     (claim && !claim.hasResponse ? responseMisfit(table, candidates) : null) ??
-    completionMisfit(candidates.time);
+    outcomeMisfit(table, candidates);
   return why && `The table ${table.name} cannot hold ${why}.`;
 }
 
@@ -55,12 +55,13 @@ function refusal({ checks }: Table, column: Column, text: string): string | null
   return refused ? `a CHECK on the column ${name} refuses it` : null;
 }
 
-const keyMisfit = (columns: readonly Column[], key: string): string | null =>
-  ofEvery(columns, ({ name, length }) =>
-    length !== null && length < Math.min(uuidLength, key.length)
-      ? `a UUID as the key (${uuidLength} characters): the column ${name} has room for only ${length}`
-      : null,
-  );
+/** Room for a UUID is enough, even if the handler adds a prefix. A column for the key's hash may insist on its length. */
+const keyMisfit = (table: Table, columns: readonly Column[], key: string): string | null =>
+  ofEvery(columns, (column) => {
+    const fits = [key, 'f'.repeat(64)].some((text) => refusal(table, column, text) === null);
+    const why = fits ? null : refusal(table, column, key.slice(-uuidLength));
+    return why && `a UUID as the key (${uuidLength} characters): ${why}`;
+  });
 
 function hashMisfit(table: Table, column: Column, hash: string): string | null {
   const { name, type } = column;
@@ -90,14 +91,30 @@ function statusMisfit(table: Table, columns: readonly Column[]): string | null {
   });
 }
 
-const isCompletionTime = ({ name, type }: Column): boolean =>
-  /^(?:completed|finished)_?at$/i.test(name) && type.startsWith('timestamp');
+/** Names, without their separators, of what the processor returns, of a failure, and of the time when a request ended. */
+const outcomeNames = [
+  /(?:charge|receipt|(?:processor|provider|gateway|psp)(?:payment|transaction)?)(?:id|ref|reference)$/,
+  /^(?:charge|error|(?:error|failure|decline)(?:code|reason|message))$/,
+  /^(?:completed|completion|finished|ended|charged|paid|settled|responded|answered|failed)(?:at|on|time)(?:ms)?$/,
+];
+const isOutcome = ({ name }: Column): boolean => outcomeNames.some((pattern) => pattern.test(lettersOf(name)));
 
-/** If the table has no other time, then this one is its creation time, under any name. */
-function completionMisfit(times: readonly Column[]): string | null {
-  const required = times.find((column) => isCompletionTime(column) && column.notNull && !column.hasDefault);
-  if (!required || times.every(isCompletionTime)) return null;
-  return `a new claim, which is not completed yet: the column ${required.name} is NOT NULL`;
+/**
+ * The columns that only a charge's outcome can fill. A claim can fill any other: with part of the request, its expiry or
+ * a downstream key, for example.
+ */
+function outcomeMisfit({ columns, checks }: Table, { key, time }: Candidates): string | null {
+  // If the table has no other time, then this one is its creation time, under any name.
+  const creation = time.every(isOutcome) ? time[0] : undefined;
+  for (const column of columns) {
+    if (!isOutcome(column) || column.hasDefault || column.generated) continue;
+    if (column === creation || key.includes(column)) continue;
+    const what = `a new claim, whose charge has no outcome yet`;
+    if (column.notNull) return `${what}: the column ${column.name} is NOT NULL`;
+    if (checks.some((check) => refuses(check, new Map([[column.name, null]]))))
+      return `${what}: a CHECK requires the column ${column.name}`;
+  }
+  return null;
 }
 
 /** Tells a part of the response from a setting that a claim may already have, such as `response_ttl_seconds`. */
@@ -106,7 +123,12 @@ const endsInAPart = /(?:response|reply|answer|result|code|status|headers|body|js
 /** A column that is only called "body" may hold the request's body, unless the table has no other for the response. */
 function responseMisfit(table: Table, { response, status }: Candidates): string | null {
   const named = response.filter(({ name }) => /response|reply|answer|result/i.test(name) && endsInAPart.test(name));
-  const codes = status.some(isSpelt) ? status.filter(({ name }) => /status_?code/i.test(name)) : [];
+  const hasOwnStatus = status.some((column) => isSpelt(column) || column.type === 'bool');
+  const codes = table.columns.filter(
+    (column) =>
+      /^http_?(?:status|code)/i.test(column.name) ||
+      (hasOwnStatus && !isSpelt(column) && /status_?code/i.test(column.name)),
+  );
   const columns = [...(named.length > 0 || response.length > 1 ? named : response), ...codes];
   const empty = columns.filter(({ hasDefault }) => !hasDefault);
   const what = 'a new claim, which has no response yet';

@@ -8,7 +8,7 @@ export type Row = ReadonlyMap<string, Value>;
 
 /** A hostile condition may be nested deeply enough to overflow the stack. */
 const depthMax = 40;
-const lengthFunctions = ['length', 'char_length', 'character_length'];
+const lengthFunctions = ['length', 'char_length', 'character_length', 'octet_length'];
 
 /** Whether the condition is certainly false for this row. */
 export const refuses = (condition: unknown, row: Row): boolean => valueOf(condition, row, 0) === false;

@@ -12,8 +12,9 @@ interface ColumnType {
   labels: readonly string[] | null;
   /** A domain's conditions, which call the column `value`. */
   domainChecks: readonly unknown[];
-  /** A domain may bring a default of its own. */
+  /** A domain may bring these of its own. */
   hasDefault?: boolean;
+  notNull?: boolean;
 }
 export interface Column extends ColumnType {
   name: string;
@@ -49,7 +50,7 @@ export function readTables(statements: readonly Statement[]): Table[] {
     const index = statement.IndexStmt as Tree | undefined;
     if (index) addIndex(tables, index);
     const alter = statement.AlterTableStmt as Tree | undefined;
-    if (alter) for (const command of list(alter.cmds)) alterTable(tableOf(tables, alter), command);
+    if (alter) for (const command of list(alter.cmds)) alterTable(tableOf(tables, alter), command, made);
   }
   return tables;
 }
@@ -77,30 +78,38 @@ function addType(made: Map<string, ColumnType>, statement: Statement): void {
     made.set(type!, { type: type!, length: null, labels: list(CreateEnumStmt.vals).map(textIn), domainChecks: [] });
   if (!CreateDomainStmt) return;
   const [base, constraints] = [typeOf(CreateDomainStmt, made), constraintsOf(CreateDomainStmt)];
-  const hasDefault = base.hasDefault === true || constraints.some(({ contype }) => contype === 'CONSTR_DEFAULT');
-  made.set(type!, { ...base, domainChecks: checksIn(constraints), hasDefault });
+  made.set(type!, { ...base, domainChecks: checksIn(constraints), ...nullRulesOf(base, constraints) });
+}
+
+/** Whether null is refused, and whether a default other than null takes its place. */
+function nullRulesOf(type: ColumnType, constraints: readonly Tree[]): Pick<Column, 'notNull' | 'hasDefault'> {
+  const fills = ({ contype, raw_expr }: Tree) =>
+    (contype === 'CONSTR_DEFAULT' || contype === 'CONSTR_GENERATED') &&
+    (raw_expr as { A_Const?: Tree } | undefined)?.A_Const?.isnull !== true;
+  return {
+    notNull: type.notNull === true || constraints.some(({ contype }) => contype === 'CONSTR_NOTNULL'),
+    hasDefault: type.hasDefault === true || constraints.some(fills),
+  };
 }
 
 function readTable(create: Tree, made: ReadonlyMap<string, ColumnType>): Table {
   const table: Table = { name: relationOf(create), columns: [], unique: [], exclusive: [], referredTo: [], checks: [] };
   for (const element of list(create.tableElts)) {
-    const column = element.ColumnDef as Tree | undefined;
-    if (column) {
-      const name = String(column.colname);
-      const columnType = typeOf(column, made);
-      const { type } = columnType;
-      const constraints = constraintsOf(column);
-      const has = (...kinds: string[]) => constraints.some(({ contype }) => kinds.includes(String(contype)));
-      const notNull = has('CONSTR_NOTNULL');
-      const hasDefault = columnType.hasDefault === true || has('CONSTR_DEFAULT', 'CONSTR_GENERATED');
-      const generated = type.includes('serial') || constraints.some((constraint) => generates(constraint, type));
-      table.columns.push({ ...columnType, name, notNull, hasDefault, generated });
-      table.checks.push(...checksIn(constraints));
-      if (constraints.some(isUnique)) addUnique(table, [name]);
-    }
+    if (element.ColumnDef) addColumn(table, element.ColumnDef as Tree, made);
     addTableConstraint(table, element.Constraint as Tree | undefined);
   }
   return table;
+}
+
+function addColumn(table: Table, column: Tree, made: ReadonlyMap<string, ColumnType>): void {
+  const name = String(column.colname);
+  const columnType = typeOf(column, made);
+  const { type } = columnType;
+  const constraints = constraintsOf(column);
+  const generated = type.includes('serial') || constraints.some((constraint) => generates(constraint, type));
+  table.columns.push({ ...columnType, name, ...nullRulesOf(columnType, constraints), generated });
+  table.checks.push(...checksIn(constraints));
+  if (constraints.some(isUnique)) addUnique(table, [name]);
 }
 
 const generates = (constraint: Tree | undefined, type: string): boolean =>
@@ -142,8 +151,11 @@ function columnsIn(node: unknown): string[] {
   return Object.values(node).flatMap(columnsIn);
 }
 
-function alterTable(table: Table | undefined, command: Tree): void {
+function alterTable(table: Table | undefined, command: Tree, made: ReadonlyMap<string, ColumnType>): void {
   const { def, subtype, name } = (command.AlterTableCmd ?? {}) as { def?: Tree; subtype?: string; name?: string };
+  const added = subtype === 'AT_AddColumn' ? (def?.ColumnDef as Tree) : undefined;
+  // ADD COLUMN IF NOT EXISTS may name a column that the table has already.
+  if (added && table?.columns.every((one) => one.name !== added.colname)) addColumn(table, added, made);
   if (table) addTableConstraint(table, def?.Constraint as Tree | undefined);
   const column = table?.columns.find((one) => one.name === name);
   if (column && (subtype === 'AT_SetNotNull' || subtype === 'AT_DropNotNull'))

@@ -15,6 +15,6 @@ export const handlerUnder30Lines = {
   id: 'handler-under-30-lines',
   title: '`handlePayment` is under 30 lines long',
   explanation:
-    'Someone must be able to check at a glance that money moves once. Move the details into helper functions.',
+    'A reviewer must see at a glance that money moves once. In a long handler, a path that skips the claim is easy to miss.',
   source: 'the prompt: “Limits”',
 };

@@ -100,7 +100,18 @@ test.each([
   [table({}, ", CHECK (status = 'completed' OR response IS NOT NULL)"), 'a CHECK refuses that row'],
   [table({ hash: "request_hash text CHECK (request_hash ~ '^[0-9a-f]{32}$')" }), 'a CHECK on the column request_hash'],
   [table({ hash: "request_hash text CHECK (request_hash ~* '^[[:xdigit:]]{1,40}$')" }), 'a CHECK on the column'],
-  [table({}, ', completed_at timestamptz NOT NULL'), 'not completed yet: the column completed_at is NOT NULL'],
+  [table({}, ', completed_at timestamptz NOT NULL'), 'no outcome yet: the column completed_at is NOT NULL'],
+  ...['charge_id text', '"stripeChargeId" text', 'processor_ref text', 'error_code text', 'paid_at bigint'].map(
+    (column) => [table({}, `, ${column} NOT NULL`), 'a new claim, whose charge has no outcome yet'],
+  ),
+  [table({}, ', charge_id text NOT NULL DEFAULT NULL'), 'charge_id is NOT NULL'],
+  [table({}, ', charge_id text CHECK (charge_id IS NOT NULL)'), 'a CHECK requires the column charge_id'],
+  [`${table()} ALTER TABLE keys ADD COLUMN charge_id text NOT NULL;`, 'charge_id is NOT NULL'],
+  [`CREATE DOMAIN answer AS jsonb NOT NULL; ${table({ response: 'response answer' })}`, 'response is NOT NULL'],
+  [table({}, ', http_status int NOT NULL'), 'no response yet: the column http_status is NOT NULL'],
+  [table({ status: 'completed boolean, status_code int NOT NULL' }), 'status_code is NOT NULL'],
+  [table({ hash: 'request_hash numeric' }), 'has the type numeric'],
+  [table({ key: 'key text PRIMARY KEY CHECK (length(key) <= 32)' }), 'a CHECK on the column key refuses it'],
   [withStatus("text CHECK (status IN ('PENDING', 'COMPLETED'))"), "the status 'in_progress'"],
   [
     withStatus(
@@ -130,6 +141,11 @@ test.each([
   `CREATE DOMAIN phase AS text CHECK (VALUE IN ('inProgress', 'completed')); ${withStatus('phase')}`,
   table({ response: "response jsonb NOT NULL DEFAULT '{}'" }),
   table({}, ', request_body jsonb NOT NULL'),
+  table({ key: 'key_hash text PRIMARY KEY CHECK (length(key_hash) = 64)' }),
+  table({ created: 'completed_at timestamptz NOT NULL' }),
+  table({}, ', amount int NOT NULL, user_id bigint NOT NULL, charge_key text NOT NULL, updated_at timestamp NOT NULL'),
+  table({}, ", charge_id text, CHECK (status = 'in_progress' OR charge_id IS NOT NULL)"),
+  `${table({ response: '' })} ALTER TABLE keys ADD response jsonb, ADD COLUMN IF NOT EXISTS status text;`,
   table({}, ', response_ttl_seconds int NOT NULL'),
   ...['^[0-9a-f]{32,}$', '^[0-9a-f]{32,64}$', '^[0-9a-f]{32}', '^([0-9a-f]{32})+$', '^.{32}$|^.{64}$'].map((pattern) =>
     table({ hash: `request_hash text CHECK (request_hash ~ '${pattern}')` }),

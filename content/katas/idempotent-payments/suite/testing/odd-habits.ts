@@ -23,6 +23,11 @@ export const longWaiters: Record<string, string> = {
     ['look < 120', 'look < 2_500'],
     ['sleep(500)', 'sleep(100)'],
   ),
+  'counts 100 polls, five seconds apart': edited(
+    'waits-with-sleep.ts',
+    ['look < 120', 'look < 100'],
+    ['sleep(500)', 'sleep(5_000)'],
+  ),
   'looks at the clock every millisecond between two polls': edited('waits-with-sleep.ts', ...forNineMinutes, [
     'await sleep(500);',
     'for (const next = now() + 40; now() < next; ) await sleep(1);',
@@ -74,6 +79,29 @@ export const guardedWaiter: string = edited('refuses-and-releases.ts', [
   ],
 ]);
 
+/** Answers `status` after KEY_REUSED, and leaves the record with these changes, for any body to reopen. */
+const keepsARefusal = (status: number, changes: string): string =>
+  edited(
+    'refuses-and-releases.ts',
+    [
+      "if (codeOf(error) === 'CARD_DECLINED')",
+      [
+        `if (codeOf(error) === 'KEY_REUSED') return { status: ${status}, body: null };`,
+        "if (codeOf(error) === 'CARD_DECLINED')",
+      ],
+    ],
+    [
+      'if (response.status >= 500)',
+      [
+        `if (response.body === null) await store.update(key, { requestHash: '', ${changes} });`,
+        'else if (response.status >= 500)',
+      ],
+    ],
+    ['if (found.requestHash !==', 'if (found.requestHash && found.requestHash !=='],
+    ['if (found.response)', 'if (found.requestHash && found.response)'],
+    ['now() - found.createdAt > stale &&', '(!found.requestHash || now() - found.createdAt > stale) &&'],
+  );
+
 export const oddHabits: Record<string, string> = {
   'races each read against a timer, and answers 503 if the record has vanished': guardedWaiter,
   'answers 422 after KEY_REUSED, and releases the key': edited(
@@ -87,6 +115,11 @@ export const oddHabits: Record<string, string> = {
     ],
     ['response.status >= 500', 'response.status >= 422'],
   ),
+  'stores its 422 after KEY_REUSED, and lets the first body reopen the record': keepsARefusal(
+    422,
+    "status: 'completed', response",
+  ),
+  'keeps its claim after KEY_REUSED, marked as free for the first body': keepsARefusal(502, ''),
   'tries a charge eight times, and renews its claim before each': edited(
     'state-machine.js',
     ['let left = 2', 'let left = 7'],
