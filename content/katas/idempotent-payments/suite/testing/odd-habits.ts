@@ -115,6 +115,13 @@ export const oddHabits: Record<string, string> = {
     ],
     ['response.status >= 500', 'response.status >= 422'],
   ),
+  'answers 500 after KEY_REUSED, and releases the key': edited('refuses-and-releases.ts', [
+    "if (codeOf(error) === 'CARD_DECLINED')",
+    [
+      "if (codeOf(error) === 'KEY_REUSED') return { status: 500, body: null };",
+      "if (codeOf(error) === 'CARD_DECLINED')",
+    ],
+  ]),
   'stores its 422 after KEY_REUSED, and lets the first body reopen the record': keepsARefusal(
     422,
     "status: 'completed', response",
