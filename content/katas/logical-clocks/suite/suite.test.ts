@@ -290,6 +290,8 @@ const eventsNeeded: Record<string, number> = {
   'verify-in-thirty-two-bits.ts': 33,
   'entries-compared-as-text.js': 13,
   'vector-of-bytes.ts': 256,
+  // Fewer events have no more than a hundred pairs.
+  'verify-stops-at-a-hundred.ts': 15,
   // A scripted stretch or ending shows only where it starts.
   'delivers-everything-at-the-end.ts': 16,
   'last-tick-goes-to-a-receiver.ts': 16,
@@ -298,8 +300,8 @@ const eventsNeeded: Record<string, number> = {
   'delivers-everything-after-a-long-run.ts': 400,
   'pair-delivers-everything-after-a-long-run.ts': 400,
   'flushes-every-hundred-ticks.ts': 101,
-  'runs-out-of-messages.ts': 150,
-  'settles-on-one-receiver.ts': 110,
+  'runs-out-of-messages.ts': 91,
+  'settles-on-one-receiver.ts': 101,
   'delivers-most-at-the-end.ts': 50,
   'winds-down-by-receiving.ts': 46,
 };
