@@ -105,4 +105,47 @@ export default mutants({
       ],
     ],
   },
+  'odd-ticker-hides-a-fixed-deadline': {
+    of: 'ticker.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'After a heartbeat, the election is always due 200 ms later, and only a 16 ms ticker makes the wait vary.',
+    edits: [
+      ['TICK_MS = 10', 'TICK_MS = 16'],
+      [
+        ["this.state = 'Follower';", 'this.postponeElection();'],
+        ["this.state = 'Follower';", 'this.electionAt = this.env.now() + 200;'],
+      ],
+    ],
+  },
+  'beaten-candidate-never-draws': {
+    of: 'ticker.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'A candidate that hears from the leader of its term always waits 200 ms.',
+    edits: [
+      [
+        ["this.state = 'Follower';", 'this.postponeElection();'],
+        [
+          "if (this.state === 'Candidate') this.electionAt = this.env.now() + 200;",
+          'else this.postponeElection();',
+          "this.state = 'Follower';",
+        ],
+      ],
+    ],
+  },
+  'new-leader-sets-a-fixed-deadline': {
+    of: 'ticker.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'After the heartbeat that brings a new term, the election is always due 200 ms later.',
+    edits: [
+      ['this.adopt(message.term);', ['this.isNews = message.term > this.currentTerm;', 'this.adopt(message.term);']],
+      [
+        ["this.state = 'Follower';", 'this.postponeElection();'],
+        [
+          "this.state = 'Follower';",
+          'if (this.isNews) this.electionAt = this.env.now() + 200;',
+          'else this.postponeElection();',
+        ],
+      ],
+    ],
+  },
 });

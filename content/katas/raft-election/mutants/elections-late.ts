@@ -140,4 +140,13 @@ export default mutants({
       ['this.env.random()', 'Math.random()'],
     ],
   },
+  'ticks-21-ms-apart': {
+    of: 'ticker.ts',
+    killedBy: 'election-not-late',
+    bug: 'The clock is polled every 21 ms, so that an election can be late by less than a millisecond.',
+    edits: [
+      ['TICK_MS = 10', 'TICK_MS = 21'],
+      ['HEARTBEAT_MS = 45', 'HEARTBEAT_MS = 30'],
+    ],
+  },
 });

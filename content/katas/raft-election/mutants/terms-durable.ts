@@ -126,4 +126,13 @@ export default mutants({
     bug: 'What is written to the disk never holds a vote.',
     edits: [['votedFor: vote', 'votedFor: null']],
   },
+  'has-no-disk': {
+    of: 'class-with-fields.ts',
+    killedBy: 'durable-before-send',
+    bug: 'The node neither loads nor saves anything.',
+    edits: [
+      ['environment.disk.load()', 'null'],
+      ['this.environment.disk.save({ currentTerm: this.currentTerm, votedFor: this.votedFor, log: this.log });', ''],
+    ],
+  },
 });

@@ -26,8 +26,8 @@ test.each([
   ['logs-compared-as-arrays', /compared as numbers, not as text/],
   ['vote-forgotten-at-restart', /^Node 0 started at .* ms with no vote in term \d+, but its disk has a vote for node/],
   ['last-answer-counts', /it answered an older request, and it does not cancel the vote that had arrived at/],
-  ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\.$/],
-  ['role-in-lower-case', /^Node 0’s state is "candidate", not "Follower", "Candidate" or "Leader"/],
+  ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\. Only a/],
+  ['role-in-lower-case', /^Node 0 broke the contract at .* ms: its state is "candidate", not "Follower", /],
 ])('%s', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
   expect(first?.message).toMatch(cause);
@@ -65,4 +65,13 @@ test('two leaders come last as the harm, and their diagram has both', async () =
   expect([one?.state.state, other?.state.state]).toEqual(['Leader', 'Leader']);
   expect(one?.state.currentTerm).toBe(other?.state.currentTerm);
   expect(one?.node).not.toBe(other?.node);
+  expect(violations[1]?.message).toMatch(/, and so did node \d at .* ms\. Each had only 2 of 4 votes\.$/);
+});
+
+test('a node without a disk hears first that it never saves, not that its log is missing', async () => {
+  const violations = await verdictOn('has-no-disk');
+  expect(violations.slice(0, 2).map(({ invariant }) => invariant)).toEqual([
+    'durable-before-send',
+    'state-well-formed',
+  ]);
 });

@@ -1,11 +1,12 @@
 /** Directed schedules for one node among scripted peers. Each targets a bug that random schedules find late. */
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import type { Network } from '../../../../grader/sim/world/schedule.ts';
 import { gentle } from './directed-clusters.ts';
 import type { RaftDisk } from './protocol.ts';
 import type { LogEnd, Manners, Move, RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 
-const silent: Manners = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
+export const silent: Manners = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
 export const generous: Manners = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };
 const slow: Manners = { ...generous, delayMaxMs: 900 };
 export const saved: RaftDisk = { term: 4, vote: -1, log: [1, 2, 4] };
@@ -16,6 +17,7 @@ export interface Directed {
   endAt: number;
   /** The disk of the node under test. */
   disk?: RaftDisk;
+  network?: Network;
   manners?: Manners;
   moves?: readonly Move[];
   faults?: readonly WorldFault[];
@@ -27,6 +29,7 @@ export function node({
   seed,
   endAt,
   disk,
+  network = gentle,
   manners = silent,
   moves = [],
   faults = [],
@@ -37,7 +40,7 @@ export function node({
       disks: range(size).map((index) => (index === 0 && disk ? disk : null)),
       seed,
       commonDraws: 0,
-      network: gentle,
+      network,
       faults,
       moments: moves.map((move) => move.at),
       fates: null,

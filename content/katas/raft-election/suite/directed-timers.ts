@@ -1,6 +1,17 @@
 /** Directed schedules for one node's timers: the ends of their range, their spread, and peers that fall silent. */
-import { crashesEvery, type Directed, generous, heartbeat, node, request, saved, unheard } from './directed-nodes.ts';
-import type { RaftSchedule } from './schedule.ts';
+import { gentle } from './directed-clusters.ts';
+import {
+  crashesEvery,
+  type Directed,
+  generous,
+  heartbeat,
+  node,
+  request,
+  saved,
+  silent,
+  unheard,
+} from './directed-nodes.ts';
+import type { Move, RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 
 /**
@@ -20,10 +31,11 @@ export const guestSeedOf = ({ world }: RaftSchedule): number | undefined => gues
 
 /**
  * A node that polls its clock is latest if its deadline falls just after a tick. So its timer is reset at every phase
- * of its ticker. Either extreme may give the longest timeout, and the other then gives the shortest.
+ * of its ticker, and between whole milliseconds, since a deadline on a tick is met at once. Either extreme may give the
+ * longest timeout, and the other then gives the shortest.
  */
 const extremes = Object.values(extremeSeeds).flatMap((seed): Directed[] => {
-  const phases = seed === extremeSeeds.high ? range(24).map((n) => 1 + n) : range(8).map((n) => 1 + 3 * n);
+  const phases = seed === extremeSeeds.high ? range(24).map((n) => 0.75 + n) : range(8).map((n) => 1 + 3 * n);
   const setting = { size: 2, seed, disk: saved };
   return [
     // The timers of a start, and of a candidate.
@@ -35,19 +47,32 @@ const extremes = Object.values(extremeSeeds).flatMap((seed): Directed[] => {
   ];
 });
 
-/** Most tickers divide this period, so that they add the same delay in every round. */
-const periodMs = 600;
-const rounds = range(13).map((n) => 10 + periodMs * n);
-const inRounds = { endAt: periodMs * rounds.length, disk: saved };
+/** Long enough for a dozen of the longest timeouts. */
+const dozenRoundsMs = 4_100;
+
+/**
+ * The peers make these moves after each election. A node that polls its clock stands on a tick, and this network's
+ * delay is constant. So the moves always meet the same phase of its ticker, which cannot make a fixed wait look random.
+ */
+const afterEachElection = (seed: number, retorts: readonly Move[], manners = silent): Directed => ({
+  seed,
+  endAt: dozenRoundsMs,
+  disk: saved,
+  network: { ...gentle, delayMaxMs: gentle.delayMinMs },
+  manners: { ...manners, retorts },
+});
 
 /** One thing resets the timer again and again, and each time the node is left to time out. */
 const sameResets: Directed[] = [
-  // The first heartbeat ends the node's candidacy, and the second reaches a follower.
-  { ...inRounds, seed: 271, moves: rounds.flatMap((at) => [heartbeat(at, 1, 1), heartbeat(at + 1, 1)]) },
+  // The first heartbeat ends the node's candidacy, and the second reaches a follower: in its term, or in the next.
+  afterEachElection(271, [heartbeat(1, 1, 1), heartbeat(2, 1, 1)]),
+  afterEachElection(275, [heartbeat(1, 1, 1), heartbeat(2, 1, 2)]),
   // Likewise, a refused request comes before the one that is granted.
-  { ...inRounds, seed: 272, moves: rounds.flatMap((at) => [request(at, 1, 1, 'shorter'), request(at + 1, 2)]) },
-  { ...inRounds, seed: 273, faults: crashesEvery(340, 12), endAt: 340 * 13 },
-  { ...inRounds, seed: 274, size: 2, manners: generous, moves: rounds.map((at) => request(at, 1, 1, 'shorter')) },
+  afterEachElection(272, [request(1, 1, 1, 'shorter'), request(2, 2, 1)]),
+  // A candidate steps down, and a leader does.
+  afterEachElection(276, [heartbeat(1, 1)]),
+  { ...afterEachElection(274, [request(10, 1, 1, 'shorter')], generous), size: 2 },
+  { seed: 273, disk: saved, faults: crashesEvery(340, 12), endAt: 340 * 13 },
 ];
 
 /** A leader must keep sending heartbeats to silent peers. If it steps down instead, it must stand again. */

@@ -62,12 +62,16 @@ test.each(['150 + 150 * ', '300 - 150 * ', '150 + 30 * ', '290 + 30 * '])(
 );
 
 test.each([
+  'ticks-21-ms-apart',
   'ticks-22-ms-apart',
   'late-ticker-with-math-random',
   'lonely-leader-never-draws',
   'follower-timeout-nearly-fixed',
   'follower-never-draws',
   'heartbeat-sets-a-fixed-deadline',
+  'odd-ticker-hides-a-fixed-deadline',
+  'beaten-candidate-never-draws',
+  'new-leader-sets-a-fixed-deadline',
   'first-timeout-fixed',
   'lonely-leader-retires',
   'lonely-leader-stands-at-once',

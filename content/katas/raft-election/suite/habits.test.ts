@@ -2,9 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { byDepth } from '../../../../contract/testing/depth.ts';
+import { silent } from '../../../../grader/kit/log.ts';
+import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { randomOf } from '../../../../grader/sim/random.ts';
 import { applied, type Edit } from '../../../testing/mutants.ts';
 import suite from './index.ts';
+import { Player } from './player.ts';
+import { range, seededCluster } from './seeded.ts';
 
 const plain = 'class-with-fields.ts';
 const nextHeartbeat = 'this.heartbeatTimer = this.environment.setTimer(50, () => this.heartbeat());';
@@ -51,6 +56,18 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
   ],
   ['draws its timeouts from only 150–180 ms', plain, [['150 * this.environment', '30 * this.environment']]],
   [
+    'draws a timeout when it starts or stands, and keeps it as a follower',
+    plain,
+    [
+      [
+        'start(): void {',
+        'draw() { this.delay = 150 + 150 * this.environment.random(); } start(): void { this.draw();',
+      ],
+      ['this.currentTerm += 1;', 'this.currentTerm += 1; this.draw();'],
+      ['150 + 150 * this.environment.random()', 'this.delay'],
+    ],
+  ],
+  [
     'saves before and after each change, and saves a new term before it votes in it',
     plain,
     [
@@ -62,10 +79,25 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
   ['steps down after five seconds without a majority', 'leads-while-heard.ts', [['= 300', '= 5_000']]],
 ];
 
+const edited = (solution: string, edits: readonly Edit[]): string =>
+  applied(edits, readFileSync(new URL(`../solutions/${solution}`, import.meta.url), 'utf8'));
+
 test.each(habits)('a node passes if it %s', (_habit, solution, edits) => {
-  const source = applied(edits, readFileSync(new URL(`../solutions/${solution}`, import.meta.url), 'utf8'));
   // The directed schedules come first, and there are fewer than 200.
-  const session = suite.open(inProcessGuest(source), { seed: 7301, schedules: byDepth(200, 2_000) });
+  const session = suite.open(inProcessGuest(edited(solution, edits)), { seed: 7301, schedules: byDepth(200, 2_000) });
   session.explore(Infinity);
   expect(session.conclude()).toMatchObject({ kind: 'explored', violations: [] });
+});
+
+test('a random cluster ends after 1,000 idle ticks, but one in sixteen is played in full', () => {
+  const subject = subjectOf(inProcessGuest(edited('ticker.ts', [['TICK_MS = 10', 'TICK_MS = 1']])));
+  const clusters = range(64).map((seed) => seededCluster(randomOf(seed)));
+  const ticks = clusters.map((schedule) => {
+    const { happened, findings } = new Player([]).play(schedule, subject, silent);
+    expect([...findings.keys()]).toEqual([]);
+    return happened.filter(({ kind, sent }) => kind === 'timer' && sent.length === 0).length;
+  });
+  const longer = clusters.filter((_, index) => ticks[index]! > 1_000);
+  expect(new Set(longer.map(({ world }) => world.seed % 16))).toEqual(new Set([0]));
+  expect(ticks).toContain(1_000);
 });

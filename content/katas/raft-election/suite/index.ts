@@ -34,8 +34,8 @@ import { visible } from './visible.ts';
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
  */
 const rules: readonly Rule[] = [
-  state.stateWellFormed,
   terms.durableBeforeSend,
+  state.stateWellFormed,
   terms.termNeverFalls,
   terms.olderTermRefused,
   terms.higherTermAdopted,

@@ -82,6 +82,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #brokenAt = Infinity;
   #brokenAfter = Infinity;
   #foundAtEnd = false;
+  #idleTicksLeft = Infinity;
   /**
    * The crash from constructing a node. It is kept here because the judge must not inspect a value that the guest may
    * have thrown.
@@ -154,7 +155,9 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
       this.#injected.push(fault);
       this.#world.inject(fault);
     }
-    return this.#watchCalm(turn) && turn.at <= this.#brokenAt + goOnMs && turn.event <= this.#brokenAfter + goOnEvents;
+    if (!this.#watchCalm(turn)) return false;
+    if (turn.kind === 'timer' && turn.sent.length === 0 && --this.#idleTicksLeft === 0) return false;
+    return turn.at <= this.#brokenAt + goOnMs && turn.event <= this.#brokenAfter + goOnEvents;
   }
 
   crashesBeforeSaving(node: number, state: RaftDisk): boolean {
@@ -191,6 +194,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#brokenAt = Infinity;
     this.#brokenAfter = Infinity;
     this.#foundAtEnd = false;
+    this.#idleTicksLeft = schedule.idleTicksMax ?? Infinity;
     this.#crash = null;
     return scripted;
   }

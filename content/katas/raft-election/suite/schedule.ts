@@ -44,6 +44,8 @@ export interface Manners {
   delayMaxMs: number;
   /** From this time on, they answer only requests for votes. */
   ignoresHeartbeatsFrom?: number;
+  /** Moves that a peer makes each time it is asked for its vote. Their times count from then. */
+  retorts?: readonly Move[];
 }
 
 /** A scripted peer's message exactly as it was sent, for a counterexample to replay. */
@@ -69,6 +71,8 @@ export interface RaftSchedule {
    * the rule to check. For the bonus, the partition never heals.
    */
   liveness: { connected: readonly number[]; rule: 'leader-elected' | 'partition-majority-elects' } | null;
+  /** The execution ends, with no fault found, after this many timers that sent nothing. Default: no limit. */
+  idleTicksMax?: number;
 }
 
 /** A copy of the schedule with these settings of its world changed. */

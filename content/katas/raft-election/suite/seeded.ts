@@ -10,17 +10,26 @@ import type { Move, RaftSchedule, Trigger } from './schedule.ts';
 
 const sizes = [1, 2, 3, 3, 3, 4, 4, 5, 5, 7];
 
+/**
+ * A node that polls its clock every millisecond would spend its CPU time on ticks in which nothing happens. So most
+ * random schedules end after this many, which a 10 ms ticker seldom reaches. The directed ones are played in full.
+ */
+const idleTicksMax = 1_000;
+const playedInFullOneIn = 16;
+const idleTicksFor = (seed: number): number => (seed % playedInFullOneIn === 0 ? Infinity : idleTicksMax);
+
 /** A cluster of the submission's nodes: faults, then calm. */
 export function seededCluster(random: Random): RaftSchedule {
   const size = random.pick(sizes);
   const calmAt = random.pick([300, 600, 900]);
   const network = swarmNetwork(random);
   const faults = [...seededCrashes(random, size, calmAt), ...seededCuts(random, size, calmAt)];
+  const [ids, disks, seed] = [seededIds(random, size), seededDisks(random, size), random.uint32()];
   return {
     world: {
-      ids: seededIds(random, size),
-      disks: seededDisks(random, size),
-      seed: random.uint32(),
+      ids,
+      disks,
+      seed,
       commonDraws: random.pick([0, 0, 1, 2]),
       network,
       faults,
@@ -32,6 +41,7 @@ export function seededCluster(random: Random): RaftSchedule {
     triggers: random.chance(0.6) ? [seededTrigger(random)] : [],
     peers: { kind: 'submission' },
     liveness: { connected: range(size), rule: 'leader-elected' },
+    idleTicksMax: idleTicksFor(seed),
   };
 }
 
@@ -62,11 +72,12 @@ export function seededNode(random: Random): RaftSchedule {
       moves.push({ ...move, at: at + random.between(0, 30), termOffset: Math.min(move.termOffset, 0) });
   }
   moves.sort((a, b) => a.at - b.at);
+  const [ids, disks, seed] = [seededIds(random, size), seededDisks(random, size), random.uint32()];
   return {
     world: {
-      ids: seededIds(random, size),
-      disks: seededDisks(random, size),
-      seed: random.uint32(),
+      ids,
+      disks,
+      seed,
       commonDraws: 0,
       network: { delayMinMs: 1, delayMaxMs: 5, loss: 0, duplication: 0, spike: 0, spikeMs: 0 },
       faults: seededCrashes(random, 1, endAt),
@@ -88,6 +99,7 @@ export function seededNode(random: Random): RaftSchedule {
       },
     },
     liveness: null,
+    idleTicksMax: idleTicksFor(seed),
   };
 }
 

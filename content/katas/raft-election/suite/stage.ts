@@ -22,7 +22,7 @@ export class Stage {
   readonly #peers: RaftSchedule['peers'];
   readonly #director: Director;
   readonly #world: World<RaftMessage, RaftDisk>;
-  /** Scheduled answers, by the number of their moment. */
+  /** Scheduled answers and retorts, by the number of their moment. */
   readonly #pending: Line[] = [];
 
   constructor({ peers, world: { seed } }: RaftSchedule, books: Books, world: World<RaftMessage, RaftDisk>) {
@@ -35,8 +35,14 @@ export class Stage {
   hear(flight: Flight<RaftMessage, RaftDisk>, entry: Entry): void {
     this.#director.hears(flight);
     if (this.#peers.kind !== 'scripted') return;
-    for (const { message, delayMs } of this.#director.answer(flight, this.#peers.manners, entry))
-      this.#world.moment(this.#world.now + delayMs, this.#pending.push({ from: flight.to, message }) - 1);
+    const { manners } = this.#peers;
+    for (const { message, delayMs } of this.#director.answer(flight, manners, entry))
+      this.#sayLater({ from: flight.to, message }, delayMs);
+    if (manners.retorts === undefined || flight.message.type !== 'RequestVote') return;
+    for (const move of manners.retorts) {
+      const message = move.from === flight.to ? this.#director.resolve(move) : null;
+      if (message) this.#sayLater({ from: move.from, message }, move.at);
+    }
   }
 
   /** Handles one of the schedule's moments, or the moment of a pending answer. */
@@ -58,6 +64,10 @@ export class Stage {
         this.#say({ from, message }, entry);
       }
     }
+  }
+
+  #sayLater(line: Line, delayMs: number): void {
+    this.#world.moment(this.#world.now + delayMs, this.#pending.push(line) - 1);
   }
 
   #say({ from, message }: Line, entry: Entry): void {

@@ -39,8 +39,8 @@ test('every event of three hundred schedules is pinned: the same seed gives the 
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "22b856a106ac3da4",
-      27189,
+      "ad5681094f6c6361",
+      26846,
     ]
   `);
   expect(judge(solution)).toEqual(result);
@@ -219,7 +219,7 @@ describe('a hostile or careless node is told what it did, and nothing of ours is
     ],
   ])('reports a malformed %s', (_, part, replacement) => {
     expect(violationOf(altered(part, replacement), 'state-well-formed').message).toMatch(
-      /^Node \d+’s (state|currentTerm|length of the log) is /,
+      /^Node \d+ broke the contract at 0 ms: its (state|currentTerm|length of the log) is /,
     );
   });
 });

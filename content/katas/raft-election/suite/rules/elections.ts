@@ -29,7 +29,7 @@ export const candidacyStartsNewTerm: Rule = {
     }
     if (!turn.election) {
       if (asks.length > 0 && turn.role !== 'Candidate')
-        return finding`${Name(node)} asked for votes in term ${turn.term} ${when(turn, asks[0])} as a ${turn.role.toLowerCase()}.`;
+        return finding`${Name(node)} asked for votes in term ${turn.term} ${when(turn, asks[0])} as a ${turn.role.toLowerCase()}. Only a candidate may ask.`;
       if (turn.role === 'Candidate' && node.role !== 'Candidate')
         return finding`${Name(node)} became a candidate ${when(turn, turn)} without a new term: it stayed in term ${turn.term}.`;
       return comesUpOtherwise(turn);

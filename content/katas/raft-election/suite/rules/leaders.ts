@@ -27,7 +27,8 @@ export const singleLeaderPerTerm: Rule = {
     // A peer that the judge plays has no events to draw. A node that rivals it has also broken a rule of its own.
     if (other.scripted) return null;
     const won = books.happened[first.event] as Turn;
-    const claim = when(turn, beatOf(turn) ?? turn);
+    // A leader is right to send its heartbeat, so only a claim from another role has a line to blame.
+    const claim = when(turn, turn.role === 'Leader' ? turn : (beatOf(turn) ?? turn));
     if (won.role !== 'Leader' || won.term !== claimed || turn.role !== 'Leader')
       return finding`${Name(other)} ${claims(won, claimed)} ${when(first)}, and ${name(turn.node)} ${claims(turn, claimed)} ${claim}.`;
     // Two majorities share a voter. If one voted for both leaders, that is the explanation.
@@ -42,6 +43,8 @@ export const singleLeaderPerTerm: Rule = {
     }
     const tally = (votes: number) => (votes < books.majority ? `, with ${votes} of ${books.nodes.length} votes` : '');
     const [earlier, later] = [tally(first.votes), tally(books.votesHeld(turn))];
+    if (earlier !== '' && earlier === later)
+      return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and so did ${name(turn.node)} ${claim}. Each had only ${first.votes} of ${books.nodes.length} votes.`;
     return finding`${Name(other)} became leader of term ${claimed} ${when(first)}${earlier}, and so did ${name(turn.node)} ${claim}${later}.`;
   },
 };

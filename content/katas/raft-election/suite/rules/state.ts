@@ -13,6 +13,6 @@ export const stateWellFormed: Rule = {
   check(turn) {
     const half = halfSaved(turn, 'lost-log');
     if (half !== null || turn.malformed === null) return half;
-    return finding`${Name(turn.node)}’s ${turn.malformed}, ${when(turn, turn)}.`;
+    return finding`${Name(turn.node)} broke the contract ${when(turn, turn)}: its ${turn.malformed}.`;
   },
 };
