@@ -11,6 +11,7 @@ import { type KataTrace, ofKata, wordsOf } from '../words/lookup.ts';
 
 const places = [
   { size: 'mini', width: 374, direction: 'down' },
+  { size: 'mini', width: 374, direction: 'down', tight: true },
   { size: 'mini', width: 390, direction: 'down', fill: 560 },
   { size: 'full', width: 806, direction: 'down' },
   { size: 'full', width: 640, direction: 'right' },
@@ -23,7 +24,7 @@ export function troubleSeeing(kata: string, { invariant, counterexample }: Viola
   const { trace, ...told } = upToTheBreak(ofKata(kata, counterexample));
   return places.flatMap((place) => {
     const layout = layoutSpaceTime(trace, { ...place, ...told, rule: invariant });
-    const where = `${place.width} px, ${place.direction}`;
+    const where = `${place.width} px, ${place.direction}${'tight' in place ? ', tight' : ''}`;
     const silent = silentCauses(layout).map((index) => `event ${index} has neither words nor a number`);
     return [...troubleReading(layout), ...silent].map((trouble) => `${where}: ${trouble}`);
   });
