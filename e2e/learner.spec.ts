@@ -1,5 +1,5 @@
 import { makeAccount, removeAccount, signIn } from './harness/account.ts';
-import { breakVotes, brokenRule } from './harness/broken-vote.ts';
+import { breakVotes } from './harness/broken-vote.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
@@ -31,7 +31,7 @@ test('an instructor goes from a learner to the submission that they are stuck on
   await page.keyboard.press('End');
   await expect(marks.last()).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(brokenRule);
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Term and vote are on disk');
   await expect(page.getByRole('region', { name: 'Source' })).toContainText('try 5');
   await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Ada Learner' }).click();
 

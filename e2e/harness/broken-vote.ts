@@ -3,7 +3,7 @@ import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 import type { TestAccount } from './account.ts';
 
-export const brokenRule = 'durable-before-send';
+const brokenRule = 'durable-before-send';
 
 const kata = 'raft-election';
 const message = 'Node 0 sent node 1 a RequestVote of term 1 at 152.5 ms, while its disk still said term 0.';
