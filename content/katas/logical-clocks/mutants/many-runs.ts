@@ -186,6 +186,44 @@ export default mutants({
       ],
     ],
   },
+  'replies-to-the-last-sender': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'A process that has received a message always sends to its sender.',
+    edits: [
+      ['let nextId = 0;', ['let nextId = 0;', 'const lastSender: number[] = [];']],
+      ['const to = (process', 'const to = lastSender[process] ?? (process'],
+      ['length), 1)[0];', ['length), 1)[0];', 'lastSender[process] = message.from;']],
+    ],
+  },
+  'keeps-one-partner-per-run': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'Each process draws its receiver once, before the first tick.',
+    edits: [
+      ['process + 1 + pick(processes - 1)', 'process + 1 + offsets[process]'],
+      ['let nextId = 0;', ['let nextId = 0;', 'const offsets = nodes.map(() => pick(processes - 1));']],
+    ],
+  },
+  'empties-its-queue-in-one-go': {
+    of: 'class-and-loops.ts',
+    killedBy: 'every-tick-is-random',
+    bug: 'A process that receives goes on to receive its whole queue, one message per tick.',
+    edits: [
+      [
+        'const process = pick(processes);',
+        [
+          'const last = trace[tick - 1];',
+          "const goesOn = last?.kind === 'receive' && queues[last.process].length > 0;",
+          'const process = goesOn ? last.process : pick(processes);',
+        ],
+      ],
+      [
+        'const kind = choices[pick(choices.length)];',
+        "const kind = goesOn ? 'receive' : choices[pick(choices.length)];",
+      ],
+    ],
+  },
   'opens-with-fixed-receivers': {
     of: 'class-and-loops.ts',
     killedBy: 'every-tick-is-random',

@@ -7,6 +7,7 @@ import { type Plan, scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { randomOf } from '../../../../grader/sim/random.ts';
 import { drainedEndingIn } from './drained-ending.ts';
+import { emptiedQueueIn } from './emptied-queue.ts';
 import { kindWords } from './kinds.ts';
 import * as rule from './many-runs-invariants.ts';
 import { type Runs, shared, shown } from './many-runs-invariants.ts';
@@ -99,11 +100,14 @@ function branch(seed: number, own: number): (call: number) => number {
 }
 
 const scriptedIn = (sample: Sample): Runs['scripted'] =>
-  scriptedTickIn(sample) ?? scriptedReceiverIn(sample) ?? drainedEndingIn(sample);
+  emptiedQueueIn(sample) ?? scriptedTickIn(sample) ?? scriptedReceiverIn(sample) ?? drainedEndingIn(sample);
 
 /** Whether more runs might show a script. These loose bounds decide only how many runs are played, never a verdict. */
 const looksScripted = (sample: Sample): boolean =>
-  (drainedEndingIn(sample, 0.5) ?? scriptedTickIn(sample, 0.01) ?? scriptedReceiverIn(sample, 0.1)) !== null;
+  (emptiedQueueIn(sample, 0.01) ??
+    drainedEndingIn(sample, 0.5) ??
+    scriptedTickIn(sample, 0.01) ??
+    scriptedReceiverIn(sample, 0.1)) !== null;
 
 /** Long runs are costly, so most simulations get only their batch's few. One that looks scripted gets up to this many. */
 const longRunsMax = 36;

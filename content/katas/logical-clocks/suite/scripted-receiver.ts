@@ -1,4 +1,4 @@
-/** Finds sends whose receiver is not left to chance, because the receivers take turns or an opening fixes them. */
+/** Finds sends whose receiver is not left to chance, because it is fixed, takes turns or follows from a receive. */
 import { badLuckMax, type Sample, type ScriptedTick } from './scripted-tick.ts';
 import { type Line, sendsOf } from './simulated.ts';
 
@@ -12,21 +12,32 @@ interface Send {
   earlier: number;
   earlierOwn: number;
   previousTo: number | undefined;
+  previousOwnTo: number | undefined;
+  /** Whose message the sender received last, if it has received one since its previous send. */
+  heardFrom: number | undefined;
 }
 
 const stretchTicks = 25;
 
 /** What a program might work out the receiver from, besides the sender. `alike` completes "every message that it sent …". */
-const clues: readonly { alike: string; of: (send: Send) => number | undefined }[] = [
-  { alike: 'at that tick', of: ({ tick }) => tick },
-  { alike: 'after as many earlier sends', of: ({ earlier }) => earlier },
-  { alike: 'after as many sends of its own', of: ({ earlierOwn }) => earlierOwn },
-  { alike: 'after a message with the same receiver as the previous one here', of: ({ previousTo }) => previousTo },
+const clues: readonly { alike: (clue: number) => string; of: (send: Send) => number | undefined }[] = [
+  { alike: () => 'at that tick', of: ({ tick }) => tick },
+  { alike: () => 'after as many earlier sends', of: ({ earlier }) => earlier },
+  { alike: () => 'after as many sends of its own', of: ({ earlierOwn }) => earlierOwn },
+  {
+    alike: () => 'after a message with the same receiver as the previous one here',
+    of: ({ previousTo }) => previousTo,
+  },
   // Long runs are too few to compare tick by tick.
-  { alike: `in that stretch of ${stretchTicks} ticks`, of: ({ tick }) => Math.floor(tick / stretchTicks) },
+  { alike: () => `in that stretch of ${stretchTicks} ticks`, of: ({ tick }) => Math.floor(tick / stretchTicks) },
+  { alike: (from) => `next after hearing from process ${from}`, of: ({ heardFrom }) => heardFrom },
+  { alike: (to) => `next after sending to process ${to}`, of: ({ previousOwnTo }) => previousOwnTo },
 ];
 
-/** A send whose receiver follows from a clue in every run, or null. */
+/**
+ * A send whose receiver follows from a clue in every run, or null. Each value of a clue is one test, with a false alarm
+ * in at most `luckMax` of simulations that keep half their variety there. A verdict makes fewer than 10,000 such tests.
+ */
 export function scriptedReceiverIn({ processes, runs }: Sample, luckMax = badLuckMax): ScriptedTick | null {
   if (processes < 3) return null;
   const sends = runs.flatMap(sendsIn);
@@ -35,8 +46,9 @@ export function scriptedReceiverIn({ processes, runs }: Sample, luckMax = badLuc
   for (const { alike, of } of clues)
     for (const [clue, group] of Map.groupBy(sends, of)) {
       if (clue === undefined || (1 - chance) ** repeatsIn(group) >= luckMax) continue;
-      const { run, tick, from } = group.find(({ to }) => to !== undefined)!;
-      const how = `was a send. Every message that process ${from} sent ${alike} arrived at the same process, if at all, so the receiver is not left to chance`;
+      const arrived = group.filter(({ to }) => to !== undefined);
+      const { run, tick, from, to } = arrived.sort((a, b) => a.tick - b.tick)[0]!;
+      const how = `was a send. Every message that process ${from} sent ${alike(clue)} arrived at process ${to!}, if at all, so the receiver is not left to chance. Draw it afresh for each send`;
       return { tick, how, example: run };
     }
   return null;
@@ -65,25 +77,33 @@ function repeatsIn(sends: readonly Send[]): number {
 }
 
 function sendsIn(run: readonly Line[]): Send[] {
+  const sentAts = sendsOf(run);
   const receivers: number[] = [];
-  sendsOf(run).forEach((sentAt, tick) => {
+  sentAts.forEach((sentAt, tick) => {
     if (sentAt !== undefined) receivers[sentAt] = run[tick]!.process;
   });
   const sends: Send[] = [];
-  const sentBy: number[] = [];
+  const latestOf: Send[] = [];
+  const heardBy: (number | undefined)[] = [];
   run.forEach(({ kind, process: from }, tick) => {
+    const sentAt = sentAts[tick];
+    if (sentAt !== undefined) heardBy[from] = run[sentAt]!.process;
     if (kind !== 'send') return;
-    const earlierOwn = sentBy[from] ?? 0;
-    sentBy[from] = earlierOwn + 1;
-    sends.push({
+    const own = latestOf[from];
+    const send: Send = {
       run,
       tick,
       from,
       to: receivers[tick],
       earlier: sends.length,
-      earlierOwn,
+      earlierOwn: own ? own.earlierOwn + 1 : 0,
       previousTo: sends.at(-1)?.to,
-    });
+      previousOwnTo: own?.to,
+      heardFrom: heardBy[from],
+    };
+    sends.push(send);
+    latestOf[from] = send;
+    heardBy[from] = undefined;
   });
   return sends;
 }

@@ -186,6 +186,18 @@ describe('a correct program with odd habits passes', () => {
       'const process = pick(processes);',
       'const process = tick > 0 && random() < 0.5 ? trace[tick - 1].process : pick(processes);',
     ),
+    'often replies to the last sender': altered(
+      'const to = (process',
+      'const to = (random() < 0.5 ? lastSender[process] : undefined) ?? (process',
+    )
+      .replace('let nextId = 0;', '$& const lastSender: number[] = [];')
+      .replace('length), 1)[0];', '$& lastSender[process] = message.from;'),
+    'often receives several messages in a row': altered(
+      'const process = pick(processes);',
+      `const last = trace[tick - 1];
+       const goesOn = last?.kind === 'receive' && queues[last.process].length > 0 && random() < 0.5;
+       const process = goesOn ? last.process : pick(processes);`,
+    ).replace('const kind = choices[', "const kind = goesOn ? 'receive' : choices["),
     'pauses its sends while eight messages are queued': altered(
       'if (processes > 1) choices',
       'if (processes > 1 && queues.flat().length < 8) choices',
@@ -212,13 +224,16 @@ describe('the sentence', () => {
     ['zeros-of-the-first-call', /^The module keeps state from an earlier call, which had processes = \d/],
     ['one-message-in-flight', /no queue ever held two messages/],
     ['delivers-everything-at-the-end', /at tick 15 was never a local one while a message was in flight/],
-    ['receivers-take-turns', /arrived at the same process, if at all, so the receiver is not left to chance/],
+    ['receivers-take-turns', /arrived at process \d, if at all, so the receiver is not left to chance/],
+    ['replies-to-the-last-sender', /next after hearing from process (\d) arrived at process \1, .* Draw it afresh/],
+    ['keeps-one-partner-per-run', /next after sending to process (\d) arrived at process \1, .* Draw it afresh/],
+    ['empties-its-queue-in-one-go', /at tick 3 was a second receive in a row\. .* one message, not the whole queue/],
     ['winds-down-by-receiving', /at tick 45 was never .* and the same goes for every tick up to 49/],
     ['delivers-everything-after-a-long-run', /at tick 399 was a receive, .* so the ending empties the queues/],
     ['takes-turns', /none of process 0’s \d+ events came right before another of its own/],
     ['flushes-every-hundred-ticks', /at tick 100 was never .* every tick up to 107\. That does happen at other ticks/],
     ['short-runs-stay-local', /runs of 3 ticks .* never a send .* does happen in runs of another length/],
-    ['settles-on-one-receiver', /at tick 10\d was a send\. .* in that stretch of 25 ticks arrived at the same process/],
+    ['settles-on-one-receiver', /at tick 10\d was a send\. .* in that stretch of 25 ticks arrived at process \d/],
     ['verify-skips-a-zero-vector', /The pair \[0,1\] is missing: .* is not less than \[0[,0]*\] \(corrupted from \[/],
     [
       'verify-skips-a-zero-vector',

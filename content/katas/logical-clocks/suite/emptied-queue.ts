@@ -1,0 +1,33 @@
+/** Finds a process that, once it receives, keeps the following ticks until its queue is empty. */
+import { badLuckMax, type Sample, type ScriptedTick } from './scripted-tick.ts';
+
+/**
+ * The least chance that a receive is followed by anything but another receive of the same process. Equal odds give 5 in
+ * 6, and half of them 5 in 12. It takes 197 such receives and no exception to accuse a simulation, so a false alarm has
+ * a chance below 1e-9 per sample on this bound, and below 1e-46 with half of equal odds.
+ */
+const breakChanceMin = 0.1;
+
+/** The earliest receive that follows another, if every receive that leaves a message queued is followed so, or null. */
+export function emptiedQueueIn({ processes, runs }: Sample, luckMax = badLuckMax): ScriptedTick | null {
+  // Only with two processes does a trace reveal the receiver of a message that never arrives.
+  if (processes !== 2) return null;
+  let earliest: Omit<ScriptedTick, 'how'> | undefined;
+  let times = 0;
+  for (const lines of runs) {
+    const queued = [0, 0];
+    for (let tick = 1; tick < lines.length; tick++) {
+      const { process, kind } = lines[tick - 1]!;
+      if (kind === 'send') queued[1 - process]! += 1;
+      if (kind !== 'receive') continue;
+      queued[process]! -= 1;
+      if (queued[process]! <= 0) continue;
+      if (lines[tick]!.kind !== 'receive' || lines[tick]!.process !== process) return null;
+      times += 1;
+      if (!earliest || tick < earliest.tick) earliest = { tick, example: lines };
+    }
+  }
+  if (!earliest || (1 - breakChanceMin) ** times >= luckMax) return null;
+  const how = `was a second receive in a row. All ${times} times that a process received and had more messages queued, it received again on the next tick. Receive one message, not the whole queue, then draw the next process and its event afresh`;
+  return { ...earliest, how };
+}
