@@ -28,7 +28,7 @@ const narrowTypes = ['int2', 'int4', 'int8', 'float4', 'float8', 'numeric', 'boo
 export function misfitOf(table: Table, candidates: Candidates, claim: Claim | null): string | null {
   const why =
     (claim && keyMisfit(table, candidates.key, claim.key)) ??
-    (claim && ofEvery(candidates.hash, (column) => hashMisfit(table, column, claim.hash))) ??
+    (claim && ofEvery(bodyHashes(candidates.hash), (column) => hashMisfit(table, column, claim.hash))) ??
     statusMisfit(table, candidates.status) ??
     (claim && !claim.hasResponse ? responseMisfit(table, candidates) : null) ??
     outcomeMisfit(table, candidates);
@@ -63,6 +63,12 @@ const keyMisfit = (table: Table, columns: readonly Column[], key: string): strin
     return why && `a UUID as the key (${uuidLength} characters): ${why}`;
   });
 
+/** Beside a column that is named for the body, the hash of a card, a customer or the key cannot be the one meant. */
+const bodyHashes = (columns: readonly Column[]): readonly Column[] =>
+  columns.some(({ name }) => /^(?:request|body|payload)+(?:hash|fingerprint|digest|checksum)$/.test(lettersOf(name)))
+    ? columns.filter(({ name }) => !/^(?:card|customer|key)(?:token)?(?:hash|fingerprint)$/.test(lettersOf(name)))
+    : columns;
+
 function hashMisfit(table: Table, column: Column, hash: string): string | null {
   const { name, type } = column;
   const unsuited =
@@ -73,16 +79,42 @@ function hashMisfit(table: Table, column: Column, hash: string): string | null {
 
 const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
 
+/** The schema's own words for a request's progress, as far as the column takes them. */
+const ownWords = (table: Table, column: Column): string[] =>
+  [...new Set([...(column.labels ?? []), ...textsIn([table.checks, column.domainChecks])])].filter(
+    (text) =>
+      /progress|complete|pending|processing|start|new|running|flight|done/i.test(text) &&
+      refusal(table, column, text) === null,
+  );
+
 /** The spellings of a status that the column takes: the contract's, and the schema's own, such as 'IN PROGRESS'. */
 function spellingsOf(status: string, table: Table, column: Column): string[] {
   const texts = new Set([status, ...(column.labels ?? []), ...textsIn([table.checks, column.domainChecks])]);
   return [...texts].filter((text) => lettersOf(text) === lettersOf(status) && refusal(table, column, text) === null);
 }
 
-/** A flag or a number can stand for the status, but a column of words must take the contract's words. */
+/** Whether the column is plainly the record's status: it is named so, and a claim has a value in it. */
+function isPlainStatus(table: Table, column: Column): boolean {
+  const isNamedSo = /^(?:request|record|key|idempotency)?(?:status|state|phase)$/.test(lettersOf(column.name));
+  if (!isNamedSo || !isSpelt(column)) return false;
+  const words = ownWords(table, column);
+  if (!column.notNull) return words.some((word) => !/complete|done/i.test(word));
+  return words.length > 0 || refusal(table, column, 'completed') === null;
+}
+
+/** Whether the column seems to hold a time, a response's code or a charge's outcome, and no word for a claim. */
+function isAside(table: Table, column: Column): boolean {
+  if (column.type.startsWith('timestamp')) return true;
+  if (!/^(?:charge|payment|processor|provider|gateway)|(?:code|at)$/.test(lettersOf(column.name))) return false;
+  const namesAClaim = ownWords(table, column).some((word) => lettersOf(word) === 'inprogress');
+  return !isSpelt(column) || !(column.notNull || namesAClaim);
+}
+
+/** A flag, a number or a time can stand for the status, but a column of words must take the contract's words. */
 function statusMisfit(table: Table, columns: readonly Column[]): string | null {
   if (columns.some(({ type }) => type === 'bool')) return null;
-  return ofEvery(columns.filter(isSpelt), (column) => {
+  const hasPlain = columns.some((column) => isPlainStatus(table, column));
+  return ofEvery(hasPlain ? columns.filter((column) => !isAside(table, column)) : columns, (column) => {
     for (const status of statuses) {
       if (spellingsOf(status, table, column).length > 0) continue;
       return `the status '${status}' (${status.length} characters): ${refusal(table, column, status)!}`;
@@ -91,10 +123,13 @@ function statusMisfit(table: Table, columns: readonly Column[]): string | null {
   });
 }
 
-/** Names, without their separators, of what the processor returns, of a failure, and of the time when a request ended. */
+/**
+ * Names, without their separators, of what the processor returns, of a failure, and of the time when a request ended.
+ * A "reference" is not among them, because it may be the one that the handler sends.
+ */
 const outcomeNames = [
-  /(?:charge|receipt|(?:processor|provider|gateway|psp)(?:payment|transaction)?)(?:id|ref|reference)$/,
-  /^(?:charge|error|(?:error|failure|decline)(?:code|reason|message))$/,
+  /(?:charge|receipt|(?:processor|provider|gateway|psp)(?:payment|transaction))id$/,
+  /^(?:error|(?:error|failure|decline)(?:code|reason|message))$/,
   /^(?:completed|completion|finished|ended|charged|paid|settled|responded|answered|failed)(?:at|on|time)(?:ms)?$/,
 ];
 const isOutcome = ({ name }: Column): boolean => outcomeNames.some((pattern) => pattern.test(lettersOf(name)));

@@ -8,10 +8,10 @@ interface ColumnType {
   type: string;
   /** The most characters that it takes, or null if it has no such limit. */
   length: number | null;
-  /** An enum's values, or null for any other type. */
-  labels: readonly string[] | null;
-  /** A domain's conditions, which call the column `value`. */
-  domainChecks: readonly unknown[];
+  /** An enum's values, or null for any other type. Its columns share the list, so a later ALTER TYPE reaches them. */
+  labels: string[] | null;
+  /** A domain's conditions, which call the column `value`. They are shared likewise. */
+  domainChecks: unknown[];
   /** A domain may bring these of its own. */
   hasDefault?: boolean;
   notNull?: boolean;
@@ -45,6 +45,7 @@ export function readTables(statements: readonly Statement[]): Table[] {
   const made = new Map<string, ColumnType>();
   for (const statement of statements) {
     addType(made, statement);
+    alterType(made, statement);
     const create = statement.CreateStmt as Tree | undefined;
     if (create) tables.push(readTable(create, made));
     const index = statement.IndexStmt as Tree | undefined;
@@ -79,6 +80,17 @@ function addType(made: Map<string, ColumnType>, statement: Statement): void {
   if (!CreateDomainStmt) return;
   const [base, constraints] = [typeOf(CreateDomainStmt, made), constraintsOf(CreateDomainStmt)];
   made.set(type!, { ...base, domainChecks: checksIn(constraints), ...nullRulesOf(base, constraints) });
+}
+
+function alterType(made: ReadonlyMap<string, ColumnType>, statement: Statement): void {
+  const { AlterEnumStmt, AlterDomainStmt } = statement as Record<string, Tree | undefined>;
+  const type = made.get(textIn(list((AlterEnumStmt ?? AlterDomainStmt)?.typeName).at(-1)));
+  if (AlterEnumStmt && type?.labels) {
+    const kept = type.labels.filter((label) => label !== AlterEnumStmt.oldVal);
+    type.labels.splice(0, Infinity, ...kept, String(AlterEnumStmt.newVal));
+  }
+  // X stands for DROP CONSTRAINT.
+  if (AlterDomainStmt?.subtype === 'X') type?.domainChecks.splice(0);
 }
 
 /** Whether null is refused, and whether a default other than null takes its place. */
@@ -161,6 +173,16 @@ function alterTable(table: Table | undefined, command: Tree, made: ReadonlyMap<s
   if (column && (subtype === 'AT_SetNotNull' || subtype === 'AT_DropNotNull'))
     column.notNull = subtype === 'AT_SetNotNull';
   if (column && subtype === 'AT_ColumnDefault') column.hasDefault = def !== undefined;
+  if (column && subtype === 'AT_AlterColumnType') Object.assign(column, typeOf(def?.ColumnDef as Tree, made));
+  if (table && column && subtype === 'AT_DropColumn') dropColumn(table, column.name);
+  // PostgreSQL invents the names of most constraints, so any of the CHECKs so far may be the one that goes.
+  if (table && subtype === 'AT_DropConstraint') table.checks = [];
+}
+
+function dropColumn(table: Table, name: string): void {
+  table.columns = table.columns.filter((column) => column.name !== name);
+  table.referredTo = table.referredTo.filter((column) => column !== name);
+  table.exclusive = table.exclusive.filter((together) => !together.includes(name));
 }
 
 function addIndex(tables: readonly Table[], index: Tree): void {
