@@ -118,6 +118,12 @@ export default mutants({
     bug: 'Calls a claim left behind after ten seconds, while a charge may take thirty.',
     edits: [['const stale = 120_000;', 'const stale = 10_000;']],
   },
+  'takes-over-a-second-early': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'young-claim-left-alone',
+    bug: 'Calls a claim left behind after 119 seconds.',
+    edits: [['const stale = 120_000;', 'const stale = 119_000;']],
+  },
   'takes-over-by-delete-and-insert': {
     of: 'polls-and-races.ts',
     killedBy: 'one-create-at-a-time',

@@ -24,6 +24,7 @@ import {
   later,
   request,
   type Schedule,
+  staleMs,
   together,
   type Trouble,
 } from './schedule.ts';
@@ -229,6 +230,11 @@ export const crashes: readonly Schedule[] = [
   // The claim does not count as abandoned yet.
   ...[40_000, 70_000, 110_000].map((ms) =>
     schedule([request(at0), request(later(ms)), request(soon)], [killedAtCharge(true)]),
+  ),
+  // It is a millisecond too young. The store takes no time, so it does not matter when the handler reads the clock.
+  schedule(
+    [request(at0), request(later(staleMs - 1))],
+    [killedAtCharge(true), ...range(4).map((nth) => slowStore(1, nth, 0))],
   ),
   // Two servers find a dead server's claim, and only one may take it over.
   ...[false, true].flatMap((applied) =>

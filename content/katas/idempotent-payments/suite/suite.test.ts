@@ -34,8 +34,8 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "ae73835b056af870",
-      6742,
+      "3b898e1dcde97e87",
+      6736,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);

@@ -1,4 +1,5 @@
 /** Rules for the key itself: a request needs one, a fresh claim is left alone, and a key lives for 24 hours. */
+import { grouped } from '../../../../../contract/text/counted.ts';
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { invariant } from '../../../../../grader/kit/invariant.ts';
 import {
@@ -68,7 +69,9 @@ export const youngClaimLeftAlone = invariant<History>({
     const age = expected === undefined ? Infinity : taken.issuedAt - (expected - epochMs);
     // The very millisecond is left open, because only luck would hit it.
     if (age >= staleMs) return null;
-    return finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. ${Name(runs[taken.request]!)} took over that claim when it was ${clock(age)} old, with an update ${done(taken)}. A claim counts as abandoned only once it is more than two minutes old.`;
+    // The clock would round this age up to two minutes.
+    const ageText = staleMs - age < 1_000 ? `${grouped(Math.floor(age))} ms` : clock(age);
+    return finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. ${Name(runs[taken.request]!)} took over that claim when it was ${ageText} old, with an update ${done(taken)}. A claim counts as abandoned only once it is more than two minutes old.`;
   }),
 });
 
