@@ -9,10 +9,10 @@ import type { Subject } from '../../../../grader/kit/subject.ts';
 import { catalogue, type FaultName, faultNames } from './catalogue.ts';
 import { answerOf } from './facts.ts';
 import type { History, Run } from './history.ts';
-import { asData } from './schedule.ts';
+import { asData, retryMsMax } from './schedule.ts';
 import { toldOf, traceOf } from './trace.ts';
 import { Name, when } from './words.ts';
-import { playSchedule } from './world.ts';
+import { mayBeHeldUp, playAt } from './world.ts';
 
 /** One parsed row. */
 interface Claim {
@@ -40,8 +40,6 @@ interface Tested {
 const rowsMax = 50;
 /** The minimum number of different faults that a table must cover. */
 const faultsMin = 4;
-/** For a row's purposes, a second request that takes longer than this has no response. */
-const retryMsMax = 60_000;
 
 function readTable(subject: Subject): Table {
   const claims: Claim[] = [];
@@ -82,7 +80,10 @@ const tables = new WeakMap<Subject, Table>();
 function* test(fault: FaultName, subject: Subject, log: Log): Steps<Tested> {
   const table = tables.get(subject) ?? readTable(subject);
   tables.set(subject, table);
-  const history = yield* playSchedule({ ...catalogue[fault], timed: true }, subject, log);
+  const schedule = { ...catalogue[fault], timed: true } as const;
+  const patient = yield* playAt('patient', schedule, subject, log);
+  // Only the first request needs another chance: a row counts the second as unanswered long before its time is up.
+  const history = mayBeHeldUp(patient.runs[0]!) ? yield* playAt('fast', schedule, subject, log) : patient;
   log.reached('Failure modes tried');
   return { table, fault, history };
 }

@@ -1,5 +1,6 @@
 /** Carries out calls: applies them to the store and the ledger, subject to the schedule's troubles. */
 import type { Books } from './books.ts';
+import type { Pace } from './durations.ts';
 import type { Call, Outcome } from './history.ts';
 import type { ChargeOutcome, ChargeRequest, Processor } from './processor.ts';
 import type { Schedule, Trouble } from './schedule.ts';
@@ -7,6 +8,7 @@ import { type Store, Unreadable } from './store.ts';
 
 export interface Deeds {
   schedule: Schedule;
+  pace: Pace;
   store: Store;
   processor: Processor;
   books: Books;

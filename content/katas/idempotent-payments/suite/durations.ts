@@ -1,8 +1,15 @@
 /** How long a handler's calls take in virtual time. */
 import { type Deeds, troubleWith } from './deeds.ts';
 import type { Call, Run } from './history.ts';
-import { dayMs, type Schedule, staleMs } from './schedule.ts';
+import { answerMsMax, dayMs, retryMsMax, staleMs } from './schedule.ts';
 import { Unreadable } from './store.ts';
+
+/**
+ * How the store treats a request that polls. `hurried` applies both slowdowns below. `patient` holds the second back
+ * while a row of the failure-mode table depends on the time. `fast` leaves out the first, and in a timed schedule holds
+ * the second back for as long as the prompt promises.
+ */
+export type Pace = 'hurried' | 'patient' | 'fast';
 
 /** The usual durations of a store call and of a charge. */
 const storeMs = 8;
@@ -39,35 +46,47 @@ const patience = {
 /**
  * The second slowdown hurries a long wait along: each poll takes a share of the time that the request has waited, so
  * that about a hundred polls reach any deadline. A handler that counts its polls then overshoots, and is not to blame.
- * So only a timed schedule judges a long wait, and it hurries much later.
+ * So only a timed schedule at the fast pace judges a long wait.
  */
 const hurry = {
   afterCalls: 250,
-  afterCallsIfTimed: 10_000,
+  afterCallsIfPatient: 10_000,
   shareOfWait: 0.2,
   /** Short enough that a claim taken at this pace is settled long before it counts as abandoned. */
   callMsMax: 10_000,
 };
 
+/** The calls that a request may make before a slowdown can decide its verdict. The prompt states this number. */
+export const fastCallsMax = 25_000;
+
+/** Whether the request has made enough calls for either slowdown to have begun. */
+export const hasPolled = ({ calls }: Run): boolean => calls.length > patience.spinning.brief.afterCalls;
+
 /** Whether the request has made so many calls that its wait is hurried along. */
-export const isHurried = ({ calls }: Run, { timed }: Schedule): boolean =>
-  calls.length > (timed ? hurry.afterCallsIfTimed : hurry.afterCalls);
+export function isHurried({ calls, arrivedAt }: Run, { schedule, pace }: Deeds): boolean {
+  if (pace === 'fast' && schedule.timed) return calls.length > fastCallsMax;
+  const isEarly = pace === 'patient' && (calls.at(-1)?.issuedAt ?? arrivedAt) - arrivedAt <= retryMsMax;
+  return calls.length > (isEarly ? hurry.afterCallsIfPatient : hurry.afterCalls);
+}
 
 /** Virtual milliseconds from the request's latest call to its outcome. Marks the call if it is slowed. */
 export function durationOf(call: Call, run: Run, deeds: Deeds): number {
   const slow = troubleWith(deeds, call, 'slow');
   if (call.name === 'create') return slow?.ms ?? chargeMs;
   const waitedMs = call.issuedAt - run.arrivedAt;
-  const usualMs = call.name === 'sleep' ? sleepMs(call) : storeCallMs(run, waitedMs);
+  const usualMs = call.name === 'sleep' ? sleepMs(call) : deeds.pace === 'fast' ? storeMs : storeCallMs(run, waitedMs);
   // A sleep overruns only in a loop that has no store call to slow down.
   const isPoll = call.name !== 'sleep' || run.calls.at(-2)?.name === 'sleep';
-  const hurried = isPoll && isHurried(run, deeds.schedule);
+  const hurried = isPoll && isHurried(run, deeds);
   call.slowed = hurried || slow !== undefined;
-  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs)) : usualMs);
+  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs, deeds)) : usualMs);
 }
 
-const hurriedMs = (waitedMs: number): number =>
-  Math.min(hurry.callMsMax, storeMs + Math.round(hurry.shareOfWait * waitedMs));
+/** In a timed schedule the polls shorten again near the limit, so that a wait that ends just before it is on time. */
+function hurriedMs(waitedMs: number, { schedule }: Deeds): number {
+  const spanMs = schedule.timed ? Math.min(waitedMs, Math.abs(answerMsMax - waitedMs)) : waitedMs;
+  return Math.min(hurry.callMsMax, storeMs + Math.round(hurry.shareOfWait * spanMs));
+}
 
 function storeCallMs({ calls, polling }: Run, waitedMs: number): number {
   const { spinning, sleeping } = patience;

@@ -36,7 +36,7 @@ export const epochMs = 1_771_000_000_000;
  * After this many calls, a handler's further calls never settle. Only a handler that does not await its calls gets that
  * far: durations.ts takes any other to its deadline first.
  */
-export const callsMax = 12_000;
+export const callsMax = 26_000;
 
 const nothing = (): undefined => undefined;
 

@@ -48,6 +48,13 @@ test('a claim, three charges and a last write take at most the 117 seconds that 
   expect(Math.max(...totalsMs)).toBe(116_008);
 });
 
+test('a request that is late after 25,000 calls is told of that limit', async () => {
+  const source = longWaiters['counts 12,000 polls, 10 ms apart']!.replace('12_000', '13_000');
+  const crash = { ...catalogue['crash-after-charge'], timed: true } as const;
+  const history = await inTime(playSchedule(crash, subjectOf(inProcessGuest(source)), silent));
+  expect(JSON.stringify(everyRequestAnswered.check(history))).toContain('After 25,000 calls, its polls took up to 10');
+});
+
 test.each(Object.entries(longWaiters))('a handler that %s costs few steps, and is on time', async (_, source) => {
   const subject = subjectOf(inProcessGuest(source));
   const crash = catalogue['crash-after-charge'];

@@ -9,6 +9,8 @@ export const staleMs = 120_000;
 export const callMsMax = 30_000;
 /** A request without a response after this long counts as unanswered. */
 export const answerMsMax = 600_000;
+/** For a row of the failure-mode table, a second request that takes longer than this has no response. */
+export const retryMsMax = 60_000;
 
 /** When a request arrives, relative to the earlier ones. */
 export type Arrival =

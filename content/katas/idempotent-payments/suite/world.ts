@@ -9,7 +9,7 @@ import { readDeed } from './asked.ts';
 import { createBooks } from './books.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
 import { carryOut, type Deeds, troubleWith } from './deeds.ts';
-import { durationOf, isHurried } from './durations.ts';
+import { durationOf, hasPolled, isHurried, type Pace } from './durations.ts';
 import { type Asked, environmentFor, epochMs, type Handler } from './environment.ts';
 import type { Call, History, Run } from './history.ts';
 import { createProcessor } from './processor.ts';
@@ -21,10 +21,19 @@ import { createStore } from './store.ts';
  * before resuming. A handler's error is recorded as a rejection, not thrown.
  */
 export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): Generator<void, History> {
+  const history = yield* playAt('hurried', schedule, subject, log);
+  return history.runs.some(mayBeHeldUp) ? yield* playAt('fast', schedule, subject, log) : history;
+}
+
+/** Whether the request may have run out of time only because the store slowed down for its polls. */
+export const mayBeHeldUp = (run: Run): boolean => run.end.kind === 'unanswered' && hasPolled(run);
+
+/** Plays a schedule once, at the given pace. */
+export function* playAt(pace: Pace, schedule: Schedule, subject: Subject, log: Log): Generator<void, History> {
   const store = createStore();
   const processor = createProcessor();
   const books = createBooks(schedule);
-  const deeds: Deeds = { schedule, store, processor, books, charged: false, arrived: 0 };
+  const deeds: Deeds = { schedule, pace, store, processor, books, charged: false, arrived: 0 };
   const invocations: Invocation[] = [];
   const asked: Asked[] = [];
   let pending: Pending[] = [];
@@ -138,7 +147,7 @@ export function* playSchedule(schedule: Schedule, subject: Subject, log: Log): G
     const awaited = pending.find((one) => one.handler === handler)?.call;
     close(invocation);
     if (run.end.kind !== 'unanswered') return;
-    if (awaited && !schedule.timed && isHurried(run, schedule)) books.kill(run, awaited, now, true);
+    if (awaited && !schedule.timed && isHurried(run, deeds)) books.kill(run, awaited, now, true);
     else books.end(run, { kind: 'unanswered' }, now);
   };
 

@@ -20,6 +20,7 @@ import {
   untroubled,
   wasDeclined,
 } from '../facts.ts';
+import { fastCallsMax } from '../durations.ts';
 import { callsMax, epochMs } from '../environment.ts';
 import type { Call, History } from '../history.ts';
 import { answerMsMax, staleMs } from '../schedule.ts';
@@ -131,7 +132,11 @@ export const everyRequestAnswered = invariant<History>({
         : waiting
           ? `its handler was still busy: call number ${run.calls.length} was ${last!.name}`
           : 'its handler was waiting for a promise that never settles, with no calls pending';
-    return finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, waiting ? last : undefined)}, ${answerMsMax / 60_000} minutes later; ${doing}.`;
+    const slowed =
+      run.calls.length > fastCallsMax && run.calls.length < callsMax
+        ? ` After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. Use now() to end the wait.`
+        : '';
+    return finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, waiting ? last : undefined)}, ${answerMsMax / 60_000} minutes later; ${doing}.${slowed}`;
   }),
 });
 

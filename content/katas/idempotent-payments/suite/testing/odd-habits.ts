@@ -23,6 +23,22 @@ export const longWaiters: Record<string, string> = {
     ['look < 120', 'look < 2_500'],
     ['sleep(500)', 'sleep(100)'],
   ),
+  'counts 12,000 polls, 10 ms apart': edited(
+    'waits-with-sleep.ts',
+    ['look < 120', 'look < 12_000'],
+    ['sleep(500)', 'sleep(10)'],
+  ),
+  'counts 580 polls, a second apart': edited(
+    'waits-with-sleep.ts',
+    ['look < 120', 'look < 580'],
+    ['sleep(500)', 'sleep(1_000)'],
+  ),
+  'polls every millisecond until a second before the limit': edited(
+    'waits-with-sleep.ts',
+    forNineMinutes[0]!,
+    ['for (let look = 0; look < 120; look++) {', 'for (const end = now() + 599_000; now() < end; ) {'],
+    ['sleep(500)', 'sleep(1)'],
+  ),
   'counts 100 polls, five seconds apart': edited(
     'waits-with-sleep.ts',
     ['look < 120', 'look < 100'],
