@@ -44,6 +44,23 @@ export default mutants({
     bug: 'The timeout is computed from the id: different on each node, but always the same.',
     edits: [['140 * this.node.environment.random()', '((this.node.id * 37) % 140)']],
   },
+  'timeout-from-term-and-id': {
+    of: 'class-with-fields.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'The timeout is computed from the term and the id: it varies, but not by chance.',
+    edits: [['150 * this.environment.random()', '((this.id * 37 + this.currentTerm * 53) % 150)']],
+  },
+  'follower-timeout-from-the-term': {
+    of: 'ticker.ts',
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'After a heartbeat, the timeout is computed from the term. All others are drawn.',
+    edits: [
+      [
+        ["this.state = 'Follower';", 'this.postponeElection();'],
+        ["this.state = 'Follower';", 'this.electionAt = this.env.now() + 150 + ((this.currentTerm * 37) % 150);'],
+      ],
+    ],
+  },
   'timeout-nearly-fixed': {
     of: 'reducer.ts',
     killedBy: 'election-timeout-drawn-anew',

@@ -4,8 +4,8 @@ import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import type { RaftSchedule } from './schedule.ts';
 
 /**
- * Omits liveness and the network's rates, which `fromData` gets from the rule and the origin. It also omits triggers
- * and scripted moves: a schedule that is written out has none.
+ * Omits liveness, `comparesTimeouts` and the network's rates, which `fromData` gets from the rule and the origin. It
+ * also omits triggers and scripted moves: a schedule that is written out has none.
  */
 export function asData({ world, peers }: RaftSchedule): ScheduleEntry[] {
   const disks = world.disks.flatMap((disk, node): ScheduleEntry[] =>

@@ -42,8 +42,8 @@ export interface NodeBook {
   heardTerm: number;
   /** The delays between consecutive elections with no other timer reset between them. */
   rounds: number[];
-  /** How long it waited before each of its other elections, in all its lives, and what had reset its timer. */
-  waits: { cause: string; ms: number }[];
+  /** Its wait before each election, in all its lives. Null unless the schedule compares timeouts. */
+  waits: Wait[] | null;
   crash: Entry | null;
   /** Set from a crash between two saves until the node has restarted. */
   tear: Tear | null;
@@ -111,4 +111,13 @@ export function size(set: number): number {
   let count = 0;
   for (; rest !== 0; rest &= rest - 1) count++;
   return count;
+}
+
+/** The time from a reset of a node's election timer to the election that followed. */
+export interface Wait {
+  /** What reset the timer: "it granted its vote". */
+  cause: string;
+  reset: Entry;
+  election: Turn;
+  ms: number;
 }

@@ -74,7 +74,7 @@ export const unheard = (peers: readonly number[], at: number, until: number): Wo
   peers.flatMap((to) => lasting({ kind: 'cut', at, node: 0, to }, until));
 
 const basics: Directed[] = [
-  // Alone: one election after another, and no two timeouts the same.
+  // Alone: one election after another.
   { seed: 201, endAt: 4_500 },
   // The node leads undisturbed, then two peers ask in turn, with different logs.
   {

@@ -20,10 +20,20 @@ import { range } from './seeded.ts';
  */
 export const extremeSeeds = { high: 3_527_622_920, low: 4_087_566_658 };
 
-/** For each of those, a seed that does the same to `Math.random`. */
+/**
+ * With this seed, eight of node 0's draws span over three quarters of their range, whether it uses every draw or only
+ * every second, third or fourth, from any of the first eight. It was found by search, too.
+ */
+export const spreadSeed = 1_113;
+/** With this one, a leader that keeps stepping down also draws a timeout near the top of its range. */
+const lonelySeed = 281;
+
+/** For each of those, a seed for `Math.random` that gives extreme or well-spread draws likewise. */
 const guestSeeds = new Map([
   [extremeSeeds.high, 1_663_084_098],
   [extremeSeeds.low, 1_083_735_679],
+  [spreadSeed, 1_178],
+  [lonelySeed, 1_178],
 ]);
 
 /** It follows from the world's seed, which shrinking and replays keep. */
@@ -47,6 +57,8 @@ const extremes = Object.values(extremeSeeds).flatMap((seed): Directed[] => {
   ];
 });
 
+type Unseeded = Omit<Directed, 'seed'>;
+
 /** Long enough for a dozen of the longest timeouts. */
 const dozenRoundsMs = 4_100;
 
@@ -54,8 +66,7 @@ const dozenRoundsMs = 4_100;
  * The peers make these moves after each election. A node that polls its clock stands on a tick, and this network's
  * delay is constant. So the moves always meet the same phase of its ticker, which cannot make a fixed wait look random.
  */
-const afterEachElection = (seed: number, retorts: readonly Move[], manners = silent): Directed => ({
-  seed,
+const afterEachElection = (retorts: readonly Move[], manners = silent): Unseeded => ({
   endAt: dozenRoundsMs,
   disk: saved,
   network: { ...gentle, delayMaxMs: gentle.delayMinMs },
@@ -63,31 +74,40 @@ const afterEachElection = (seed: number, retorts: readonly Move[], manners = sil
 });
 
 /** One thing resets the timer again and again, and each time the node is left to time out. */
-const sameResets: Directed[] = [
+const sameResets: Unseeded[] = [
+  // A candidate gets no answers, or only refusals.
+  afterEachElection([]),
+  afterEachElection([], { ...silent, lost: 0 }),
   // The first heartbeat ends the node's candidacy, and the second reaches a follower: in its term, or in the next.
-  afterEachElection(271, [heartbeat(1, 1, 1), heartbeat(2, 1, 1)]),
-  afterEachElection(275, [heartbeat(1, 1, 1), heartbeat(2, 1, 2)]),
+  afterEachElection([heartbeat(1, 1, 1), heartbeat(2, 1, 1)]),
+  afterEachElection([heartbeat(1, 1, 1), heartbeat(2, 1, 2)]),
   // Likewise, a refused request comes before the one that is granted.
-  afterEachElection(272, [request(1, 1, 1, 'shorter'), request(2, 2, 1)]),
+  afterEachElection([request(1, 1, 1, 'shorter'), request(2, 2, 1)]),
   // A candidate steps down, and a leader does.
-  afterEachElection(276, [heartbeat(1, 1)]),
-  { ...afterEachElection(274, [request(10, 1, 1, 'shorter')], generous), size: 2 },
-  { seed: 273, disk: saved, faults: crashesEvery(340, 12), endAt: 340 * 13 },
+  afterEachElection([heartbeat(1, 1)]),
+  { ...afterEachElection([request(10, 1, 1, 'shorter')], generous), size: 2 },
+  { disk: saved, faults: crashesEvery(340, 12), endAt: 340 * 13 },
 ];
 
+const compared = (directed: Directed): RaftSchedule => ({ ...node(directed), comparesTimeouts: true });
+
 /** A leader must keep sending heartbeats to silent peers. If it steps down instead, it must stand again. */
-const silentPeers: Directed[] = [
+const silentPeers: RaftSchedule[] = [
   // They still vote, so a leader that steps down wins again, and shows whether it always waits equally long.
-  { seed: 281, endAt: 31_500, manners: { ...generous, ignoresHeartbeatsFrom: 500 } },
+  compared({ seed: lonelySeed, endAt: 31_500, manners: { ...generous, ignoresHeartbeatsFrom: 500 } }),
   // One peer still answers, which is no majority. The others ask for votes in the leader's term.
-  {
+  node({
     size: 5,
     seed: 283,
     endAt: 2_500,
     manners: generous,
     faults: [...unheard([3, 4], 0, 2_500), ...unheard([2], 400, 2_500)],
     moves: range(14).map((n) => request(500 + 140 * n, 4)),
-  },
+  }),
 ];
 
-export const directedTimers: readonly RaftSchedule[] = [extremes, sameResets, silentPeers].flat().map(node);
+export const directedTimers: readonly RaftSchedule[] = [
+  ...extremes.map(node),
+  ...sameResets.map((directed) => compared({ ...directed, seed: spreadSeed })),
+  ...silentPeers,
+];

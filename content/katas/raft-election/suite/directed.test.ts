@@ -6,7 +6,7 @@ import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { applied, mutantOf } from '../../../testing/mutants.ts';
 import { directedNodes, node } from './directed-nodes.ts';
-import { directedTimers, extremeSeeds, guestSeedOf } from './directed-timers.ts';
+import { directedTimers, extremeSeeds, guestSeedOf, spreadSeed } from './directed-timers.ts';
 import { Player } from './player.ts';
 import { electionNotLate, timeoutDrawnAnew } from './rules/elections.ts';
 import { heartbeatInterval, singleLeaderPerTerm } from './rules/leaders.ts';
@@ -15,6 +15,7 @@ import type { Rule } from './rules/rule.ts';
 import { durableBeforeSend } from './rules/terms.ts';
 import { leaderHasMajority, voteKeptWithinTerm } from './rules/votes.ts';
 import type { RaftSchedule } from './schedule.ts';
+import { range } from './seeded.ts';
 import { twoLeaders } from './two-leaders.ts';
 
 const solution = readFileSync(new URL('../solutions/class-with-fields.ts', import.meta.url), 'utf8');
@@ -95,4 +96,30 @@ test.each([
   const offsets = happened.slice(1).map(({ at }, index) => Math.abs(at - happened[index]!.at - extremeMs));
   expect(offsets).toHaveLength(4);
   expect(Math.max(...offsets)).toBeLessThan(1);
+});
+
+test.each(['this.environment', 'Math'])('the draws from %s are well spread where timeouts are compared', (from) => {
+  const source = solution.replace('this.environment.random()', `${from}.random()`);
+  const [{ happened } = { happened: [] }] = played(source, [], [node({ seed: spreadSeed, endAt: 36 * 300 })]);
+  const timeouts = happened.slice(1).map(({ at }, index) => at - happened[index]!.at);
+  for (const step of [1, 2, 3, 4])
+    for (const first of range(8)) {
+      const eight = range(8).map((nth) => timeouts[first + step * nth]!);
+      expect(Math.max(...eight) - Math.min(...eight)).toBeGreaterThan(0.75 * 150);
+    }
+});
+
+test('timeouts are compared only where the draws are known', () => {
+  const fixed = solution.replace('150 * this.environment.random()', '50');
+  const schedules = [...directedNodes, ...directedTimers];
+  const observed = played(fixed, [timeoutDrawnAnew], schedules);
+  const broken = schedules.filter((_, index) => observed[index]!.findings.size > 0);
+  expect(new Set(broken.map(({ world }) => world.seed))).toEqual(new Set([spreadSeed]));
+  for (const schedule of schedules) if (schedule.comparesTimeouts) expect(guestSeedOf(schedule)).toBeDefined();
+});
+
+test.each(['this.environment', 'Math'])('timeouts that %s spreads over only 8 ms do not count as fixed', (from) => {
+  const source = solution.replace('150 * this.environment.random()', `8 * ${from}.random()`);
+  const observed = played(source, [timeoutDrawnAnew], [...directedNodes, ...directedTimers]);
+  expect(observed.flatMap(({ findings }) => [...findings.keys()])).toEqual([]);
 });

@@ -20,11 +20,10 @@ export const heartbeatCause = 'it heard from the leader';
 export function recordTimers(turn: Turn): void {
   const { node, at } = turn;
   if (turn.election) {
-    if (node.resetCause === electionCause) node.rounds.push(at - node.reset.at);
-    else {
-      if (node.role === 'Follower') node.waits.push({ cause: node.resetCause, ms: at - node.reset.at });
-      forgetRounds(node);
-    }
+    const ms = at - node.reset.at;
+    node.waits?.push({ cause: node.resetCause, reset: node.reset, election: turn, ms });
+    if (node.resetCause === electionCause) node.rounds.push(ms);
+    else forgetRounds(node);
     resetTimer(turn, electionCause);
     if (turn.role === 'Leader') node.electableBy = Infinity;
     return;

@@ -14,6 +14,7 @@ import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { asData } from './as-data.ts';
 import { cutsOf } from './links.ts';
 import type { RaftDisk } from './protocol.ts';
+import { timeoutDrawnAnew } from './rules/elections.ts';
 import { leaderElected, leaderStays, partitionMajorityElects } from './rules/live.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
 
@@ -33,8 +34,11 @@ const countOrNone: Range = [-1, count[1]];
 export function fromData(entries: readonly Entry[], hints: Hints<RaftSchedule>): RaftSchedule | null {
   const [head, ...rest] = entries;
   if (head?.kind !== 'world') return null;
-  return unshrunk(entries, hints) ?? withLiveness(readSchedule(head, rest), hints);
+  return unshrunk(entries, hints) ?? withLiveness(withComparison(readSchedule(head, rest), hints), hints);
 }
+
+const withComparison = (schedule: RaftSchedule, { invariant, origin }: Hints<RaftSchedule>): RaftSchedule =>
+  invariant === timeoutDrawnAnew.id || origin?.comparesTimeouts ? { ...schedule, comparesTimeouts: true } : schedule;
 
 const isLiveness = (invariant: string | undefined): boolean =>
   [leaderElected, leaderStays, partitionMajorityElects].some(({ id }) => id === invariant);

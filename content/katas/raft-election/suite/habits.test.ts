@@ -54,7 +54,20 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
       ['150 * this.env.random()', 'Math.floor(151 * this.env.random())'],
     ],
   ],
-  ['draws its timeouts from only 150–180 ms', plain, [['150 * this.environment', '30 * this.environment']]],
+  ['draws its timeouts from only 150–175 ms', plain, [['150 * this.environment', '25 * this.environment']]],
+  ['draws them from as few with Math.random', plain, [['150 * this.environment', '25 * Math']]],
+  [
+    'seeds a generator of its own from three draws',
+    plain,
+    [
+      [
+        'start(): void {',
+        `next() { return (this.last = (this.last * 48271) % 2147483647) / 2147483647; }
+        start(): void { this.last = [1, 2, 3].reduce((sum) => sum + Math.floor(this.environment.random() * 7e8), 1);`,
+      ],
+      ['150 * this.environment.random()', '150 * this.next()'],
+    ],
+  ],
   [
     'draws a timeout when it starts or stands, and keeps it as a follower',
     plain,

@@ -12,6 +12,7 @@ import { directedClusters, splits, typicalClusters } from './directed-clusters.t
 import { directedNodes } from './directed-nodes.ts';
 import { directedTimers, guestSeedOf } from './directed-timers.ts';
 import { fromData } from './from-data.ts';
+import { playedTwice } from './other-draws.ts';
 import { type Observed, Player } from './player.ts';
 import * as answers from './rules/answers.ts';
 import * as elections from './rules/elections.ts';
@@ -92,6 +93,7 @@ const plan = {
   guestSeed: guestSeedOf,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
     const player = subject.sights === null ? usual : new Player(rules, subject.sights);
+    if (schedule.comparesTimeouts) return playedTwice(player, schedule, subject, log);
     return subject.promising ? player.playing(schedule, subject, log) : player.play(schedule, subject, log);
   },
   smaller(schedule: RaftSchedule, shown: Shown<Observed>): Iterable<RaftSchedule> {

@@ -31,7 +31,7 @@ export function nodeBook(ids: readonly number[], index: number, disk: RaftDisk |
     resumedAt: -Infinity,
     heardTerm: -1,
     rounds: [],
-    waits: [],
+    waits: null,
     crash: null,
     tear: null,
   };

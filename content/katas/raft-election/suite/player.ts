@@ -183,6 +183,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#log = log;
     this.#happened = [];
     this.#books = new Books(world.ids, world.disks, scripted, this.#happened);
+    if (schedule.comparesTimeouts) for (const node of this.#books.nodes) node.waits = [];
     this.#stage = new Stage(schedule, this.#books, this.#world);
     this.#triggers = new Triggers(schedule.triggers);
     this.#saves = new Saves();

@@ -73,6 +73,11 @@ export interface RaftSchedule {
   liveness: { connected: readonly number[]; rule: 'leader-elected' | 'partition-majority-elects' } | null;
   /** The execution ends, with no fault found, after this many timers that sent nothing. Default: no limit. */
   idleTicksMax?: number;
+  /**
+   * Set if node 0's draws are the same in every verdict, and well spread. Only then does the judge compare its
+   * timeouts: elsewhere, a right node's may lie close together by chance.
+   */
+  comparesTimeouts?: true;
 }
 
 /** A copy of the schedule with these settings of its world changed. */

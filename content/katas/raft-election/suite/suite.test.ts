@@ -39,8 +39,8 @@ test('every event of three hundred schedules is pinned: the same seed gives the 
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "ad5681094f6c6361",
-      26846,
+      "905a38379079933f",
+      26789,
     ]
   `);
   expect(judge(solution)).toEqual(result);

@@ -30,7 +30,7 @@ export const brokenTiming: Breaches<Moment> = {
   },
   'election-timeout-drawn-anew': (moment) => {
     const reset = firstCited(moment);
-    if (reset) return breach('same timeout', 'same timeout as ever:', sinceReset(moment, reset));
+    if (reset) return breach('predictable', 'predictable timeout:', sinceReset(moment, reset));
     const gaps = gapsBetweenElections(moment);
     if (gaps.length === 0) return null;
     const [least, most] = [Math.min(...gaps), Math.max(...gaps)];

@@ -1,10 +1,10 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
+import type { NodeBook, Turn, Wait } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMaxMs, electionMinMs } from '../election-timers.ts';
 import { lastOf, temptationOf } from './looking-back.ts';
-import { logEnd, milliseconds, Name, name, type Rule, when } from './rule.ts';
+import { electing, logEnd, milliseconds, Name, name, type Rule, when } from './rule.ts';
 
 /** Floating-point sums of delays may miss by less than this. */
 const epsilon = 1e-6;
@@ -56,9 +56,6 @@ function comesUpOtherwise(turn: Turn): Finding | null {
     return finding`${Name(node)} was in term ${node.term} and came up ${when(turn)} in term ${turn.term}; only an election or a message raises the term.`;
   return null;
 }
-
-/** What started an election: the first RequestVote, or the turn if there is no peer to ask. */
-const electing = (turn: Turn) => turn.sent.find((flight) => flight.message.type === 'RequestVote') ?? turn;
 
 export const electionNotEarly: Rule = {
   id: 'election-not-early',
@@ -131,10 +128,7 @@ function resetsNothing(turn: Turn, { nodes, happened }: Books): string {
   }
 }
 
-/**
- * This many consecutive rounds with delays this close together are not chance: the odds are below 1 in 10⁹ for a
- * uniform draw.
- */
+/** This many consecutive rounds with delays this close together are not chance, because the draws are well spread. */
 const roundsMin = 8;
 const spreadMinMs = 5;
 /** A follower's waits are compared for each cause of a reset. That gives chance more tries, so it takes more waits. */
@@ -148,11 +142,11 @@ export const timeoutDrawnAnew: Rule = {
   source: 'Ongaro & Ousterhout 2014, §5.2',
   on: ['election'],
   // The node ended with enough rounds for its last election to be checked.
-  reached: ({ node }) => node.rounds.length > roundsMin,
+  reached: ({ node }) => node.waits !== null && node.rounds.length > roundsMin,
   check(turn) {
     const { node } = turn;
-    if (!turn.election) return null;
-    if (node.role === 'Follower') return sameWaits(turn);
+    if (!turn.election || node.waits === null) return null;
+    if (node.role === 'Follower') return sameWaits(turn, node.waits);
     if (node.rounds.length < roundsMin) return null;
     const low = Math.min(...node.rounds);
     const high = Math.max(...node.rounds);
@@ -162,10 +156,9 @@ export const timeoutDrawnAnew: Rule = {
 };
 
 /** Followers that always wait equally long all stand at once, because one heartbeat resets all their timers. */
-function sameWaits(turn: Turn): Finding | null {
+function sameWaits(turn: Turn, before: readonly Wait[]): Finding | null {
   const { node } = turn;
-  if (node.waits.length < waitsMin - 1) return null;
-  const earlier = node.waits.filter(({ cause }) => cause === node.resetCause).map(({ ms }) => ms);
+  const earlier = before.filter(({ cause }) => cause === node.resetCause).map(({ ms }) => ms);
   const waits = [...earlier, turn.at - node.reset.at];
   const [low, high] = [Math.min(...waits), Math.max(...waits)];
   if (waits.length < waitsMin || high - low >= spreadMinMs) return null;

@@ -80,6 +80,10 @@ export interface End {
 export const when = ({ event, at }: Entry, by?: Flight<RaftMessage, RaftDisk> | RaftDisk | Turn): Citation =>
   new Citation(event, `at ${milliseconds(at)}`, by);
 
+/** What started an election: the first RequestVote, or the turn if there is no peer to ask. */
+export const electing = (turn: Turn): Flight<RaftMessage, RaftDisk> | Turn =>
+  turn.sent.find((flight) => flight.message.type === 'RequestVote') ?? turn;
+
 /** "168 ms", "41.7 ms". */
 export const milliseconds = (value: number): string => `${Math.round(value * 10) / 10} ms`;
 
