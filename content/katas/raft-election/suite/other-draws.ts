@@ -10,7 +10,7 @@ import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import type { Wait } from './book-entries.ts';
 import { type Observed, Player } from './player.ts';
 import { timeoutDrawnAnew } from './rules/elections.ts';
-import { electing, milliseconds, Name, when } from './rules/rule.ts';
+import { electing, milliseconds, Name, type Rule, when } from './rules/rule.ts';
 import { type RaftSchedule, withWorld } from './schedule.ts';
 
 /** A node that polls its clock has few possible timeouts, so a shorter series might repeat by chance. */
@@ -23,24 +23,40 @@ export function* playedTwice(player: Player, schedule: RaftSchedule, subject: Su
   const observed = yield* played(player, schedule, subject, log);
   const own = seriesIn(observed);
   if (own.length === 0 || observed.findings.has(timeoutDrawnAnew.id)) return observed;
-  const found = sameWithOtherDraws(own, yield* seriesWithOtherDraws(schedule, subject));
+  const found = sameWithOtherDraws(own, yield* seriesWithOtherDraws(schedule, subject, own));
   if (found === null) return observed;
   const written = observed.written();
   return { ...observed, written: () => written, findings: new Map(observed.findings).set(timeoutDrawnAnew.id, found) };
 }
 
 /** `Math.random` needs no new seed: it carries on from where the first execution left it. */
-function* seriesWithOtherDraws(schedule: RaftSchedule, subject: Subject): Steps<Wait[][]> {
+function* seriesWithOtherDraws(schedule: RaftSchedule, subject: Subject, own: readonly Wait[][]): Steps<Wait[][]> {
   const { ids, drawsOf } = schedule.world;
   const other = withWorld(schedule, { commonDraws: 0, drawsOf: ids.map((_, node) => (drawsOf?.[node] ?? node) + 1) });
   try {
-    return seriesIn(yield* played(new Player([]), other, subject, silent));
+    return seriesIn(yield* played(new Player([untilAllDiffer(own)]), other, subject, silent));
   } catch (thrown) {
     // The first execution did not crash, so the draws made a difference.
     if (thrown instanceof Crash) return [];
     throw thrown;
   }
 }
+
+/** Ends the second execution once every series has differed, which spares a node that polls its clock many ticks. */
+const untilAllDiffer = (own: readonly Wait[][]): Rule => ({
+  ...timeoutDrawnAnew,
+  check({ node: { waits } }) {
+    const differs = (series: readonly Wait[]) =>
+      waits
+        ?.filter(({ cause }) => cause === series[0]?.cause)
+        .slice(0, seriesLength)
+        .some((wait, nth) => !same(wait, series[nth]));
+    return own.every(differs) ? finding`The timeouts depend on the draws.` : null;
+  },
+});
+
+const same = (one: Wait, other: Wait | undefined): boolean =>
+  one.cause === other?.cause && Math.abs(one.ms - other.ms) < sameWithinMs;
 
 function* played(player: Player, schedule: RaftSchedule, subject: Subject, log: Log): Steps<Observed> {
   return subject.promising ? yield* player.playing(schedule, subject, log) : player.play(schedule, subject, log);
@@ -57,8 +73,6 @@ function seriesOf(waits: readonly Wait[]): Wait[][] {
 
 /** Finds a series that the node repeated exactly when it had other draws: its timeouts vary, but not by chance. */
 function sameWithOtherDraws(own: readonly Wait[][], others: readonly Wait[][]): Finding | null {
-  const same = (one: Wait, other: Wait | undefined) =>
-    one.cause === other?.cause && Math.abs(one.ms - other.ms) < sameWithinMs;
   const last = own
     .find((series) => others.some((other) => series.every((wait, nth) => same(wait, other[nth]))))
     ?.at(-1);
