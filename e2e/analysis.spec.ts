@@ -42,6 +42,8 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await page.getByRole('link', { name: 'October 21 post-incident analysis' }).click();
     const link = page.getByRole('link', { name: 'Read on github.blog' });
     await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
+    await expect(page.getByRole('region', { name: 'Prompt' })).toContainText('Answer the six questions');
+    await expect(page.getByRole('radio', { name: /^Timed/ })).toBeChecked();
     await takeScreenshots(page, 'analysis-start', expectAccessible);
   });
 

@@ -117,7 +117,8 @@ test('on a slow network a press before the page’s scripts are there begins the
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(1);
 
   await goBeforeScripts('/katas/outage-postmortem/github-2012-12-22');
-  await signedIn.getByRole('region', { name: 'Start' }).getByRole('button', { name: 'Practise' }).click();
+  await workbench.start.getByRole('radio', { name: /^Practice/ }).check();
+  await workbench.start.getByRole('button', { name: 'Start practice' }).click();
   await expect(signedIn.getByRole('region', { name: 'Analysis' })).toBeVisible();
   arrive();
   await expect(signedIn.getByRole('button', { name: 'Give up' }).first()).toBeVisible();

@@ -23,7 +23,7 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await signIn(context, installation, other);
   const learner = await context.newPage();
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');
-  await learner.getByRole('button', { name: 'Start, 60:00' }).click();
+  await learner.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(learner.getByText(/^(59|60):/).first()).toBeVisible();
   await page.goto(`/cohorts/${cohort}`);
   const row = page.locator('[data-attempt]');

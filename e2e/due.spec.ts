@@ -71,7 +71,7 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   await learner.goto('/');
   await expect(learner.locator('[data-date=late]')).toHaveText(/Late.*was due yesterday, 12:00$/);
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');
-  await learner.getByRole('button', { name: 'Start, 60:00' }).click();
+  await learner.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(learner.getByRole('timer')).toBeVisible();
 
   await page.goto(`/cohorts/${cohortId}`);
@@ -105,7 +105,7 @@ test('extra time that an instructor gives in advance is told before the start, a
   const learner = await context.newPage();
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');
   await expect(learner.getByText('plus your 20 extra minutes')).toBeVisible();
-  await learner.getByRole('button', { name: 'Start, 80:00' }).click();
+  await learner.getByRole('button', { name: 'Start the 80-minute clock' }).click();
   await expect(learner.getByRole('timer')).toHaveText(/^(79|80):\d\d.*left of 80:00/);
   await expect(learner.getByText('20 min added by Ada Learner')).toBeVisible();
   await context.close();

@@ -55,7 +55,7 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   const analyse = async (analysis: typeof goodGithubAnalysis) => {
     await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
     await page.locator(`main a[href$="/${analysis.incident}"]`).first().click();
-    await page.getByRole('button', { name: 'Start, 60:00' }).click();
+    await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     await expect(answersOf(page).first()).toBeEditable();
     await writeAnalysis(page, analysis);
     await handInAnalysis(page);

@@ -20,7 +20,7 @@ export const expectMarkable = (page: Page): Promise<void> =>
 /** Starts the clock and waits for the sheet. */
 export async function startAnalysis(page: Page, incident: string): Promise<void> {
   await page.goto(`/katas/outage-postmortem/${incident}`);
-  await page.getByRole('button', { name: 'Start, 60:00' }).click();
+  await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(answersOf(page).first()).toBeEditable();
 }
 

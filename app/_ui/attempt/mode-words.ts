@@ -10,23 +10,36 @@ export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'T
 export const memoryTask = ({ fromMemory }: Pick<Kata, 'fromMemory'>): string =>
   fromMemory ? `You write ${fromMemory.asks}.` : '';
 
-/** What a mode gives, and whether it counts. Backticks mark code. */
-export function modeLine(mode: Mode, kata: Pick<Kata, 'fromMemory' | 'required'>): string {
-  const counts = kata.required ? 'A pass within the limit counts.' : 'This kata is optional.';
-  switch (mode) {
-    case 'practice':
-      return 'Your latest work or the starter, with prompt and hints. Judged in full, but doesn’t count.';
-    case 'timed':
-      return `Starter code, prompt and hints. ${counts}`;
-    case 'from-memory':
-      return `${memoryTask(kata)} Signatures, but no prompt, hints, earlier work or pasting. ${counts}`.trim();
-  }
+/** A mode that a start form offers. `line` says what it gives and whether it counts, and backticks mark code. */
+export interface Offer {
+  mode: Mode;
+  line: string;
 }
+
+export function codingOffers(kata: Pick<Kata, 'fromMemory' | 'required'>): Offer[] {
+  const counts = kata.required ? 'A pass within the limit counts.' : 'This kata is optional.';
+  const bare = 'Signatures, but no prompt, hints, earlier work or pasting.';
+  return [
+    {
+      mode: 'practice',
+      line: 'Your latest work or the starter, with prompt and hints. Judged in full, but doesn’t count.',
+    },
+    { mode: 'timed', line: `Starter code, prompt and hints. ${counts}` },
+    { mode: 'from-memory', line: `${memoryTask(kata)} ${bare} ${counts}`.trim() },
+  ];
+}
+
+export const clockTerms =
+  'The clock runs on the server. Your work is saved as you type and submitted when time is up, even if you close the browser.';
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 
 /** "third", "21st" */
 export const ordinalWord = (number: number): string => ordinals[number - 1] ?? ordinal(number);
+
+/** "Your third attempt". `last` is the learner's latest attempt at the kata. */
+export const nextAttemptName = (last: Pick<PageAttempt, 'number'> | undefined): string =>
+  `Your ${ordinalWord((last?.number ?? 0) + 1)} attempt`;
 
 /** "Timed, third attempt" */
 export const attemptName = ({ mode, number }: Pick<PageAttempt, 'mode' | 'number'>): string =>

@@ -1,17 +1,23 @@
 'use client';
 /**
- * The form that starts a coding attempt. The browser can post it before the page's scripts have loaded, so its fields
+ * The form that starts an attempt. The browser can post it before the page's scripts have loaded, so its fields
  * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
  */
 import { useRef, useState, type ReactNode } from 'react';
 import type { Kata } from '../../../content/kata.ts';
-import type { Mode } from '../../../contract/attempt.ts';
+import { modes, type Mode } from '../../../contract/attempt.ts';
 import { languageRecords, type Language } from '../../../contract/languages.ts';
 import { Button } from '../button.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
-import { modeLine, modeNames } from './mode-words.ts';
-import { Fields, type StartPost } from './start-form.tsx';
+import { modeNames, type Offer } from './mode-words.ts';
+
+/** How the form reaches the server without scripts. */
+interface StartPost {
+  action(data: FormData): void;
+  /** Hidden fields that name the attempt's subject, such as the kata. */
+  fields: Readonly<Record<string, string>>;
+}
 
 export interface StartProps {
   kata: Kata;
@@ -23,14 +29,13 @@ export interface StartProps {
 }
 
 interface StartChoiceProps extends StartProps {
+  offers: readonly Offer[];
   /** The mode that is chosen at first. If it is from memory, its dialog opens at once. */
   first: Mode;
   /** The language that is chosen at first. Without one, the form does not ask. */
   language?: Language;
   /** Needed if the form can appear before the page's scripts have loaded. */
   post?: StartPost;
-  /** Set if a practice attempt is already open. */
-  withoutPractice?: boolean;
   /** Recommends practice. */
   firstTime?: boolean;
   /** Set if the screen has another filled button. */
@@ -42,8 +47,6 @@ interface StartChoiceProps extends StartProps {
   /** Follows the button. */
   children?: ReactNode;
 }
-
-const order: readonly Mode[] = ['practice', 'timed', 'from-memory'];
 
 export function StartChoice(props: StartChoiceProps) {
   const { kata, limitMinutes, starting, first, language, post, keyed } = props;
@@ -60,12 +63,14 @@ export function StartChoice(props: StartChoiceProps) {
         action={post?.action}
         onSubmit={(event) => {
           event.preventDefault();
-          const mode = chosen('mode', order) ?? first;
+          const mode = chosen('mode', modes) ?? first;
           if (mode === 'from-memory') setAsking(true);
           else start(mode);
         }}
       >
-        {post && <Fields fields={post.fields} />}
+        {Object.entries(post?.fields ?? {}).map(([name, value]) => (
+          <input key={name} type="hidden" name={name} value={value} />
+        ))}
         {language && <LanguageField languages={kata.languages} first={language} />}
         <ModeField {...props} />
         <div className="start-actions">
@@ -125,11 +130,11 @@ function LanguageField({ languages, first }: { languages: readonly Language[]; f
   );
 }
 
-function ModeField({ kata, limitMinutes, first, withoutPractice, firstTime }: StartChoiceProps) {
+function ModeField({ offers, limitMinutes, first, firstTime }: StartChoiceProps) {
   return (
     <fieldset>
       <legend>Mode</legend>
-      {order.slice(withoutPractice ? 1 : 0).map((mode) => (
+      {offers.map(({ mode, line }) => (
         <label key={mode} className="start-mode">
           <input type="radio" name="mode" value={mode} defaultChecked={mode === first} />
           <span>
@@ -138,10 +143,31 @@ function ModeField({ kata, limitMinutes, first, withoutPractice, firstTime }: St
           </span>{' '}
           <span>{mode === 'practice' ? 'no clock' : `${limitMinutes} min`}</span>{' '}
           <span>
-            <WithCode>{modeLine(mode, kata)}</WithCode>
+            <WithCode>{line}</WithCode>
           </span>
         </label>
       ))}
     </fieldset>
+  );
+}
+
+/** On a phone the button leaves the form for a bar under the thumb, so the bar names the choices. */
+export function Chosen({ kata }: { kata: Kata }) {
+  return (
+    <a href="#start" className="start-chosen">
+      <b>
+        {modes.map((mode) => (
+          <span key={mode} data-if={mode}>
+            {modeNames[mode]}
+          </span>
+        ))}
+        {kata.languages.map((language) => (
+          <span key={language} data-if={language}>
+            , {languageRecords[language].name}
+          </span>
+        ))}
+      </b>{' '}
+      Change
+    </a>
   );
 }

@@ -3,6 +3,7 @@
 import { useId } from 'react';
 import { Button } from '../button.tsx';
 import { Modal } from '../shell/modal.tsx';
+import { codingOffers } from './mode-words.ts';
 import { RefusalNote } from './refusal-text.tsx';
 import type { Phase } from './page-attempt.ts';
 import { StartChoice, type StartProps } from './start-choice.tsx';
@@ -29,7 +30,7 @@ export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogPr
         <StartChoice
           {...start}
           first="timed"
-          withoutPractice={phase === 'open'}
+          offers={codingOffers(start.kata).filter(({ mode }) => mode !== 'practice' || phase !== 'open')}
           beside={
             <Button size="big" onClick={onClose}>
               Not now

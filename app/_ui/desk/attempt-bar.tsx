@@ -24,18 +24,17 @@ interface AttemptBarProps {
   title: string;
   /** The title's link, if the desk is below the kata's own page. */
   href?: string;
-  /** Null while the desk offers to start an attempt. */
-  active: ActiveAttempt | null;
+  active: ActiveAttempt;
   /** Shown in wide windows only. The desk's footer replaces them in small ones. */
   buttons: ReactNode;
 }
 
 export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
-  const name = active && attemptName(active.attempt);
+  const name = attemptName(active.attempt);
   return (
     <>
       <header className="topbar attempt-bar">
-        <h1 className="sr-only">{name ? `${title}, ${name}` : title}</h1>
+        <h1 className="sr-only">{`${title}, ${name}`}</h1>
         <Brand compact />
         <nav className="crumbs grow" aria-label="Breadcrumb">
           <Link href="/" className="max-wide:hidden">
@@ -49,18 +48,14 @@ export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
               {title}
             </Link>
           )}
-          {name && <span className="tag max-wide:hidden">{name}</span>}
+          <span className="tag max-wide:hidden">{name}</span>
         </nav>
-        {active && (
-          <>
-            <SavedState kept={active.kept} />
-            <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />
-            {buttons && <span className="contents max-wide:hidden">{buttons}</span>}
-          </>
-        )}
+        <SavedState kept={active.kept} />
+        <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />
+        {buttons && <span className="contents max-wide:hidden">{buttons}</span>}
       </header>
-      {active && <TimeRule attempt={active.attempt} clock={active.clock} />}
-      {active && <OfflineBar kept={active.kept} active={active} />}
+      <TimeRule attempt={active.attempt} clock={active.clock} />
+      <OfflineBar kept={active.kept} active={active} />
     </>
   );
 }

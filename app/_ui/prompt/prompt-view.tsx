@@ -15,11 +15,16 @@ interface PromptViewProps {
   parts: PromptParts;
   /** Set if the prompt is the page's subject. The page then shows the title, and the text is larger. */
   wide?: boolean;
+  /** A section that precedes the prompt's own. */
+  lead?: { title: string; body: ReactNode };
+  /** A line above the folds. */
+  finePrintNote?: string;
   /** More folds, after the prompt's own. */
   children?: ReactNode;
 }
 
-export function PromptView({ parts: { title, short, folds }, wide = false, children }: PromptViewProps) {
+export function PromptView({ parts, wide = false, lead, finePrintNote, children }: PromptViewProps) {
+  const { title, short, folds } = parts;
   const Heading = wide ? 'h2' : 'h3';
   const prose = wide ? 'prose' : 'prose prose-close';
   return (
@@ -28,6 +33,12 @@ export function PromptView({ parts: { title, short, folds }, wide = false, child
         <h2 className="prompt-title">
           <WithCode>{title}</WithCode>
         </h2>
+      )}
+      {lead && (
+        <section className="prompt-part">
+          <Heading>{lead.title}</Heading>
+          <div>{lead.body}</div>
+        </section>
       )}
       {short.map((section) => (
         <section key={section.title} className="prompt-part">
@@ -40,11 +51,7 @@ export function PromptView({ parts: { title, short, folds }, wide = false, child
       <section className="prompt-part">
         <Heading>Fine print</Heading>
         <div>
-          {wide && (
-            <p className="mb-3 text-ink-2 print:hidden">
-              You can start without it. When a rule breaks, the verdict links to its sentence.
-            </p>
-          )}
+          {finePrintNote && <p className="mb-3 text-ink-2 print:hidden">{finePrintNote}</p>}
           {folds.map((fold) => (
             <Fold key={fold.title} title={fold.title} inside={fold.inside}>
               <div className="prose prose-close">{fold.body}</div>

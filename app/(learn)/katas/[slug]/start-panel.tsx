@@ -2,14 +2,13 @@
 /** The start page's form: the language, the mode and the one button. */
 import { useEffect, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
-import { modes, type Mode } from '../../../../contract/attempt.ts';
-import { languageRecords, type Language } from '../../../../contract/languages.ts';
+import type { Mode } from '../../../../contract/attempt.ts';
+import type { Language } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { extraText, modeNames, ordinalWord } from '../../../_ui/attempt/mode-words.ts';
+import { clockTerms, codingOffers, extraText, modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
-import { StartChoice } from '../../../_ui/attempt/start-choice.tsx';
-import { clockTerms, type useStart } from '../../../_ui/desk/start-sheet.tsx';
-import { useCaughtKeys } from '../../../_ui/desk/use-shortcuts.ts';
+import { Chosen, StartChoice } from '../../../_ui/attempt/start-choice.tsx';
+import type { useStart } from '../../../_ui/attempt/use-start.ts';
 import { fetchAhead } from '../../../_ui/editor/fetch-ahead.ts';
 import { loadEditor } from '../../../_ui/editor/load-editor.ts';
 import { personalBestMs } from './result.ts';
@@ -31,8 +30,6 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
   const starting = props.starting ?? waiting;
   const first = firstMode(asked.mode, attempts);
   const language = asked.language ?? page.work.language ?? kata.languages[0]!;
-  const panel = useRef<HTMLElement>(null);
-  useCaughtKeys({ 'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit]')?.click() });
   const onStart = (mode: Mode, chosen: Language | null) => {
     // The editor takes its language from the address until the attempt has a draft.
     if (chosen !== null && chosen !== language) history.replaceState(null, '', `?language=${chosen}`);
@@ -49,41 +46,18 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
     </>
   );
   return (
-    <section ref={panel} id="start" tabIndex={-1} className="start-panel outline-none" aria-label="Start">
-      <h2>Your {ordinalWord((attempts[0]?.number ?? 0) + 1)} attempt</h2>
-      <StartChoice
-        // A link to this same page can ask for another mode.
-        key={first}
-        {...{ kata, first, language, starting, plain, onStart, beside }}
-        limitMinutes={kata.limitMinutes + extraMinutes}
-        post={{ action: start.post, fields: { kata: kata.slug } }}
-        firstTime={attempts.length === 0}
-        keyed
-      >
-        <Terms page={page} />
-      </StartChoice>
-    </section>
-  );
-}
-
-/** On a phone the button leaves the form for a bar under the thumb, so the bar names the choices. */
-function Chosen({ kata }: { kata: Kata }) {
-  return (
-    <a href="#start" className="start-chosen">
-      <b>
-        {modes.map((mode) => (
-          <span key={mode} data-if={mode}>
-            {modeNames[mode]},{' '}
-          </span>
-        ))}
-        {kata.languages.map((language) => (
-          <span key={language} data-if={language}>
-            {languageRecords[language].name}
-          </span>
-        ))}
-      </b>{' '}
-      Change
-    </a>
+    <StartChoice
+      // A link to this same page can ask for another mode.
+      key={first}
+      {...{ kata, first, language, starting, plain, onStart, beside }}
+      offers={codingOffers(kata)}
+      limitMinutes={kata.limitMinutes + extraMinutes}
+      post={{ action: start.post, fields: { kata: kata.slug } }}
+      firstTime={attempts.length === 0}
+      keyed
+    >
+      <Terms page={page} />
+    </StartChoice>
   );
 }
 

@@ -8,7 +8,7 @@ import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
 import type { AttemptActions } from '../../../_ui/attempt/use-attempt.ts';
-import type { StartActions } from '../../../_ui/desk/start-sheet.tsx';
+import type { StartActions } from '../../../_ui/attempt/use-start.ts';
 import type { PromptParts } from '../../../_ui/prompt/prompt-view.tsx';
 import type { Person } from '../../../_ui/shell/account-menu.tsx';
 import type { Asked } from './asked.ts';

@@ -14,10 +14,10 @@ import { readKataTexts } from '../../../../../content/kata-files/read-kata.ts';
 import { incidentName } from '../../../../_ui/prose/incident-name.ts';
 import { Markdown } from '../../[slug]/markdown.tsx';
 import { pageAttemptOf, workOf } from '../../[slug]/page-attempt-of.ts';
-import { Prompt } from '../../[slug]/prompt.tsx';
+import { promptParts } from '../../[slug]/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
-import { IncidentFacts } from './_write/incident-facts.tsx';
+import { IncidentFacts, IncidentSources } from './_write/incident-facts.tsx';
 
 const slug = 'outage-postmortem';
 /** Across all incidents. No learner makes this many. */
@@ -53,19 +53,22 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
   return (
     <AnalysisDesk
       account={actor.id}
+      person={{ name: actor.name, email: actor.email, operator: actor.operator }}
       kata={kata}
       incident={{ slug: incident.slug, title: incident.title, publisher: incident.publisher }}
       attempt={here && pageAttemptOf(kata, here)}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
       elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode, number: elsewhere.number }}
       attempts={attemptsHere}
+      latest={attempts[0]}
       extraMinutes={extraMinutes}
       handedIn={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
       step={step?.kind === 'begin' && step.kata === slug ? null : step}
       countsAlready={countsAlready(howFar(incident.slug, writings, null))}
       stored={stored}
       facts={<IncidentFacts incident={incident} />}
-      prompt={<Prompt text={texts.prompt} />}
+      sources={<IncidentSources incident={incident} />}
+      prompt={promptParts(texts.prompt)}
       hints={texts.hints.map((hint, index) => (
         <Markdown key={index} text={hint} />
       ))}

@@ -7,9 +7,12 @@ import type { Work } from '../../../../../../contract/newest-draft.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import type { PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
+import type { PromptParts } from '../../../../../_ui/prompt/prompt-view.tsx';
+import type { Person } from '../../../../../_ui/shell/account-menu.tsx';
 
 export interface AnalysisDeskProps {
   account: string;
+  person: Person;
   kata: Kata;
   incident: { slug: string; title: string; publisher: string };
   /** This incident's open attempt, or its newest one if that expired. Otherwise null. */
@@ -19,6 +22,8 @@ export interface AnalysisDeskProps {
   elsewhere: { incident: string | null; mode: Mode; number: number } | null;
   /** This incident's ended attempts, newest first. */
   attempts: readonly AttemptRow[];
+  /** The learner's latest attempt at any incident. */
+  latest: Pick<AttemptRow, 'number'> | undefined;
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
   /** The analysis that the expired attempt submitted, or else the last attempt. */
@@ -30,6 +35,7 @@ export interface AnalysisDeskProps {
   /** The publisher's text is stored, so quotations can be checked. */
   stored: boolean;
   facts: ReactNode;
-  prompt: ReactNode;
+  sources: ReactNode;
+  prompt: PromptParts;
   hints: readonly ReactNode[];
 }

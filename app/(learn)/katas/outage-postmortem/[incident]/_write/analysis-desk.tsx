@@ -16,7 +16,7 @@ import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { ChecksPane } from './checks-pane.tsx';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';
-import { StartPane } from './start-pane.tsx';
+import { StartPage } from './start-page.tsx';
 import { useAnalysisAttempt, type AnalysisState } from './use-analysis-attempt.ts';
 import { useAnalysisCommands, type AnalysisCommands, type PaneName } from './use-analysis-commands.ts';
 import { WritePane } from './write-pane.tsx';
@@ -34,6 +34,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
   const { work, controls, active, findings } = state;
   const commands = useAnalysisCommands(state, () => setAsking('handed-in'));
   useArrivalFocus(arrivals, work.ready || !active, () => (active ? commands.sheet.current?.focus() : focusMain()));
+  if (!active) return <StartPage page={page} controls={controls} />;
   const isOpen = controls.phase === 'open';
   const buttons = {
     ready: state.isWriting && holds(findings),
@@ -48,11 +49,11 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
         tabs={tabsOf(state)}
         front={commands.front}
         className="desk"
-        foot={active && isOpen && <ActionBar findings={findings} {...buttons} />}
+        foot={isOpen && <ActionBar findings={findings} {...buttons} />}
       >
         <AnalysisPanes page={page} state={state} commands={commands} />
       </Desk>
-      {active && <TabTitle attempt={active.attempt} clock={active.clock} />}
+      <TabTitle attempt={active.attempt} clock={active.clock} />
       <ProseDiverged draft={work.draft} what="analysis" shape={analysisShape(page.incident.slug)} hasHistory />
       {asking && isOpen && work.draft.kept.sync.kind !== 'diverged' && (
         <EndAnalysis
@@ -72,12 +73,12 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
   );
 }
 
-function tabsOf({ active, findings }: AnalysisState): PaneTab<PaneName>[] {
+function tabsOf({ findings }: AnalysisState): PaneTab<PaneName>[] {
   const passed = `${findings.filter(({ blocks }) => !blocks).length} of ${findings.length}`;
   return [
     { name: 'incident', label: 'Incident' },
-    { name: 'write', label: active ? 'Analysis' : 'Start' },
-    { name: 'checks', label: 'Checks', badge: active && <span className="count">{passed}</span> },
+    { name: 'write', label: 'Analysis' },
+    { name: 'checks', label: 'Checks', badge: <span className="count">{passed}</span> },
   ];
 }
 
@@ -89,7 +90,7 @@ interface AnalysisPanesProps {
 
 function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
   const { attempt, handedIn } = page;
-  const { work, controls, active, isWriting } = state;
+  const { work, controls, isWriting } = state;
   // The deadline ends an attempt and submits its draft together, so an end without a writing means nothing was
   // submitted.
   const drafts = attempt?.state.kind === 'ended' && handedIn === null ? `/attempts/${attempt.id}` : null;
@@ -97,27 +98,21 @@ function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
     <>
       <IncidentPane
         bodyRef={commands.bodies.incident}
-        facts={page.facts}
-        prompt={page.prompt}
-        hints={page.hints}
+        page={page}
         note={state.hintNotes}
         contentChanged={controls.attempt?.contentChanged ?? false}
       />
-      {active ? (
-        <WritePane
-          bodyRef={commands.bodies.write}
-          sheetRef={commands.sheet}
-          work={work}
-          writing={isWriting}
-          quotation={state.quotation}
-          over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', handedIn, drafts }}
-        />
-      ) : (
-        <StartPane page={page} controls={controls} />
-      )}
+      <WritePane
+        bodyRef={commands.bodies.write}
+        sheetRef={commands.sheet}
+        work={work}
+        writing={isWriting}
+        quotation={state.quotation}
+        over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', handedIn, drafts }}
+      />
       <ChecksPane
         bodyRef={commands.bodies.checks}
-        findings={active && state.findings}
+        findings={state.findings}
         answers={work.analysis.answers}
         onCite={isWriting ? commands.cite : null}
         said={commands.announcement}

@@ -8,8 +8,7 @@ import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
 
 interface ChecksPaneProps {
   bodyRef: Ref<HTMLDivElement>;
-  /** Null before an attempt starts. */
-  findings: readonly Finding[] | null;
+  findings: readonly Finding[];
   answers: readonly string[];
   onCite: ((number: number) => void) | null;
   /** Announces the last action to screen readers. */
@@ -20,18 +19,16 @@ export function ChecksPane({ bodyRef, findings, answers, onCite, said }: ChecksP
   return (
     <Pane name="checks" label="Checks">
       <div className="pane-head">
-        <h2 className="grow">{findings ? 'Before you submit' : 'The fifteen concepts'}</h2>
+        <h2 className="grow">Before you submit</h2>
       </div>
       <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="Checklist and concepts">
-        {findings && <CheckList findings={findings} />}
-        {findings && (
-          <h3 className="quiet-h flex items-center">
-            <span className="grow">Concepts</span>
-            <span>
-              to cite: name, select or type <kbd translate="no">@</kbd>
-            </span>
-          </h3>
-        )}
+        <CheckList findings={findings} />
+        <h3 className="quiet-h flex items-center">
+          <span className="grow">Concepts</span>
+          <span>
+            to cite: name, select or type <kbd translate="no">@</kbd>
+          </span>
+        </h3>
         <ConceptList answers={answers} onCite={onCite} />
         <p className="sr-only" role="status">
           {said}

@@ -22,10 +22,9 @@ const copies: Record<Incident['sources'][number]['copy'], string> = {
 };
 
 export function IncidentFacts({ incident }: { incident: Incident }) {
-  const { title, publisher, url, duration, published, summary, sources, labels = [] } = incident;
+  const { publisher, url, duration, summary, labels = [] } = incident;
   return (
     <>
-      <h2 className="prompt-title">{title}</h2>
       <p className="mt-1 text-13 text-ink-2">
         {publisher}, {dayOf(incident)}
         <span className="block">Outage lasted: {duration}</span>
@@ -44,7 +43,13 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
       <div className="prose prose-close">
         <Markdown text={summary} />
       </div>
-      <h3 className="quiet-h">Sources we read</h3>
+    </>
+  );
+}
+
+export function IncidentSources({ incident: { sources, published } }: { incident: Incident }) {
+  return (
+    <>
       <ul className="lines">
         {sources.map(({ what, url: source, read, copy }) => (
           <li key={`${what} ${source}`}>

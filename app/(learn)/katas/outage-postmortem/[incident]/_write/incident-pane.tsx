@@ -1,31 +1,40 @@
 'use client';
 /** The incident, the task and the hints. */
-import { useState, type ReactNode, type Ref } from 'react';
+import { useState, type Ref } from 'react';
 import { buttonClass } from '../../../../../_ui/button.tsx';
 import type { HintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
 import { Hints } from '../../../../../_ui/attempt/hints.tsx';
 import { Pane } from '../../../../../_ui/desk/desk.tsx';
 import { Tabs } from '../../../../../_ui/desk/tabs.tsx';
 import { Link } from '../../../../../_ui/link.tsx';
+import { PromptView } from '../../../../../_ui/prompt/prompt-view.tsx';
+import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 
 interface IncidentPaneProps {
   bodyRef: Ref<HTMLDivElement>;
-  facts: ReactNode;
-  prompt: ReactNode;
-  hints: readonly ReactNode[];
+  page: AnalysisDeskProps;
   /** Null if no attempt is open. */
   note: HintNotes | null;
   contentChanged: boolean;
 }
 
-export function IncidentPane({ bodyRef, facts, prompt, hints, note, contentChanged }: IncidentPaneProps) {
+export function IncidentPane({ bodyRef, page, note, contentChanged }: IncidentPaneProps) {
+  const { incident, hints } = page;
   const [selected, select] = useState<'incident' | 'task' | 'hints'>('incident');
+  const facts = (
+    <>
+      <h2 className="prompt-title">{incident.title}</h2>
+      {page.facts}
+      <h3 className="quiet-h">Sources we read</h3>
+      {page.sources}
+    </>
+  );
   const task = (
     <>
       {contentChanged && (
         <p className="note note-ochre mb-4">The prompt has changed since you started. Your attempt isn’t affected.</p>
       )}
-      {prompt}
+      <PromptView parts={page.prompt} />
     </>
   );
   return (

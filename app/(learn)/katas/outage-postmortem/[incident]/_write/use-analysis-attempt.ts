@@ -58,7 +58,7 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
   return {
     work,
     controls,
-    /** Null while the start pane replaces the answers. */
+    /** Null while the start page replaces the desk. */
     active: attempt && wasOpen ? { attempt, clock, kept: draft.kept } : null,
     isWriting: phase === 'open' && work.ready,
     hintNotes: phase === 'open' ? hintNotes : null,

@@ -1,0 +1,149 @@
+'use client';
+/** An incident's page while it has no open attempt: the incident and the task to read, and the form to start. */
+import { leastWordsForReview } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { compareCopy, postStart } from '../../../../../_server/attempt/actions.ts';
+import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
+import { Hints } from '../../../../../_ui/attempt/hints.tsx';
+import {
+  attemptName,
+  clockTerms,
+  extraText,
+  nextAttemptName,
+  type Offer,
+} from '../../../../../_ui/attempt/mode-words.ts';
+import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
+import { Chosen, StartChoice } from '../../../../../_ui/attempt/start-choice.tsx';
+import { StartLayout } from '../../../../../_ui/attempt/start-layout.tsx';
+import type { AttemptControls } from '../../../../../_ui/attempt/use-attempt.ts';
+import { useStart } from '../../../../../_ui/attempt/use-start.ts';
+import { buttonClass } from '../../../../../_ui/button.tsx';
+import { LeftList } from '../../../../../_ui/draft/left-list.tsx';
+import { Link } from '../../../../../_ui/link.tsx';
+import { Fold, PromptView } from '../../../../../_ui/prompt/prompt-view.tsx';
+import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
+import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
+import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
+import type { AnalysisDeskProps } from './analysis-desk-props.ts';
+import { howItEnded } from './how-it-ended.ts';
+
+interface StartPageProps {
+  page: AnalysisDeskProps;
+  controls: AttemptControls;
+}
+
+export function StartPage({ page, controls }: StartPageProps) {
+  const { kata, hints } = page;
+  const start = useStart(page.account, page.attempts, controls, { compareCopy, postStart });
+  return (
+    <StartLayout
+      person={page.person}
+      kata={kata}
+      href={`/katas/${kata.slug}`}
+      title={page.incident.title}
+      notes={
+        <>
+          <Notes page={page} />
+          <LeftList behind={start.behind} attempts={page.attempts} />
+        </>
+      }
+      attempt={nextAttemptName(page.latest)}
+      form={<Form page={page} controls={controls} start={start} />}
+    >
+      <section className="start-sheet" aria-label="Prompt">
+        <PromptView parts={page.prompt} wide lead={{ title: 'Incident', body: page.facts }}>
+          <Fold title="Our summary" inside="the sources that we read for it">
+            {page.sources}
+          </Fold>
+          <Fold title="Concepts" inside="the fifteen that you can cite">
+            <ConceptList answers={[]} onCite={null} />
+          </Fold>
+          <Fold title="Hints" inside="from vague to specific, one at a time" className="print:not-has-[li]:hidden">
+            <Hints hints={hints} note={null} />
+          </Fold>
+        </PromptView>
+      </section>
+    </StartLayout>
+  );
+}
+
+const timed: Offer = { mode: 'timed', line: 'Counts if you submit it within the limit, and it is accepted.' };
+const practice: Offer = { mode: 'practice', line: 'Reviewed, but doesn’t count.' };
+
+function Form({ page, controls, start }: StartPageProps & { start: ReturnType<typeof useStart> }) {
+  const { kata, elsewhere, extraMinutes } = page;
+  if (!mayStartClock(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
+  return (
+    <StartChoice
+      kata={kata}
+      offers={elsewhere === null ? [practice, timed] : [timed]}
+      // Unlike code, an analysis is written once: an hour of practice would have to be repeated to count.
+      first="timed"
+      limitMinutes={kata.limitMinutes + extraMinutes}
+      starting={controls.starting}
+      onStart={(mode) => void start.begin(mode)}
+      post={{ action: start.post, fields: { kata: kata.slug, incident: page.incident.slug } }}
+      plain={page.step !== null && page.countsAlready}
+      keyed
+      beside={
+        <>
+          <RefusalNote message={start.refusal} className="w-full" />
+          <Chosen kata={kata} />
+        </>
+      }
+    >
+      <p className="mt-3 text-13 text-ink-3">
+        <span data-if="practice">Stop and come back whenever you like.</span>
+        <span data-if="timed">
+          {clockTerms} With fewer than {leastWordsForReview} words it isn’t reviewed, and you don’t see the key.
+        </span>
+        {extraMinutes > 0 && ` The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}.`}
+      </p>
+    </StartChoice>
+  );
+}
+
+const mayStartClock = ({ elsewhere }: AnalysisDeskProps): boolean =>
+  elsewhere === null || elsewhere.mode === 'practice';
+
+function Notes({ page }: { page: AnalysisDeskProps }) {
+  const { kata, elsewhere, step, countsAlready } = page;
+  const [last] = page.attempts;
+  return (
+    <>
+      {last && <LastAttempt last={last} handedIn={page.handedIn} />}
+      {step && <NextStepNote step={step} primary={countsAlready} className="mt-4" />}
+      {elsewhere?.incident && (
+        <p className="note mt-4 flex-wrap items-center">
+          <span className="grow">
+            <b>Your analysis of {incidentName(elsewhere.incident)} is still open.</b>{' '}
+            {mayStartClock(page) &&
+              'Starting the clock here ends that practice attempt. Its drafts stay in your history.'}
+          </span>
+          <Link className={buttonClass()} href={`/katas/${kata.slug}/${elsewhere.incident}`}>
+            Continue attempt
+          </Link>
+        </p>
+      )}
+      {countsAlready && (
+        <p className="note mt-4">
+          You’ve already analysed this incident. You can do it again, but each incident counts only once towards the
+          standard.
+        </p>
+      )}
+    </>
+  );
+}
+
+function LastAttempt({ last, handedIn }: { last: AttemptRow } & Pick<AnalysisDeskProps, 'handedIn'>) {
+  const { sentence, see } = howItEnded(last, handedIn);
+  return (
+    <p className="note mt-4 flex-wrap items-center" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
+      <span className="grow basis-64">
+        <b>{attemptName(last)}.</b> {sentence}
+      </span>
+      <Link className={buttonClass()} href={see}>
+        View details
+      </Link>
+    </p>
+  );
+}
