@@ -1,10 +1,16 @@
 /** Carries out calls: applies them to the store and the ledger, subject to the schedule's troubles. */
 import type { Books } from './books.ts';
-import type { Pace } from './durations.ts';
 import type { Call, Outcome } from './history.ts';
 import type { ChargeOutcome, ChargeRequest, Processor } from './processor.ts';
 import type { Schedule, Trouble } from './schedule.ts';
 import { type Store, Unreadable } from './store.ts';
+
+/**
+ * How the store treats a request that polls. `hurried` applies both slowdowns of durations.ts. `patient` holds the
+ * second back while a row of the failure-mode table depends on the time. `fast` leaves out the first, and in a timed
+ * schedule holds the second back for as long as the prompt promises.
+ */
+export type Pace = 'hurried' | 'patient' | 'fast';
 
 export interface Deeds {
   schedule: Schedule;

@@ -4,13 +4,6 @@ import type { Call, Run } from './history.ts';
 import { answerMsMax, dayMs, retryMsMax, staleMs } from './schedule.ts';
 import { Unreadable } from './store.ts';
 
-/**
- * How the store treats a request that polls. `hurried` applies both slowdowns below. `patient` holds the second back
- * while a row of the failure-mode table depends on the time. `fast` leaves out the first, and in a timed schedule holds
- * the second back for as long as the prompt promises.
- */
-export type Pace = 'hurried' | 'patient' | 'fast';
-
 /** The usual durations of a store call and of a charge. */
 const storeMs = 8;
 const chargeMs = 120;

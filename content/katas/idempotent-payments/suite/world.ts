@@ -8,8 +8,8 @@ import { choose, deadlineOf, type Invocation, limitOf, nextArrival, type Pending
 import { readDeed } from './asked.ts';
 import { createBooks } from './books.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
-import { carryOut, type Deeds, troubleWith } from './deeds.ts';
-import { durationOf, hasPolled, isHurried, type Pace } from './durations.ts';
+import { carryOut, type Deeds, type Pace, troubleWith } from './deeds.ts';
+import { durationOf, hasPolled, isHurried } from './durations.ts';
 import { type Asked, environmentFor, epochMs, type Handler } from './environment.ts';
 import type { Call, History, Run } from './history.ts';
 import { createProcessor } from './processor.ts';
