@@ -63,7 +63,7 @@ export default mutants({
   },
   'gives-up-on-a-slow-read': {
     of: 'refuses-and-releases.ts',
-    killedBy: 'replay-repeats-the-answer',
+    killedBy: 'in-flight-duplicate-refused-or-waits',
     bug: 'Answers 503 if a read takes five seconds, although the store has not failed.',
     edits: [
       [
