@@ -195,3 +195,26 @@ test('two tabs that write the same analysis lose nothing: what is kept is chosen
   await expect(answersOf(behind).nth(1)).toHaveValue('From the second.');
   await expect(savedOf(behind)).toBeVisible();
 });
+
+test('a learner can leave a practice analysis for a timed one, but must end a timed one first', async ({
+  signedIn: page,
+}) => {
+  const form = page.getByRole('region', { name: 'Start' });
+  await page.goto('/katas/outage-postmortem/github-2012-12-22');
+  await form.getByRole('radio', { name: /^Practice/ }).check();
+  await form.getByRole('button', { name: 'Start practice' }).click();
+  await expect(answersOf(page).first()).toBeEditable();
+
+  await page.goto('/katas/outage-postmortem/github-2018-10-21');
+  await expect(page.getByRole('main')).toContainText('Starting the clock here ends that practice attempt.');
+  await expect(form.getByRole('radio')).toHaveAccessibleName(/^Timed/);
+  await form.getByRole('button', { name: 'Start the 60-minute clock' }).click();
+  await expect(page.getByRole('timer')).toContainText('left of 60:00');
+
+  await page.goto('/katas/outage-postmortem/github-2012-12-22');
+  await expect(form).toContainText('End your open analysis before you start another.');
+  await expect(form.getByRole('button')).toHaveCount(0);
+  await takeScreenshots(page, 'analysis-open-elsewhere');
+  await page.getByRole('link', { name: 'Continue attempt' }).click();
+  await expect(page).toHaveURL(/github-2018-10-21$/);
+});
