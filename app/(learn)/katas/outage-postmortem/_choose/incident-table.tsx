@@ -20,7 +20,7 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
         {title}
       </h2>
       <table className="ledger incidents table-fixed">
-        <LedgerHead columns={['Report', ['Outage lasted', 'w-48 max-wide:hidden'], ['Status', 'w-28']]} />
+        <LedgerHead columns={['Report', ['Length of outage', 'w-48 max-wide:hidden'], ['Status', 'w-28']]} />
         <tbody>
           {rows.map((row) => (
             <Row key={row.slug} {...row} />

@@ -27,7 +27,7 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
     <>
       <p className="mt-1 text-13 text-ink-2">
         {publisher}, {dayOf(incident)}
-        <span className="block">Outage lasted: {duration}</span>
+        <span className="block">Length of outage: {duration}</span>
       </p>
       <p className="my-3">
         <a className={buttonClass()} href={url} target="_blank" rel="noopener noreferrer">
