@@ -66,3 +66,6 @@ export interface ExplanationTask {
   /** The audience, which tells the writer what they may assume. It follows a colon, so it starts in lower case. */
   reader: string;
 }
+
+/** The name by which Python imports a kata's contract: `raft_election`. */
+export const pythonModuleOf = (slug: string): string => slug.replaceAll('-', '_');

@@ -4,36 +4,36 @@
  */
 import { z } from 'zod';
 
-export const languages = ['typescript', 'javascript'] as const;
+export const languages = ['typescript', 'javascript', 'python'] as const;
 export const languageSchema = z.enum(languages);
 export type Language = z.infer<typeof languageSchema>;
 
-/**
- * How the judge admits and runs a source. A new engine is a new member, and the compiler then names every switch that
- * lacks it.
- */
-export type Engine = {
-  /** esbuild reprints the source as a module, and an isolate runs it. */
-  kind: 'isolate';
-  loader: 'ts' | 'js';
-  /** If this language parses a source that the chosen one rejects, the error suggests switching. */
-  superset?: Language;
-};
+/** Names the judge's `Engine` that admits and runs a source, with its options. */
+export type EngineChoice =
+  | {
+      kind: 'javascript';
+      loader: 'ts' | 'js';
+      /** If this language parses a source that the chosen one rejects, the error suggests switching. */
+      superset?: Language;
+    }
+  | { kind: 'python' };
 
 export interface LanguageRecord {
   name: string;
   /** File endings, in lower case. Starters, solutions and downloads use the first. */
   endings: readonly [string, ...string[]];
   /** The id of Monaco's tokenizer and language service. */
-  monacoId: 'typescript' | 'javascript';
+  monacoId: 'typescript' | 'javascript' | 'python';
   /** The highlight.js grammar for listings outside the editor. */
-  grammar: 'typescript';
-  /** The Prettier parser that formats a source and counts its lines. */
-  parser: 'typescript' | 'babel';
+  grammar: 'typescript' | 'python';
+  /** What formats a source and counts its lines: one of Prettier's parsers, or Ruff. */
+  parser: 'typescript' | 'babel' | 'ruff';
+  /** The file in a kata's folder that holds its contract. */
+  contract: 'api.d.ts' | 'api.pyi';
   comments: { line: string; block?: readonly [open: string, close: string] };
   /** Languages of one family count as one for the Fluent distinction. */
   family: string;
-  engine: Engine;
+  engine: EngineChoice;
 }
 
 const slashComments = { line: '//', block: ['/*', '*/'] } as const;
@@ -45,9 +45,10 @@ export const languageRecords: Readonly<Record<Language, LanguageRecord>> = {
     monacoId: 'typescript',
     grammar: 'typescript',
     parser: 'typescript',
+    contract: 'api.d.ts',
     comments: slashComments,
     family: 'javascript',
-    engine: { kind: 'isolate', loader: 'ts' },
+    engine: { kind: 'javascript', loader: 'ts' },
   },
   javascript: {
     name: 'JavaScript',
@@ -55,9 +56,21 @@ export const languageRecords: Readonly<Record<Language, LanguageRecord>> = {
     monacoId: 'javascript',
     grammar: 'typescript',
     parser: 'babel',
+    contract: 'api.d.ts',
     comments: slashComments,
     family: 'javascript',
-    engine: { kind: 'isolate', loader: 'js', superset: 'typescript' },
+    engine: { kind: 'javascript', loader: 'js', superset: 'typescript' },
+  },
+  python: {
+    name: 'Python',
+    endings: ['.py'],
+    monacoId: 'python',
+    grammar: 'python',
+    parser: 'ruff',
+    contract: 'api.pyi',
+    comments: { line: '#' },
+    family: 'python',
+    engine: { kind: 'python' },
   },
 };
 

@@ -163,7 +163,8 @@ async function decide(
 /** What runs an admitted source in this language. */
 function runnerFor(language: Language, isolates: Pool): Pick<Pool, 'judge'> {
   switch (languageRecords[language].engine.kind) {
-    case 'isolate':
+    case 'javascript':
+    case 'python':
       return isolates;
   }
 }

@@ -6,7 +6,7 @@ export const kata: Kata = {
   shortTitle: 'Raft',
   summary: 'Elect one leader per term, despite crashes, partitions and duplicates.',
   limitMinutes: 60,
-  languages: ['typescript', 'javascript'],
+  languages: ['typescript', 'javascript', 'python'],
   status: 'open',
   source: 'Raft, Figure 2 and §5.2',
   schedules: 1000,

@@ -55,7 +55,7 @@ async function admitFor(
   const bytes = Buffer.byteLength(source, 'utf8');
   if (bytes > sourceLimitBytes) return tooLarge(bytes);
   switch (engine.kind) {
-    case 'isolate':
+    case 'javascript':
       return admitModule(source, engine.loader, exports, parser);
   }
 }
