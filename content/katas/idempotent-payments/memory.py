@@ -1,0 +1,12 @@
+from idempotent_payments import Environment, FailureMode, Request, Response
+
+
+async def handle_payment(
+    request: Request, environment: Environment
+) -> Response:
+    raise NotImplementedError
+
+
+schema = ""
+
+failure_modes: list[FailureMode] = []
