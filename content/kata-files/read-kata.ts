@@ -1,7 +1,7 @@
 /** Reads a kata's texts from its folder, but never a suite, solution or mutant. Server only. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Language, fileNameIn } from '../../contract/languages.ts';
+import { type Language, fileNameIn, languageRecords } from '../../contract/languages.ts';
 import { findKata } from '../catalogue.ts';
 
 export interface KataTexts {
@@ -11,6 +11,8 @@ export interface KataTexts {
   hints: string[];
   /** The contract, as TypeScript declarations. Empty for a prose kata. */
   api: string;
+  /** The text of api.d.ts or api.pyi. A prose kata has none. */
+  contracts: Partial<Record<Language, string>>;
   starters: Partial<Record<Language, string>>;
   /** The initial text of an attempt from memory: only the exported signatures. */
   signatures: Partial<Record<Language, string>>;
@@ -22,20 +24,19 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
   const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', kata.slug);
   const read = (file: string): Promise<string> => textOf(join(folder, file));
-  const inEveryLanguage = async (name: string): Promise<Partial<Record<Language, string>>> =>
+  const inEveryLanguage = async (fileOf: (language: Language) => string) =>
     Object.fromEntries(
-      await Promise.all(
-        kata.languages.map(async (language) => [language, await read(fileNameIn(language, name))] as const),
-      ),
+      await Promise.all(kata.languages.map(async (language) => [language, await read(fileOf(language))] as const)),
     );
-  const [prompt, hints, api, starters, signatures] = await Promise.all([
+  const [prompt, hints, api, contracts, starters, signatures] = await Promise.all([
     read('prompt.md'),
     read('hints.md'),
     read('api.d.ts'),
-    inEveryLanguage('starter'),
-    inEveryLanguage('memory'),
+    inEveryLanguage((language) => languageRecords[language].contract),
+    inEveryLanguage((language) => fileNameIn(language, 'starter')),
+    inEveryLanguage((language) => fileNameIn(language, 'memory')),
   ]);
-  return { prompt, hints: hintsOf(hints), api, starters, signatures };
+  return { prompt, hints: hintsOf(hints), api, contracts, starters, signatures };
 }
 
 /** One hint per `## ` heading. */

@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import type { KataTexts } from '../../content/kata-files/read-kata.ts';
 
-/** 12 hexadecimal digits of the SHA-256 of prompt, contract and starters. */
-export const contentHash = ({ prompt, api, starters }: Pick<KataTexts, 'prompt' | 'api' | 'starters'>): string =>
+/** 12 hexadecimal digits of the SHA-256 of prompt, contracts and starters. */
+export const contentHash = ({ prompt, contracts, starters }: KataTexts): string =>
   createHash('sha256')
-    .update(JSON.stringify([prompt, api, Object.entries(starters).sort()]))
+    .update(JSON.stringify([prompt, Object.values(contracts).join(''), Object.entries(starters).sort()]))
     .digest('hex')
     .slice(0, 12);

@@ -19,8 +19,8 @@ export async function measureArrival(
   attempt: Attempt,
   handedIn: ArrivedText,
 ): Promise<number> {
-  const { prompt, api, hints, starters, signatures } = await readKataTexts(attempt.kata);
-  const given = [prompt, api, ...hints, ...Object.values(starters), ...Object.values(signatures)];
+  const { prompt, contracts, hints, starters, signatures } = await readKataTexts(attempt.kata);
+  const given = [prompt, ...hints, ...[contracts, starters, signatures].flatMap((texts) => Object.values(texts))];
   const last = { ...handedIn, text: handedIn.text.slice(0, sourceLimitBytes) };
   const earlier = attempt.mode === 'practice' ? await readEarlierWork(transaction, attempt) : [];
   return pastedPercentOf(last.text, given, [...earlier, ...(await readTexts(transaction, attempt)), last]);

@@ -3,7 +3,7 @@
  * The form that starts an attempt. The browser can post it before the page's scripts have loaded, so its fields
  * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
  */
-import { useRef, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Kata } from '../../../content/kata.ts';
 import { modes, type Mode } from '../../../contract/attempt.ts';
 import { languageRecords, type Language } from '../../../contract/languages.ts';
@@ -34,6 +34,8 @@ interface StartChoiceProps extends StartProps {
   first: Mode;
   /** The language that is chosen at first. Without one, the form does not ask. */
   language?: Language;
+  /** Reports the chosen language, so that the page's texts can follow it. */
+  onLanguage?(language: Language): void;
   /** Needed if the form can appear before the page's scripts have loaded. */
   post?: StartPost;
   /** Recommends practice. */
@@ -71,7 +73,7 @@ export function StartChoice(props: StartChoiceProps) {
         {Object.entries(post?.fields ?? {}).map(([name, value]) => (
           <input key={name} type="hidden" name={name} value={value} />
         ))}
-        {language && <LanguageField languages={kata.languages} first={language} />}
+        {language && <LanguageField languages={kata.languages} first={language} onChoose={props.onLanguage} />}
         <ModeField {...props} />
         <div className="start-actions">
           {props.beside}
@@ -114,9 +116,22 @@ export function StartChoice(props: StartChoiceProps) {
   );
 }
 
-function LanguageField({ languages, first }: { languages: readonly Language[]; first: Language }) {
+interface LanguageFieldProps {
+  languages: readonly Language[];
+  first: Language;
+  onChoose: StartChoiceProps['onLanguage'];
+}
+
+function LanguageField({ languages, first, onChoose }: LanguageFieldProps) {
+  const field = useRef<HTMLFieldSetElement>(null);
+  const report = useCallback(() => {
+    const checked = field.current?.querySelector<HTMLInputElement>(':checked')?.value;
+    onChoose?.(languages.find((language) => language === checked) ?? first);
+  }, [languages, first, onChoose]);
+  // The learner may have chosen before the page's scripts loaded.
+  useEffect(report, [report]);
   return (
-    <fieldset>
+    <fieldset ref={field} onChange={report}>
       <legend>Language</legend>
       <div className="segmented">
         {languages.map((language) => (

@@ -14,9 +14,8 @@ import { selectExtraMinutes } from '../../../_server/extra-time/queries.ts';
 import { requestRun, submitSolution } from '../../../_server/submission/actions.ts';
 import { RuleGuideProvider } from '../../../_ui/prompt/rule-links.tsx';
 import { readAsked } from './asked.ts';
-import { Markdown } from './markdown.tsx';
 import { layoutCookie, readLayout } from './pane-layout.ts';
-import { promptParts } from './prompt.tsx';
+import { renderTexts } from './render-texts.tsx';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown } from './select-shown.ts';
@@ -70,14 +69,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         attempt={attempt && pageAttemptOf(kata, attempt)}
         work={workOf(kata, { ...work, language: language ?? work.language })}
         starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
-        api={shown?.api ?? ''}
-        texts={
-          shown && {
-            prompt: promptParts(shown.prompt),
-            contract: <Markdown text={`~~~~ts\n${shown.api}\n~~~~`} />,
-            hints: shown.hints.map((hint, index) => <Markdown key={index} text={hint} />),
-          }
-        }
+        contracts={shown?.contracts ?? {}}
+        texts={shown ? renderTexts(kata, shown) : {}}
         attempts={attempts}
         onward={await selectOnward(actor, attempts[0])}
         extraMinutes={extraMinutes}

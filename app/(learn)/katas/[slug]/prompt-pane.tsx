@@ -10,11 +10,11 @@ import { Tabs } from '../../../_ui/desk/tabs.tsx';
 import { Link } from '../../../_ui/link.tsx';
 import { PromptView } from '../../../_ui/prompt/prompt-view.tsx';
 import { usePlaces } from '../../../_ui/prompt/use-places.ts';
-import type { WorkbenchProps } from './workbench-props.ts';
+import type { RenderedTexts } from './workbench-props.ts';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
-  shown: WorkbenchProps['texts'];
+  shown: RenderedTexts | null;
   contentChanged: boolean;
   /** Records opened hints. Null if no attempt is open. */
   note: HintNotes | null;

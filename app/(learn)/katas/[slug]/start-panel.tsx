@@ -22,14 +22,19 @@ interface StartPanelProps {
   starting: Mode | null;
   /** Set if the page has another filled button. */
   plain: boolean;
+  onLanguage(language: Language): void;
 }
 
-export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
+/** The language that the form offers first. */
+export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =>
+  asked.language ?? work.language ?? kata.languages[0]!;
+
+export function StartPanel({ page, start, plain, onLanguage, ...props }: StartPanelProps) {
   const { kata, attempts, asked, extraMinutes } = page;
   const { waiting, begin } = useEditorFirst(kata, start.begin);
   const starting = props.starting ?? waiting;
   const first = firstMode(asked.mode, attempts);
-  const language = asked.language ?? page.work.language ?? kata.languages[0]!;
+  const language = firstLanguage(page);
   const onStart = (mode: Mode, chosen: Language | null) => {
     // The editor takes its language from the address until the attempt has a draft.
     if (chosen !== null && chosen !== language) history.replaceState(null, '', `?language=${chosen}`);
@@ -49,7 +54,7 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
     <StartChoice
       // A link to this same page can ask for another mode.
       key={first}
-      {...{ kata, first, language, starting, plain, onStart, beside }}
+      {...{ kata, first, language, starting, plain, onStart, onLanguage, beside }}
       offers={codingOffers(kata)}
       limitMinutes={kata.limitMinutes + extraMinutes}
       post={{ action: start.post, fields: { kata: kata.slug } }}

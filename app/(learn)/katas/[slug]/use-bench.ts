@@ -28,7 +28,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     kata,
     server: given?.draft ?? null,
     work: props.work,
-    api: props.api,
+    api: props.contracts.typescript ?? '',
     pasteOff: given !== null && isFromMemory(given),
     onAttempt,
   });

@@ -16,6 +16,13 @@ import type { PaneLayout } from './pane-layout.ts';
 import type { Onward } from './select-onward.ts';
 import type { ShownSubmission } from './select-shown.ts';
 
+/** What a learner reads about a kata, in one language's words. */
+export interface RenderedTexts {
+  prompt: PromptParts;
+  contract: ReactNode;
+  hints: readonly ReactNode[];
+}
+
 export interface WorkbenchProps {
   account: string;
   person: Person;
@@ -25,10 +32,10 @@ export interface WorkbenchProps {
   /** The editor's initial contents. */
   work: Work;
   starters: Partial<Record<Language, string>>;
-  /** Empty while it is hidden. */
-  api: string;
-  /** Null while they are hidden. */
-  texts: { prompt: PromptParts; contract: ReactNode; hints: readonly ReactNode[] } | null;
+  /** Each language's contract, for the editor. Empty while they are hidden. */
+  contracts: Partial<Record<Language, string>>;
+  /** Empty while they are hidden. */
+  texts: Partial<Record<Language, RenderedTexts>>;
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
   onward: Onward | null;

@@ -98,7 +98,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
   const [dock, setDock] = useState(page.layout.dock);
   const prompt = (
     <PromptPane
-      shown={page.texts}
+      shown={page.texts[solution.language] ?? null}
       contentChanged={controls.attempt?.contentChanged ?? false}
       note={bench.hintNotes}
       kata={kata}

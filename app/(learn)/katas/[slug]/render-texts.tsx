@@ -1,0 +1,24 @@
+/** Renders a kata's prompt, contract and hints for each of its languages, so that a page can switch at once. */
+import type { KataTexts } from '../../../../content/kata-files/read-kata.ts';
+import type { Kata } from '../../../../content/kata.ts';
+import { languageRecords, type Language } from '../../../../contract/languages.ts';
+import { Markdown } from './markdown.tsx';
+import { promptParts } from './prompt.tsx';
+import type { RenderedTexts, WorkbenchProps } from './workbench-props.ts';
+
+/** The languages of one family share one object, which React sends once. */
+export function renderTexts(kata: Kata, texts: KataTexts): WorkbenchProps['texts'] {
+  const families = Map.groupBy(kata.languages, (language) => languageRecords[language].family);
+  return Object.fromEntries(
+    [...families.values()].flatMap((family) => {
+      const rendered = render(texts, family[0]!);
+      return family.map((language) => [language, rendered]);
+    }),
+  );
+}
+
+const render = ({ prompt, contracts, hints }: KataTexts, language: Language): RenderedTexts => ({
+  prompt: promptParts(prompt),
+  contract: <Markdown text={`~~~~${languageRecords[language].grammar}\n${contracts[language]}\n~~~~`} />,
+  hints: hints.map((hint, index) => <Markdown key={index} text={hint} />),
+});
