@@ -2,7 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Language, fileNameIn, languageRecords } from '../../contract/languages.ts';
+import { translate } from '../../contract/vocabulary.ts';
 import { findKata } from '../catalogue.ts';
+import { readVocabulary } from './read-vocabulary.ts';
 
 export interface KataTexts {
   /** Markdown. Empty if the kata isn't written yet. */
@@ -22,7 +24,7 @@ export interface KataTexts {
 export async function readKataTexts(slug: string): Promise<KataTexts> {
   const kata = findKata(slug);
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
-  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', kata.slug);
+  const folder = folderOf(kata.slug);
   const read = (file: string): Promise<string> => textOf(join(folder, file));
   const inEveryLanguage = async (fileOf: (language: Language) => string) =>
     Object.fromEntries(
@@ -38,6 +40,21 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
   ]);
   return { prompt, hints: hintsOf(hints), api, contracts, starters, signatures };
 }
+
+/** A kata's prompt and hints in one language's words. `slug` must be in the catalogue. */
+export function textsIn(language: Language, slug: string, { prompt, hints }: Worded): Worded {
+  const key = `${slug} ${language}`;
+  if (worded.has(key)) return worded.get(key)!;
+  const vocabulary = readVocabulary(folderOf(slug), language, 'texts');
+  const texts = { prompt: translate(prompt, vocabulary), hints: hints.map((hint) => translate(hint, vocabulary)) };
+  if (process.env.NODE_ENV === 'production') worded.set(key, texts);
+  return texts;
+}
+
+type Worded = Pick<KataTexts, 'prompt' | 'hints'>;
+const worded = new Map<string, Worded>();
+
+const folderOf = (slug: string): string => join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
 
 /** One hint per `## ` heading. */
 export const hintsOf = (markdown: string): string[] =>

@@ -1,5 +1,5 @@
 /** Renders a kata's prompt, contract and hints for each of its languages, so that a page can switch at once. */
-import type { KataTexts } from '../../../../content/kata-files/read-kata.ts';
+import { textsIn, type KataTexts } from '../../../../content/kata-files/read-kata.ts';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageRecords, type Language } from '../../../../contract/languages.ts';
 import { Markdown } from './markdown.tsx';
@@ -11,7 +11,7 @@ export function renderTexts(kata: Kata, texts: KataTexts): WorkbenchProps['texts
   const families = Map.groupBy(kata.languages, (language) => languageRecords[language].family);
   return Object.fromEntries(
     [...families.values()].flatMap((family) => {
-      const rendered = render(texts, family[0]!);
+      const rendered = render({ ...texts, ...textsIn(family[0]!, kata.slug, texts) }, family[0]!);
       return family.map((language) => [language, rendered]);
     }),
   );

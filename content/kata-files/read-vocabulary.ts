@@ -1,0 +1,30 @@
+/** Reads the tables that reword a kata for a family of languages, such as python.json. Server only. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { languageRecords, type Language } from '../../contract/languages.ts';
+import type { Vocabulary } from '../../contract/vocabulary.ts';
+
+const entries = z.record(z.string().min(1), z.string()).default({});
+
+const tableSchema = z.strictObject({
+  /** The contract's names. They apply everywhere. */
+  names: entries,
+  /** Phrases of the prompt and the hints that a name alone cannot mend. */
+  texts: entries,
+  /** The same, for the judge's sentences and the rules' texts. */
+  verdicts: entries,
+});
+type Table = z.infer<typeof tableSchema>;
+
+/** `folder` is a kata's. The table is empty if the family has none, as JavaScript's has not. */
+export function readTable(folder: string, language: Language): Table {
+  const file = join(/* turbopackIgnore: true */ folder, 'words', `${languageRecords[language].family}.json`);
+  return tableSchema.parse(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
+}
+
+/** Adds the kata's own table to the one in content/words, which all katas share. */
+export function readVocabulary(folder: string, language: Language, use: 'texts' | 'verdicts'): Vocabulary {
+  const [shared, own] = [readTable(join(folder, '..', '..'), language), readTable(folder, language)];
+  return { ...shared.names, ...shared[use], ...own.names, ...own[use] };
+}

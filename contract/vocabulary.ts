@@ -1,0 +1,35 @@
+/**
+ * Suites, prompts and hints use JavaScript's names. A vocabulary rewords them for another family of languages. Pure.
+ */
+
+/** Maps whole words and phrases to their replacements. The longest match wins, and no replacement is read again. */
+export type Vocabulary = Readonly<Record<string, string>>;
+
+/** One replacement: `length` characters from index `at` become `text`. */
+export interface Rewording {
+  at: number;
+  length: number;
+  text: string;
+}
+
+const escaped = (phrase: string): string => phrase.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+/** A hyphen joins words, so that an id such as `never-rejects` stays whole. */
+const whole = (phrase: string): string =>
+  `${/^\w/.test(phrase) ? '(?<![\\w-])' : ''}${escaped(phrase)}${/\w$/.test(phrase) ? '(?![\\w-])' : ''}`;
+
+/** In reading order. Text that matches `kept` is left alone. */
+export function rewordingsOf(text: string, vocabulary: Vocabulary, kept = /(?!)/): Rewording[] {
+  const phrases = Object.keys(vocabulary).sort((one, other) => other.length - one.length);
+  const pattern = new RegExp([`(${kept.source})`, ...phrases.map(whole)].join('|'), 'gs');
+  return [...text.matchAll(pattern)]
+    .filter(([, keep]) => keep === undefined)
+    .map(({ 0: phrase, index }) => ({ at: index, length: phrase.length, text: vocabulary[phrase]! }));
+}
+
+export const reworded = (text: string, rewordings: readonly Rewording[]): string =>
+  rewordings.reduceRight((rest, one) => rest.slice(0, one.at) + one.text + rest.slice(one.at + one.length), text);
+
+/** For our own texts, which quote nothing that a learner wrote. */
+export const translate = (text: string, vocabulary: Vocabulary): string =>
+  reworded(text, rewordingsOf(text, vocabulary));
