@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import { z } from 'zod';
 import type { Kata } from '../kata.ts';
-import { type Language, languageOfFile } from '../../contract/languages.ts';
+import { type Language, languageOfFile, languageRecords } from '../../contract/languages.ts';
 
 /** A kata's solutions.json. Solutions that only test the suite's fairness are left out of it. */
 const listSchema = z.array(
@@ -22,6 +22,8 @@ const listSchema = z.array(
     theirs: z.strictObject({ from: z.string().min(1), lines: z.int().positive() }),
     /** Lines of the learner's code that contain one of these deal with the same thing. */
     yours: z.array(z.string().min(1)),
+    /** The solution in another language that this one follows call by call. Tests demand the same trace hash. */
+    twinOf: z.string().optional(),
   }),
 );
 
@@ -38,26 +40,27 @@ export interface KataSolution {
   yours: string[];
 }
 
+const folderOf = (slug: string): string => join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
+
+export const readList = async (slug: string): Promise<z.infer<typeof listSchema>> =>
+  listSchema.parse(JSON.parse(await readFile(join(folderOf(slug), 'solutions.json'), 'utf8')));
+
 /** In the order listed. Throws if the list does not match the files. */
 export async function readSolutions({ slug }: Pick<Kata, 'slug'>): Promise<KataSolution[]> {
-  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
-  const list = listSchema.parse(JSON.parse(await readFile(join(folder, 'solutions.json'), 'utf8')));
+  const list = await readList(slug);
   return Promise.all(
-    list.map(async ({ file, theirs, ...words }): Promise<KataSolution> => {
-      const source = withoutHeading(await readFile(join(folder, 'solutions', file), 'utf8'));
+    list.map(async ({ file, title, style, differs, theirs, yours }): Promise<KataSolution> => {
+      const language = languageOfFile(file);
+      const source = withoutHeading(await readFile(join(folderOf(slug), 'solutions', file), 'utf8'), language);
       const [first, ...more] = source.split('\n').flatMap((line, at) => (line.includes(theirs.from) ? [at + 1] : []));
       if (first === undefined || more.length > 0)
         throw new Error(`${slug}/solutions.json: “${theirs.from}” must occur on exactly one line of ${file}`);
-      return {
-        ...words,
-        id: parse(file).name,
-        language: languageOfFile(file),
-        source,
-        marked: Array.from({ length: theirs.lines }, (_, offset) => first + offset),
-      };
+      const marked = Array.from({ length: theirs.lines }, (_, offset) => first + offset);
+      return { id: parse(file).name, title, style, differs, language, source, marked, yours };
     }),
   );
 }
 
 /** A file's opening comment tells maintainers what it tests. Learners get `differs` instead. */
-const withoutHeading = (source: string): string => source.replace(/^(\/\/.*\r?\n)+(\r?\n)*/, '');
+const withoutHeading = (source: string, language: Language): string =>
+  source.replace(new RegExp(`^(${languageRecords[language].comments.line}.*\\r?\\n)+(\\r?\\n)*`), '');

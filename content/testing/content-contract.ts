@@ -2,35 +2,34 @@
  * The content contract checks that a kata's folder has the required files, and that the real judge, sandbox included,
  * passes each solution and kills each mutant. Each kata calls this from its own test file, so that katas run in
  * parallel. `npm test` plays one seed, and follows only a sample of the mutants from the broken rule to the diagram.
+ * A Python verdict costs seconds, so there it judges only the twin and that sample.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
-import { fileNameIn, languageOfFile } from '../../contract/languages.ts';
+import { fileNameIn } from '../../contract/languages.ts';
 import { isUnfinished } from '../../contract/stages.ts';
 import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
-import { createJudge } from '../../grader/judge.ts';
+import { createJudge, type Judge } from '../../grader/judge.ts';
 import { catalogue } from '../catalogue.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
-import type { Kata } from '../kata.ts';
+import { type Kata, pythonModuleOf } from '../kata.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { wrongMarks } from './marks.ts';
 import { type Mutant, mutantsOf, sampleOf } from './mutants.ts';
+import { engineOf, type Program, solutionsOf } from './solutions.ts';
+import { findTwins } from './twins.ts';
 import { typeProblems } from './type-problems.ts';
 
 const katas = join(import.meta.dirname, '../katas');
-const filesIn = (...path: string[]) => {
-  const folder = join(katas, ...path);
-  return existsSync(folder) ? readdirSync(folder).sort() : [];
-};
 const textOf = (...path: string[]) => readFileSync(join(katas, ...path), 'utf8');
 
 const timeout = { timeout: 300_000 };
@@ -46,6 +45,13 @@ const outcomeOf = (verdict: Verdict): string =>
 const idsOf = (verdict: Verdict, outcome: RuleResult['outcome']): string[] =>
   (rulesOf(verdict) ?? []).filter((rule) => !rule.bonus && rule.outcome === outcome).map(({ id }) => id);
 
+/** How far a program got, which must not depend on its language. */
+const progressOf = (verdict: Verdict) => ({
+  kind: verdict.kind,
+  stages: 'stages' in verdict ? verdict.stages?.map(({ id, outcome }) => [id, outcome]) : undefined,
+  broken: idsOf(verdict, 'broken'),
+});
+
 const expectTrueMarks = (verdict: Verdict): void =>
   expect(violationsOf(verdict).flatMap((violation) => wrongMarks(verdict.kata, violation))).toEqual([]);
 
@@ -57,8 +63,9 @@ export async function testContentOf(slug: string, expectTypical?: ExpectTypical)
   if (!kata) throw new Error(`${slug} is not listed in content/catalogue.ts`);
   if (kata.status === 'coming') return test.todo('meets the content contract once it is open');
   test('has a contract if it accepts code', async () => {
-    const { api } = await readKataTexts(slug);
-    expect(api.includes('export declare')).toBe(kata.languages.length > 0);
+    const { contracts } = await readKataTexts(slug);
+    expect(Object.keys(contracts)).toEqual(kata.languages);
+    for (const contract of Object.values(contracts)) expect(contract).toMatch(/^(export declare|__all__) /m);
   });
   testTextsOf(kata);
   // People judge prose, so there is no suite to test.
@@ -98,8 +105,8 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
    * Judges with the submission's default seed and, at full depth, with `seeds`. If `compared`, the other process must
    * return the same bytes for the default seed.
    */
-  const judgeWith = async (file: string, source: string, seeds: readonly number[], compared: boolean) => {
-    const request = { kata: slug, language: languageOfFile(file), source };
+  const judgeWith = async ({ language, source }: Program, seeds: readonly number[], compared: boolean) => {
+    const request = { kata: slug, language, source };
     const verdicts = [await judge.grade(request)];
     if (compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
@@ -107,13 +114,14 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     return verdicts;
   };
 
-  const solutions = filesIn(slug, 'solutions');
+  const solutions = solutionsOf(slug);
   const mutants = await mutantsOf(slug);
+  const twins = await findTwins(slug);
 
   test('has a starter per language, four solutions and thirty mutants', async () => {
     const { starters } = await readKataTexts(slug);
     for (const language of kata.languages)
-      expect(starters[language]).toMatch(/export class|export function|export const/);
+      expect(starters[language]).toMatch(/^(export )?(async )?(class|function|const|def) /m);
     expect(solutions.length).toBeGreaterThanOrEqual(4);
     expect(mutants.length).toBeGreaterThanOrEqual(30);
   });
@@ -135,8 +143,10 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   });
 
   test('type-checks: starters and solutions against the contract, as the editor would', timeout, () => {
-    const starters = kata.languages.map((language) => fileNameIn(language, 'starter'));
-    const files = [...starters, ...solutions.map((file) => `solutions/${file}`)];
+    // `npm run types` checks the Python.
+    const languages = kata.languages.filter((language) => engineOf(language) === 'javascript');
+    const starters = languages.map((language) => fileNameIn(language, 'starter'));
+    const files = [...starters, ...solutions.map(({ file }) => `solutions/${file}`)];
     expect(
       typeProblems(
         slug,
@@ -146,9 +156,12 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     ).toEqual([]);
   });
 
+  /** The first language's starter sets it. */
+  let starterProgress: object | undefined;
   test.each(kata.languages)('admits the %s starter and does not pass it', timeout, async (language) => {
     const source = (await readKataTexts(slug)).starters[language] ?? '';
-    const verdict = await judge.grade({ kata: slug, language, source });
+    const verdict = await judge.grade({ kata: slug, language, source, seed: 1 });
+    expect(progressOf(verdict)).toEqual((starterProgress ??= progressOf(verdict)));
     expect(['failed', 'crashed']).toContain(verdict.kind);
     expectTrueMarks(verdict);
     // A starter has started no stage, and so is no error.
@@ -160,9 +173,11 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
   });
 
-  test.each(solutions)('passes solutions/%s, and puts every rule to the test', timeout, async (file) => {
-    const compared = isFull || file === solutions[0];
-    for (const verdict of await judgeWith(file, textOf(slug, 'solutions', file), [2, otherSeed], compared)) {
+  const inPython = solutionsOf(slug, 'python').filter(({ file }) => isFull || file === twins?.python.file);
+  const tried = [...solutions, ...inPython];
+  test.each(tried)('passes solutions/$file, and puts every rule to the test', timeout, async (solution) => {
+    const verdicts = await judgeWith(solution, [2, otherSeed], isFull || solution === solutions[0]);
+    for (const verdict of verdicts) {
       expect(outcomeOf(verdict)).toBe('passed');
       // Otherwise the suite has a rule that no schedule puts to the test.
       expect(idsOf(verdict, 'not-reached')).toEqual([]);
@@ -171,11 +186,19 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
       expect(troubleSeeingSample(verdict.kata, verdict.sample)).toEqual([]);
       expectTypical?.(verdict.sample);
     }
+    if (solution.file !== twins?.python.file) return;
+    for (const { seed, traceHash } of verdicts) {
+      const { language, source, file } = twins.javascript;
+      const original = await judge.grade({ kata: slug, language, source, seed });
+      expect(traceHash, `the trace hash of ${file}`).toBe(original.traceHash);
+    }
   });
 
   const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
-  const expectKilledLegibly = async ({ file, source, invariant: named }: Mutant, compared: boolean) => {
-    for (const verdict of await judgeWith(file, source, [otherSeed], compared)) {
+  const expectKilledLegibly = async (mutant: Mutant, compared: boolean) => {
+    const { file, language, invariant: named } = mutant;
+    const seeds = language === 'python' ? [2, otherSeed] : [otherSeed];
+    for (const verdict of await judgeWith(mutant, seeds, compared)) {
       expect(outcomeOf(verdict)).toMatch(/^failed/);
       const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
       if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
@@ -204,12 +227,32 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   );
 
   test('runs its visible scenario', timeout, async () => {
-    const [file] = solutions;
-    const report = await judge.run({
-      kata: slug,
-      language: languageOfFile(file!),
-      source: textOf(slug, 'solutions', file!),
-    });
-    expect(report).toMatchObject({ kind: 'ran', complaints: [] });
+    const { language, source } = solutions[0]!;
+    expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
+  });
+
+  if (kata.languages.includes('python')) await testPythonOf(slug, judge, expectKilledLegibly);
+}
+
+type ExpectKilled = (mutant: Mutant, compared: boolean) => Promise<void>;
+
+async function testPythonOf(slug: string, judge: Judge, expectKilledLegibly: ExpectKilled): Promise<void> {
+  const twins = await findTwins(slug);
+  const mutants = await mutantsOf(slug, 'python');
+
+  test('has three solutions and ten mutants in Python, and the twin of a JavaScript solution', () => {
+    expect(solutionsOf(slug, 'python').length).toBeGreaterThanOrEqual(3);
+    expect(mutants.length).toBeGreaterThanOrEqual(10);
+    expect(twins, 'Name the twin in solutions.json, with twinOf').toBeDefined();
+  });
+
+  test.each(sampleOf(mutants))('kills $file for the invariant it names, and shows it legibly', timeout, (mutant) =>
+    expectKilledLegibly(mutant, isFull),
+  );
+
+  test('runs its visible scenario in Python, with every name that api.pyi exports', timeout, async () => {
+    const exported = /^__all__ = \[(.*?)\]/ms.exec(textOf(slug, 'api.pyi'))![1]!.match(/\w+/g)!;
+    const source = `${twins!.python.source}\nfrom ${pythonModuleOf(slug)} import ${exported.join(', ')}\n`;
+    expect(await judge.run({ kata: slug, language: 'python', source })).toMatchObject({ kind: 'ran', complaints: [] });
   });
 }
