@@ -2,10 +2,13 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
+ *                               [--only languages|python]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour.
  * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
+ * - `--only languages` measures only what Python costs beside JavaScript, in about a minute per kata. `--only python`
+ *   adds Python's mutants, and with `--shortest` searches only those.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -19,6 +22,7 @@ import { measureAgainst } from './bench/against.ts';
 import { checkOut } from './bench/check-out.ts';
 import { type Figure, table } from './bench/figures.ts';
 import { type MeasuredKata, measuredKatas } from './bench/katas.ts';
+import { measureLanguages } from './bench/languages.ts';
 import * as measure from './bench/measure.ts';
 import * as speed from './bench/speed.ts';
 import { searchShortest } from './bench/shortest-known.ts';
@@ -27,7 +31,7 @@ import { createJudge } from '../grader/judge.ts';
 const flag = { type: 'boolean' } as const;
 const text = { type: 'string' } as const;
 const { values } = parseArgs({
-  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: text },
+  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: text, only: text },
 });
 const children = 2;
 const say = (line: string) => void process.stderr.write(`${line}\n`);
@@ -39,8 +43,14 @@ if (katas.length === 0) {
   say(`No open kata is named "${values.kata}".`);
   process.exit(2);
 }
+if (![undefined, 'languages', 'python'].includes(values.only)) {
+  say(`There is no part "${values.only}". Use --only languages or --only python.`);
+  process.exit(2);
+}
+const judge = createJudge({ katas: suiteFiles(), children, log: say });
 if (values.shortest) {
-  await searchShortest(katas, say);
+  await searchShortest(judge, katas, values.only !== undefined, say);
+  await judge.close();
   process.exit(0);
 }
 if (values.against !== undefined) {
@@ -52,8 +62,6 @@ if (values.against !== undefined) {
   print(await measureAgainst(earlier, katas, say));
   process.exit(0);
 }
-const judge = createJudge({ katas: suiteFiles(), children, log: say });
-await judge.warm();
 
 const figures: Figure[] = [];
 const take = async (what: string, measured: Promise<Figure[]>) => {
@@ -68,8 +76,14 @@ const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
-for (const kata of katas) await ofKata(kata);
-await take('memory', measure.measureMemory());
+for (const kata of katas) await take(`${kata.slug}, languages`, measureLanguages(kata, say));
+if (values.only === undefined) {
+  await judge.warm();
+  for (const kata of katas) await ofKata(kata);
+  await take('memory', measure.measureMemory());
+}
+if (values.only !== 'languages')
+  for (const kata of katas) await take(`${kata.slug}, Python mutants`, measure.measurePythonMutants(judge, kata));
 await judge.close();
 
 print(figures);

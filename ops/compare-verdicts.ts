@@ -1,6 +1,6 @@
 /**
  * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if
- * a verdict differs in more than its wording.
+ * a verdict differs in more than its wording. It skips Python if that commit cannot judge it.
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
@@ -25,9 +25,12 @@ await runCommand(async () => {
 
   const options = { children: 1, log: console.error };
   const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
+  if (!earlier.judgesPython) console.log(`Skipping Python, which ${earlier.commit} cannot judge.`);
   let differing = 0;
   for (const kata of await measuredKatas()) {
-    const { same, reworded, different } = await compareKata(judges, kata, seed, console.log);
+    const python = [...kata.python.solutions, ...kata.python.mutants];
+    const programs = [...kata.solutions, ...kata.mutants, ...(earlier.judgesPython ? python : [])];
+    const { same, reworded, different } = await compareKata(judges, kata, programs, seed, console.log);
     console.log(`${kata.slug}: ${same} the same, ${reworded} reworded, ${different} different`);
     differing += different;
   }

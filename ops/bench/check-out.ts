@@ -8,6 +8,8 @@ import type { Judge, JudgeOptions } from '../../grader/judge.ts';
 export interface EarlierJudge {
   /** The abbreviated hash. */
   commit: string;
+  /** Whether that commit has a Python engine. */
+  judgesPython: boolean;
   /** With that commit's katas. */
   createJudge(options: Omit<JudgeOptions, 'katas'>): Judge;
 }
@@ -24,7 +26,8 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
   unpack(commit, folder, paths);
   const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
   const katas = await katasIn(folder);
-  return { commit, createJudge: (options) => createJudge({ ...options, katas }) };
+  const judgesPython = existsSync(join(folder, 'grader/sandbox/python'));
+  return { commit, judgesPython, createJudge: (options) => createJudge({ ...options, katas }) };
 }
 
 /** Undefined for an older judge, which reads the catalogue itself. */

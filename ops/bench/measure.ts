@@ -2,6 +2,7 @@
  * The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and
  * noisy.
  */
+import { violationsOf } from '../../contract/verdict.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { firstViolation } from './first-violation.ts';
@@ -71,6 +72,24 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
     ['counterexample relative to the shortest known, median', median(ratios), 'times'],
     ['counterexample relative to the shortest known, worst', worst(ratios), 'times', atMost(2)],
     ...(each ? rows : []),
+  ]);
+}
+
+/** Whether each Python mutant is killed by its named rule. One seed each, because a verdict costs seconds. */
+export async function measurePythonMutants(judge: Judge, kata: MeasuredKata): Promise<Figure[]> {
+  const { mutants } = kata.python;
+  if (mutants.length === 0) return [];
+  const verdictMs: number[] = [];
+  let killed = 0;
+  for (const mutant of mutants) {
+    const verdict = await grade(judge, kata, mutant, { seed: 1 });
+    verdictMs.push(verdict.elapsedMs);
+    if (violationsOf(verdict).some(({ invariant }) => invariant === mutant.invariant)) killed++;
+  }
+  return figuresOf(kata.slug, [
+    ['Python mutants killed by the expected rule, one seed', killed, `of ${mutants.length}`, atLeast(mutants.length)],
+    ['failing Python verdict, shrunk and explained, median', median(verdictMs), 'ms'],
+    ['failing Python verdict, shrunk and explained, worst', worst(verdictMs), 'ms'],
   ]);
 }
 

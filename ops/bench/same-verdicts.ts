@@ -5,7 +5,7 @@
 import type { Verdict } from '../../contract/verdict.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { grade } from './grade.ts';
-import type { MeasuredKata } from './katas.ts';
+import type { MeasuredKata, Program } from './katas.ts';
 
 export type Comparison = 'same' | 'reworded' | 'different';
 
@@ -29,11 +29,12 @@ const textOf = (verdict: Verdict, withoutWording: boolean): string =>
 export async function compareKata(
   judges: { before: Judge; now: Judge },
   kata: MeasuredKata,
+  programs: readonly Program[],
   seed: number,
   log: (line: string) => void,
 ): Promise<Record<Comparison, number>> {
   const counts = { same: 0, reworded: 0, different: 0 };
-  for (const program of [...kata.solutions, ...kata.mutants]) {
+  for (const program of programs) {
     const [before, now] = await Promise.all([
       grade(judges.before, kata, program, { seed }),
       grade(judges.now, kata, program, { seed }),

@@ -9,8 +9,10 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgedKatas } from '../../content/catalogue.ts';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
-import type { Violation } from '../../contract/verdict.ts';
+import type { Judge } from '../../grader/judge.ts';
+import { type Violation, violationsOf } from '../../contract/verdict.ts';
 import { taken } from './first-violation.ts';
+import { grade } from './grade.ts';
 import type { MeasuredKata, Program } from './katas.ts';
 
 /** Events, by kata, mutant and broken invariant. */
@@ -38,17 +40,30 @@ export const timesTheShortest = (known: ShortestKnown, kata: string, mutant: str
 
 /**
  * Judges each mutant with several seeds and many times the usual effort, and records any new shortest counterexamples.
+ * Python runs only in the sandbox, so its mutants get the usual effort. `onlyPython` leaves the others as they are.
  */
-export async function searchShortest(katas: readonly MeasuredKata[], say: (line: string) => void): Promise<void> {
+export async function searchShortest(
+  judge: Judge,
+  katas: readonly MeasuredKata[],
+  onlyPython: boolean,
+  say: (line: string) => void,
+): Promise<void> {
   const known = readShortestKnown();
   for (const kata of katas) {
     const before = known[kata.slug] ?? {};
     // Mutants that are gone are forgotten.
     const after: ShortestKnown[string] = {};
-    for (const mutant of kata.mutants) {
+    for (const mutant of [...kata.mutants, ...kata.python.mutants]) {
       const lengths = (after[mutant.file] = { ...before[mutant.file] });
-      for (const [invariant, events] of await shortestOf(kata, mutant))
-        lengths[invariant] = Math.min(events, lengths[invariant] ?? Infinity);
+      const inPython = mutant.language === 'python';
+      if (onlyPython && !inPython) continue;
+      for (const seed of seeds) {
+        const found = inPython
+          ? violationsOf(await grade(judge, kata, mutant, { seed }))
+          : await searched(kata, mutant, seed);
+        for (const violation of found)
+          lengths[violation.invariant] = Math.min(lengthOf(violation), lengths[violation.invariant] ?? Infinity);
+      }
       say(`${kata.slug} ${mutant.file}: ${JSON.stringify(lengths)}`);
     }
     writeFileSync(fileOf(kata.slug), `${JSON.stringify(after, null, 2)}\n`);
@@ -58,18 +73,10 @@ export async function searchShortest(katas: readonly MeasuredKata[], say: (line:
 const seeds = [1, 2, 3];
 const effort = 5;
 
-async function shortestOf({ suite, schedules }: MeasuredKata, { source }: Program): Promise<Map<string, number>> {
-  const shortest = new Map<string, number>();
-  for (const seed of seeds) {
-    const session = suite.open(inProcessGuest(source), { seed, schedules, effort });
-    if (session.exploring) await taken(session.exploring(Infinity));
-    else session.explore(Infinity);
-    const result = session.concluding ? await taken(session.concluding()) : session.conclude();
-    if (result.kind !== 'explored') continue;
-    for (const violation of result.violations) {
-      const { invariant } = violation;
-      shortest.set(invariant, Math.min(lengthOf(violation), shortest.get(invariant) ?? Infinity));
-    }
-  }
-  return shortest;
+async function searched({ suite, schedules }: MeasuredKata, { source }: Program, seed: number): Promise<Violation[]> {
+  const session = suite.open(inProcessGuest(source), { seed, schedules, effort });
+  if (session.exploring) await taken(session.exploring(Infinity));
+  else session.explore(Infinity);
+  const result = session.concluding ? await taken(session.concluding()) : session.conclude();
+  return result.kind === 'explored' ? result.violations : [];
 }
