@@ -63,6 +63,7 @@ async function checks(): Promise<void> {
   const cruised = [...folders, 'instrumentation-client.ts'];
   for (const check of [
     { signal, name: 'types and lint', command: process.execPath, args: ['ops/check-code.ts'] },
+    { signal, name: 'Python’s types, lint and format', command: process.execPath, args: ['ops/check-python.ts'] },
     tool('format', 'prettier', '--check', '--log-level', 'warn', '.'),
     tool('dependency rules', 'depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
     tool('unused code', 'knip', '--no-config-hints'),
