@@ -33,6 +33,26 @@ test('a stray byte does not garble the rest of a UTF-8 file', () => {
   expect(decodeSource(Buffer.concat([Buffer.from(source), Buffer.from([0xa9])]))).toBe(`${source}\uFFFD`);
 });
 
+test.each([
+  ['latin1', '# -*- coding: latin-1 -*-\nname = "Zoë"\n'],
+  ['latin1', '# coding: iso-latin-1-unix\nname = "Zoë"\n'],
+  ['cp1252', '# coding=cp1252\r\nprice = "5 €"\r\n'],
+  ['cp1251', '#!/usr/bin/env python3\r\n# vim: set fileencoding=cp1251 :\r\nчасы = 0\r\n'],
+  ['shift_jis', '\n# coding: shift_jis\nname = "論理時計"\n'],
+  // An editor has converted these, and left the line as it was.
+  ['utf-8', '# coding: latin-1\nname = "Zoë"\n'],
+  ['utf-16', '# coding: latin-1\nname = "Zoë"\n'],
+  ['cp1252', '# coding: utf-8\nname = "Zoë"\n'],
+  // After code, it is an ordinary comment.
+  ['cp1252', 'name = "Zoë"\n# coding: cp1251\n'],
+])('Python in %s keeps its letters: %j', (encoding, text) => {
+  expect(decodeSource(iconv.encode(text, encoding))).toBe(text);
+});
+
+test('an unknown encoding in a coding line is named', () => {
+  expect(() => decodeSource(Buffer.from('# coding: klingon\n# Zoë', 'latin1'))).toThrow('unknown encoding klingon');
+});
+
 test('a folder is called a folder', async () => {
   expect(await readSource(tmpdir()).catch(whyUnreadable)).toBe('it is a folder (EISDIR)');
 });
