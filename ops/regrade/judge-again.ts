@@ -1,7 +1,8 @@
 /** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { languageSchema, languages } from '../../contract/languages.ts';
+import { languageSchema } from '../../contract/languages.ts';
 import { judgingQueue } from '../../contract/queue.ts';
+import type { GradeRequest } from '../../contract/request.ts';
 import { decodeText } from '../../contract/text/codec.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { Prisma } from '../../prisma/generated/client.ts';
@@ -15,9 +16,12 @@ export interface Regrading {
   signal: AbortSignal;
 }
 
-/** The hash of today's suite for a kata or its part, or null if the judge fails. Judging an empty source gets it. */
-export async function suiteOfToday(judge: Pick<Judge, 'grade'>, kata: string, part?: string): Promise<string | null> {
-  const verdict = await judge.grade({ kata, part, language: languages[0], source: '' });
+/** The hash of today's suite for a kata or its part in one language, or null if the judge fails. */
+export async function suiteOfToday(
+  judge: Pick<Judge, 'grade'>,
+  asked: Pick<GradeRequest, 'kata' | 'part' | 'language'>,
+): Promise<string | null> {
+  const verdict = await judge.grade({ ...asked, source: '' });
   return verdict.kind === 'internal-error' ? null : verdict.suite;
 }
 

@@ -210,3 +210,19 @@ it('a regrade waits while a worker has somebody’s work to judge', async () => 
   expect(await someoneWaits(database())).toBe(false);
   await database().worker.delete({ where: { id } });
 });
+
+it('a failure in Python is judged again only when Python’s own suite has changed', async () => {
+  const id = await failed(await someActor(), 'pass', { ...oldVerdict, suite: 'python-1' });
+  await database().submission.update({ where: { id }, data: { language: 'python' } });
+  const sources: string[] = [];
+  const judgeWith = (suite: string): Pick<Judge, 'grade'> => ({
+    grade: async ({ language, source }) => (
+      sources.push(source),
+      { ...oldVerdict, suite: language === 'python' ? suite : 'other' }
+    ),
+  });
+  await find({ judge: judgeWith('python-1') });
+  expect(sources).not.toContain('pass');
+  await find({ judge: judgeWith('python-2') });
+  expect(sources).toContain('pass');
+});

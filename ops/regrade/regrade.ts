@@ -1,5 +1,6 @@
 /** A whole regrade, from today's suites to the list of learners who gain a pass. */
 import { findKata } from '../../content/catalogue.ts';
+import { languageRecords } from '../../contract/languages.ts';
 import type { Judge } from '../../grader/judge.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
@@ -23,11 +24,19 @@ const tellMs = 10_000;
 export async function findGains({ database, judge, katas, since, signal, log }: Asked): Promise<Report> {
   const suites: TodaysSuite[] = [];
   for (const kata of katas) {
-    const suite = await suiteOfToday(judge, kata);
-    const part = findKata(kata)?.fromMemory?.part ?? null;
-    const ofPart = part === null ? suite : await suiteOfToday(judge, kata, part);
-    if (suite === null || ofPart === null) log(`Skipping ${kata}: the judge hit an internal error.`);
-    else suites.push({ kata, fromMemory: false, part: null, suite }, { kata, fromMemory: true, part, suite: ofPart });
+    const { languages = [], fromMemory } = findKata(kata) ?? {};
+    const part = fromMemory?.part ?? null;
+    for (const language of languages) {
+      const suite = await suiteOfToday(judge, { kata, language });
+      const ofPart = part === null ? suite : await suiteOfToday(judge, { kata, part, language });
+      if (suite === null || ofPart === null)
+        log(`Skipping ${kata} in ${languageRecords[language].name}: the judge hit an internal error.`);
+      else
+        suites.push(
+          { kata, language, fromMemory: false, part: null, suite },
+          { kata, language, fromMemory: true, part, suite: ofPart },
+        );
+    }
   }
   const left = await listLeft(database, { suites, since });
   const unjudged: string[] = [];

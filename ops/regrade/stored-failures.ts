@@ -1,5 +1,6 @@
 /** The submissions that an older suite failed: those left to judge again, and those that today's suite passes. */
 import { graceMs } from '../../contract/attempt.ts';
+import type { Language } from '../../contract/languages.ts';
 import { Prisma } from '../../prisma/generated/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 
@@ -28,6 +29,8 @@ export interface StoredFailure {
 /** The suite that judges a kata today, in attempts from memory or in the others. */
 export interface TodaysSuite {
   kata: string;
+  /** A suite's hash also covers the language's driver and runtime. */
+  language: Language;
   fromMemory: boolean;
   part: string | null;
   suite: string;
@@ -77,8 +80,9 @@ function read(
       from "Submission" s
       join "Account" account on account.id = s."accountId"
       join "Attempt" attempt on attempt.id = s."attemptId"
-      join jsonb_to_recordset(${JSON.stringify(suites)}::jsonb) as today (kata text, "fromMemory" boolean, part text, suite text)
-        on today.kata = s.kata and today."fromMemory" = (attempt.mode = 'from-memory')
+      join jsonb_to_recordset(${JSON.stringify(suites)}::jsonb)
+        as today (kata text, language text, "fromMemory" boolean, part text, suite text)
+        on today.kata = s.kata and today.language = s.language and today."fromMemory" = (attempt.mode = 'from-memory')
       left join "Regrade" r on r."submissionId" = s.id
       where s.outcome in ('failed', 'crashed', 'rejected', 'exhausted')
         and (${since}::timestamptz is null or s."createdAt" >= ${since}) and ${which}
