@@ -4,6 +4,7 @@
 /** @typedef {{ packages: Record<string, Record<string, any>> }} Lock */
 
 const judgePackages = [
+  '@astral-sh/ruff-wasm-web',
   '@noble/hashes',
   'acorn',
   'acorn-walk',
@@ -14,6 +15,7 @@ const judgePackages = [
   'libpg-query',
   'node',
   'prettier',
+  'pyodide',
   'zod',
 ];
 

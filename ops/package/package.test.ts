@@ -74,8 +74,14 @@ describe('the package', () => {
 
   it('gives the judge its libraries’ own libraries, and nothing of the site', () => {
     const paths = Object.keys(judgeLock(json('package-lock.json')).packages);
-    expect(paths).toEqual(expect.arrayContaining(['node_modules/node-gyp-build', 'node_modules/@esbuild/linux-x64']));
-    expect(paths.filter((path) => /next|prisma|postgres|monaco/.test(path))).toEqual([]);
+    expect(paths).toEqual(
+      expect.arrayContaining([
+        'node_modules/node-gyp-build',
+        'node_modules/@esbuild/linux-x64',
+        'node_modules/pyodide',
+      ]),
+    );
+    expect(paths.filter((path) => /next|prisma|postgres|monaco|pyright/.test(path))).toEqual([]);
   });
 });
 
