@@ -13,7 +13,7 @@ export interface Leak {
 
 /** Suites, solutions, mutants, and the keys for work that people review. */
 const secretPath =
-  /^content\/(katas\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|solutions|[^/]+-key)|spotting\/.*)\.(ts|js|json)$/;
+  /^content\/(katas\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|solutions|[^/]+-key)|spotting\/.*)\.(ts|js|json|py)$/;
 /** A sentence that also appears here is no secret. */
 const publicPath = /^(app|contract|records|content(?!\/(examples|generated|testing)\/))\//;
 const leastLength = 24;
