@@ -4,6 +4,7 @@
 export const guides = {
   learning: 'Learning',
   editor: 'The editor',
+  python: 'Python',
   executions: 'Executions',
   judge: 'The judge',
   reviewing: 'Reviewing',
