@@ -112,7 +112,7 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await page.getByRole('link', { name: 'Katas' }).click();
   await expect(page.getByRole('heading', { name: 'All five requirements are met' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Standing' })).toContainText('5 of 5');
-  await expect(page.getByText(/^To make it stick, repeat .* in \d+ days?\.$/)).toBeVisible();
+  await expect(page.getByText(/^To make it stick, repeat .* in \d+ days?\./)).toBeVisible();
   await takeScreenshots(page, 'home-complete', expectAccessible);
   await follow(page, 'Get your record', /\/standing/);
   await page.getByRole('button', { name: 'Create record' }).click();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { distinctionsOf } from './distinctions.ts';
+import { distinctionsOf, otherLanguageFor } from './distinctions.ts';
 import type { Kata } from '../kata.ts';
 import { staleClaimRecovered } from '../katas/idempotent-payments/suite/rules/failures.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
@@ -21,8 +21,27 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
     analysed('gitlab-2017-01-31'),
     analysed('github-2018-10-21'),
   ];
-  it('is not offered while nobody can earn it', () => {
-    expect(distinction('fluent', ...everyKataTwice)).toBeUndefined();
+  const inPython = ['logical-clocks', 'raft-election', 'idempotent-payments'].map((kata) =>
+    pass(kata, { language: 'python' }),
+  );
+  it('is earned once every coding kata is also passed in Python', () => {
+    expect(distinction('fluent', ...everyKataTwice, ...inPython.slice(1))).toMatchObject({
+      text: expect.stringContaining('4 of 4 katas passed twice, 2 of 3 in two languages.'),
+      state: { kind: 'open' },
+    });
+    expect(distinction('fluent', ...everyKataTwice, ...inPython).state.kind).toBe('earned');
+  });
+  it('is not offered if a kata has one language only', () => {
+    const katas = allOpen.map((kata) => ({ ...kata, languages: kata.languages.filter((one) => one !== 'python') }));
+    expect(distinctionsOf(everyKataTwice, katas).map(({ id }) => id)).not.toContain('fluent');
+  });
+  it('names the language that a kata still lacks', () => {
+    const raft = allOpen.find(({ slug }) => slug === 'raft-election')!;
+    const practised = submission(attempt(raft.slug, 'practice'), { language: 'python' });
+    expect(otherLanguageFor([], raft)).toBeNull();
+    expect(otherLanguageFor([...everyKataTwice, practised], raft)).toBe('python');
+    expect(otherLanguageFor(inPython, raft)).toBe('typescript');
+    expect(otherLanguageFor([...everyKataTwice, ...inPython], raft)).toBeNull();
   });
   it('needs two attempts that count, in a catalogue that lacks no language', () => {
     const prose = allOpen.filter(({ languages }) => languages.length === 0);

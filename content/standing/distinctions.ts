@@ -1,5 +1,5 @@
 /** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
-import { languageRecords } from '../../contract/languages.ts';
+import { type Language, languageRecords } from '../../contract/languages.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
 import type { Kata } from '../kata.ts';
 import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
@@ -28,7 +28,18 @@ const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRec
     .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts' && record.part === null)
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 
-/** Fluency is offered only once every coding kata has a second language to earn it in. */
+/** The families of languages in which the kata has a pass that counts. */
+const familiesPassed = (records: readonly StandingRecord[], kata: string): Set<string> =>
+  new Set(inTime(records, kata).map(({ language }) => languageRecords[language].family));
+
+/** The language in which one more pass brings Fluent closer. Null unless the kata is passed in exactly one family. */
+export function otherLanguageFor(records: readonly StandingRecord[], { slug, languages }: Kata): Language | null {
+  const passed = familiesPassed(records, slug);
+  if (passed.size !== 1) return null;
+  return languages.find((language) => !passed.has(languageRecords[language].family)) ?? null;
+}
+
+/** Fluency is offered only if every coding kata has a second language to earn it in. */
 const canBeFluent = (katas: readonly Kata[]): boolean =>
   katas.every(({ languages }) => new Set(languages.map((language) => languageRecords[language].family)).size !== 1);
 
@@ -43,13 +54,11 @@ function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Di
     ).length;
   const code = katas.filter(({ languages }) => languages.length > 0);
   const twice = katas.filter((kata) => timesOf(kata) >= 2).length;
-  const inTwoLanguages = code.filter(
-    ({ slug }) => new Set(inTime(records, slug).map(({ language }) => languageRecords[language].family)).size >= 2,
-  ).length;
+  const inTwoLanguages = code.filter(({ slug }) => familiesPassed(records, slug).size >= 2).length;
   return {
     id: 'fluent',
     title: 'Fluent',
-    text: `${twice} of ${katas.length} katas passed twice, ${inTwoLanguages} of ${code.length} in two languages.`,
+    text: `${twice} of ${katas.length} katas passed twice, ${inTwoLanguages} of ${code.length} in two languages. TypeScript and JavaScript count as one.`,
     state:
       twice === katas.length && inTwoLanguages === code.length
         ? { kind: 'earned', submission: null }
