@@ -144,7 +144,11 @@ describe('a learner’s record list', () => {
     const attempt = await makeAttempt(actor);
     const violations = [{ invariant: 'stamps-never-change' }, { invariant: 'later-one' }];
     await handIn(actor, attempt, later(1), { ...common(attempt.kata), kind: 'failed', violations });
-    await handIn(actor, attempt, later(2), { ...common(attempt.kata), kind: 'crashed', error: 'TypeError: x' });
+    await handIn(actor, attempt, later(2), {
+      ...common(attempt.kata),
+      kind: 'crashed',
+      error: 'TypeError: x\n  line 43, in receive',
+    });
     await handIn(actor, attempt, later(3), null);
     expect((await selectRecords(actor)).records).toMatchObject([
       { outcome: 'failed', headline: ruleTitle, bonus: [] },

@@ -100,7 +100,7 @@ const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
     select s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
       coalesce(v.kind, s.state::text) as outcome, v.part,
-      coalesce(v.error, v.message, v.resource) as headline, v.unfinished, v.stages, opening.rule,
+      coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, opening.rule,
       jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', opening.rule))#>>'{}' as title,
       coalesce(v.schedules, s."schedulesExplored") as schedules,
       coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"

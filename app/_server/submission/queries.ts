@@ -81,7 +81,7 @@ export async function listSubmissions(
   // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
   const rows = await database().$queryRaw<(Omit<SubmissionRow, 'shown' | 'summary'> & Gist)[]>`
     select id, kata, language, "createdAt", state::text as state, outcome,
-      coalesce(v.violations#>>'{0,invariant}', v.error, v.message, v.resource) as headline,
+      coalesce(v.violations#>>'{0,invariant}', split_part(v.error, chr(10), 1), v.message, v.resource) as headline,
       coalesce(v.schedules, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,

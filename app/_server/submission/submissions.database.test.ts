@@ -179,7 +179,12 @@ it('lists a learner’s own submissions, newest first, with their outcomes', asy
   const common = { ...internalErrorVerdict({ id: '', kata: solution.kata }), schedules: 7 };
   const ids = [await submit(actor), await submit(actor), await submit(actor)];
   await submit(other);
-  await judged(ids[0]!, { ...common, kind: 'crashed', error: 'TypeError: x is undefined', line: 3 });
+  await judged(ids[0]!, {
+    ...common,
+    kind: 'crashed',
+    error: 'TypeError: x is undefined\n  line 3, in receive',
+    line: 3,
+  });
   await judged(ids[1]!, {
     ...common,
     kind: 'passed',

@@ -1,5 +1,6 @@
 /** Explains why an execution ended before any rule was judged. Verdicts and runs share it. */
 import { visibleText } from '../../../content/words/visible-text.ts';
+import { Thrown } from './thrown.tsx';
 import { type Ending, explainEnding, lineOf } from './words.ts';
 
 export interface LineLinks {
@@ -12,12 +13,11 @@ export function EndingView({ ending, lineNow, onReveal }: { ending: Ending } & L
   const place = lineOf(ending);
   return (
     <>
-      <p
-        className={`explain mt-2 ${ending.kind === 'crashed' ? 'font-mono text-13' : ''}`}
-        translate={ending.kind === 'crashed' ? 'no' : undefined}
-      >
-        {explainEnding(ending)}
-      </p>
+      {ending.kind === 'crashed' ? (
+        <Thrown error={ending.error} />
+      ) : (
+        <p className="explain mt-2">{explainEnding(ending)}</p>
+      )}
       {place && <Place {...place} {...{ lineNow, onReveal }} />}
       {ending.kind === 'internal-error' && (
         <p className="mt-2 text-12 text-ink-3">

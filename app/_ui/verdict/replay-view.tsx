@@ -3,7 +3,6 @@
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { ofKata } from '../../../content/words/lookup.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
 import type { ReplayFinding, ReplayReport } from '../../../contract/run-report.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -21,6 +20,7 @@ import { LocalTime } from './local-time.tsx';
 import { answerOf, type ReplayAnswer } from './replay-words.ts';
 import { withoutIdleTimers } from './up-to.ts';
 import { Pointers } from './violation-view.tsx';
+import { Thrown } from './thrown.tsx';
 
 interface ReplayViewProps extends LineLinks {
   report: ReplayReport;
@@ -61,9 +61,7 @@ function Found({ kata, found, ...links }: { kata: string; found: ReplayFinding }
     case 'crashed':
       return (
         <>
-          <p className="explain mt-2 font-mono text-13" translate="no">
-            {visibleText(found.error)}
-          </p>
+          <Thrown error={found.error} />
           <Place line={found.line} {...links} />
           {found.counterexample && <UpToTheThrow kata={kata} counterexample={found.counterexample} />}
         </>

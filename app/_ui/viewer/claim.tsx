@@ -80,7 +80,7 @@ function sentenceOf(execution: Execution, onPick: (event: number) => void) {
     case 'crash':
       return (
         <span className="font-mono text-13" translate="no">
-          {visibleText(execution.error)}
+          {visibleText(execution.error).split('\n', 1)[0]}
         </span>
       );
     case 'sample':

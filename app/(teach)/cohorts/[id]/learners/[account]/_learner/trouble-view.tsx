@@ -22,7 +22,7 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
   const counterexample = shown.kind === 'violation' ? shown.violation.counterexample : shown.counterexample;
   const code = (
     <>
-      {shown.kind === 'ending' && <p className="explain wrap-anywhere">{visibleText(shown.text)}</p>}
+      {shown.kind === 'ending' && <p className="explain whitespace-pre-wrap">{visibleText(shown.text)}</p>}
       {line !== null && <Excerpt line={line} lines={excerptOf(source, line)} broke={rule !== null} />}
       {line === null && shown.kind === 'violation' && shown.violation.within && (
         <p className="mt-3 text-13 wrap-anywhere text-ink-2">
