@@ -30,9 +30,9 @@ it('offers the language last used for this kata, or else for any kata', async ()
   const { id: attemptId, kata } = await someAttempt(database(), actor.id, { kata: 'raft-election' });
   const createdAt = after(startedAt, 1000);
   await database().submission.create({
-    data: { accountId: actor.id, attemptId, kata, language: 'typescript', source, createdAt },
+    data: { accountId: actor.id, attemptId, kata, language: 'python', source, createdAt },
   });
-  expect(await lastFor('idempotent-payments')).toBe('typescript');
+  expect(await lastFor('idempotent-payments')).toBe('python');
   expect(await lastFor('logical-clocks')).toBe('javascript');
   expect(await lastFor('logical-clocks', await someActor())).toBeNull();
 });

@@ -2,7 +2,6 @@
  * Syntax colours, line by line. It runs in the browser only: a crafted source can make the highlighter's regular
  * expressions slow.
  */
-import typescript from 'highlight.js/lib/languages/typescript';
 import { createLowlight, type LanguageFn } from 'lowlight';
 import { languageRecords, type Language, type LanguageRecord } from '../../../../../../contract/languages.ts';
 
@@ -11,8 +10,12 @@ export interface Token {
   className: string;
 }
 
-const grammars: Record<LanguageRecord['grammar'], LanguageFn> = { typescript };
-const lowlight = createLowlight(grammars);
+/** Each grammar is a download of its own, so a page fetches only those that it shows. */
+const grammars: Record<LanguageRecord['grammar'], () => Promise<{ default: LanguageFn }>> = {
+  typescript: () => import('highlight.js/lib/languages/typescript'),
+  python: () => import('highlight.js/lib/languages/python'),
+};
+const lowlight = createLowlight();
 type Nodes = ReturnType<typeof lowlight.highlight>['children'];
 
 const tokensOf = (nodes: Nodes, className: string): Token[] =>
@@ -21,8 +24,10 @@ const tokensOf = (nodes: Nodes, className: string): Token[] =>
     return node.type === 'element' ? tokensOf(node.children, [node.properties['className']].flat().join(' ')) : [];
   });
 
-export function colourLines(lines: readonly string[], language: Language): Token[][] {
-  const tree = lowlight.highlight(languageRecords[language].grammar, lines.join('\n'));
+export async function colourLines(lines: readonly string[], language: Language): Promise<Token[][]> {
+  const { grammar } = languageRecords[language];
+  if (!lowlight.registered(grammar)) lowlight.register(grammar, (await grammars[grammar]()).default);
+  const tree = lowlight.highlight(grammar, lines.join('\n'));
   const coloured: Token[][] = [[]];
   for (const { text, className } of tokensOf(tree.children, ''))
     text.split('\n').forEach((part, index) => {

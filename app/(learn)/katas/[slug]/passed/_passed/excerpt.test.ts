@@ -17,3 +17,14 @@ test('only code is marked, with any line endings', () => {
   expect(lines).toHaveLength(4);
   expect(linesWith(lines, ['save'])).toEqual([4]);
 });
+
+test('marks skip Python’s comments and imports, but not a private field of JavaScript', () => {
+  const lines = [
+    'from raft_election import vote',
+    '    # a vote',
+    '"""One vote."""',
+    'self.vote = None',
+    '  #vote = null;',
+  ];
+  expect(linesWith(lines, ['vote'])).toEqual([4, 5]);
+});

@@ -10,10 +10,13 @@ const lead = 2;
 
 export const linesOf = (source: string): string[] => source.trimEnd().split(/\r\n|\r|\n/);
 
+/** In any of our languages. */
+const commentOrImport = /^(\/[/*]|\*|#(\s|$)|"""|import\b|from\s+[\w.]+\s+import\b)/;
+
 /** The lines that contain one of `words`, except comments and imports. */
 export const linesWith = (lines: readonly string[], words: readonly string[]): number[] =>
   lines.flatMap((line, at) =>
-    !/^(\/[/*]|\*|import\b)/.test(line.trimStart()) && words.some((word) => line.includes(word)) ? [at + 1] : [],
+    !commentOrImport.test(line.trimStart()) && words.some((word) => line.includes(word)) ? [at + 1] : [],
   );
 
 /** The `size` lines with the most marks, the earliest among equals. `marked` is in ascending order. */

@@ -18,11 +18,13 @@ export function Listing({ lines, language, marked, excerpt: { first, last } }: L
   const text = lines.join('\n');
   useEffect(() => {
     let gone = false;
-    import('./colour-lines.ts').then(
-      ({ colourLines }) => gone || setColoured({ text, tokens: colourLines(text.split('\n'), language) }),
-      // Plain text will do.
-      () => undefined,
-    );
+    import('./colour-lines.ts')
+      .then(({ colourLines }) => colourLines(text.split('\n'), language))
+      .then(
+        (tokens) => gone || setColoured({ text, tokens }),
+        // Plain text will do.
+        () => undefined,
+      );
     return () => void (gone = true);
   }, [text, language]);
   const tokens = coloured?.text === text ? coloured.tokens : null;

@@ -20,8 +20,10 @@ interface OtherSolutionsProps extends NonNullable<Passed['compared']> {
 const excerptLines = 16;
 
 export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherSolutionsProps) {
-  const isOwnLanguage = ({ language }: KataSolution) => Number(language === own.language);
-  const solutions = listed.toSorted((a, b) => isOwnLanguage(b) - isOwnLanguage(a));
+  const { family } = languageRecords[own.language];
+  const nearness = ({ language }: KataSolution) =>
+    Number(language === own.language) + Number(languageRecords[language].family === family);
+  const solutions = listed.toSorted((a, b) => nearness(b) - nearness(a));
   const other = solutions.find(({ id }) => id === chosen) ?? solutions[0];
   if (other === undefined) return null;
   const hrefOf = ({ id }: KataSolution, all: boolean) => `?solution=${id}${all ? '&whole=1' : ''}`;
