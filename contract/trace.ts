@@ -93,5 +93,7 @@ export const traceSchema = z.object({
    * The places, in order, at which there were too many events to keep. Absent if there are none, and in older verdicts.
    */
   omitted: z.array(omittedSchema).optional(),
+  /** How the submission's language spells the names in this trace: `{ votedFor: 'voted_for' }`. Absent for JavaScript. */
+  spelling: z.record(z.string(), z.string()).optional(),
 });
 export type Trace = z.infer<typeof traceSchema>;

@@ -5,6 +5,13 @@
 /** Maps whole words and phrases to their replacements. The longest match wins, and no replacement is read again. */
 export type Vocabulary = Readonly<Record<string, string>>;
 
+/** What the judge needs to word a result in one language. */
+export interface Wording {
+  sentences: Vocabulary;
+  /** Single words, which travel with each trace for the viewer. */
+  spelling: Vocabulary;
+}
+
 /** One replacement: `length` characters from index `at` become `text`. */
 export interface Rewording {
   at: number;

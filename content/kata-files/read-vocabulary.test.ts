@@ -1,11 +1,10 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { translate } from '../../contract/vocabulary.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { promptFaults } from '../testing/prompt-faults.ts';
 import { readKataTexts, textsIn } from './read-kata.ts';
-import { readRules } from './read-rules.ts';
-import { readTable, readVocabulary } from './read-vocabulary.ts';
+import { readRules, ruleIn } from './read-rules.ts';
+import { readTable } from './read-vocabulary.ts';
 
 /** Names in camelCase, error codes, and JavaScript's own words. */
 const javaScript =
@@ -24,8 +23,11 @@ describe.each(judgedKatas.filter(({ languages }) => languages.includes('python')
     });
 
     test('the rules use no word of JavaScript’s', () => {
-      const words = rules.flatMap(({ title, explanation, source }) => [title, explanation, source]).join('\n');
-      expect(translate(words, readVocabulary(folder, 'python', 'verdicts')).match(javaScript)).toBeNull();
+      const words = rules
+        .map((rule) => ruleIn('python', slug, rule))
+        .flatMap(({ title, explanation, source }) => [title, explanation, source])
+        .join('\n');
+      expect(words.match(javaScript)).toBeNull();
     });
 
     test('the prompt keeps its markers and its budget of words', () => {

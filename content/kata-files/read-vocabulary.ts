@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { languageRecords, type Language } from '../../contract/languages.ts';
-import type { Vocabulary } from '../../contract/vocabulary.ts';
+import type { Vocabulary, Wording } from '../../contract/vocabulary.ts';
 
 const entries = z.record(z.string().min(1), z.string()).default({});
 
@@ -14,6 +14,8 @@ const tableSchema = z.strictObject({
   texts: entries,
   /** The same, for the judge's sentences and the rules' texts. */
   verdicts: entries,
+  /** Single words that the viewer shows, other than names. */
+  viewer: entries,
 });
 type Table = z.infer<typeof tableSchema>;
 
@@ -24,7 +26,14 @@ export function readTable(folder: string, language: Language): Table {
 }
 
 /** Adds the kata's own table to the one in content/words, which all katas share. */
-export function readVocabulary(folder: string, language: Language, use: 'texts' | 'verdicts'): Vocabulary {
+export function readVocabulary(folder: string, language: Language, use: Exclude<keyof Table, 'names'>): Vocabulary {
   const [shared, own] = [readTable(join(folder, '..', '..'), language), readTable(folder, language)];
   return { ...shared.names, ...shared[use], ...own.names, ...own[use] };
+}
+
+/** Undefined for a language that needs no rewording. */
+export function readWording(folder: string, language: Language): Wording | undefined {
+  const sentences = readVocabulary(folder, language, 'verdicts');
+  if (Object.keys(sentences).length === 0) return undefined;
+  return { sentences, spelling: readVocabulary(folder, language, 'viewer') };
 }

@@ -2,7 +2,8 @@
  * A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never
  * leaves the server.
  */
-import { readRules } from '../../../content/kata-files/read-rules.ts';
+import { readRules, ruleIn } from '../../../content/kata-files/read-rules.ts';
+import { languageSchema } from '../../../contract/languages.ts';
 import type { Explained, SubmissionState } from '../../../contract/progress.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import type { Submission } from '../../../prisma/generated/client.ts';
@@ -10,7 +11,7 @@ import type { Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';
 import { submissionState, type StateRow } from './state.ts';
 
-export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'createdAt'>;
+export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'createdAt' | 'language'>;
 
 /** A learner remembers no further back, and each verdict has to be unpacked. */
 const earlierMax = 50;
@@ -27,7 +28,7 @@ export async function shownState(
   const rules = rulesOf(verdict);
   // A rule's explanation restates the prompt, so an attempt from memory gets none.
   if (hidings.some(({ kata }) => kata === row.kata)) return rules ? withheld(verdict, rules) : state;
-  const told = { ...state, explained: await explain(row.kata, verdict) };
+  const told = { ...state, explained: await explain(row, verdict) };
   if (!rules || verdict.kind !== 'passed') return told;
   const broken = await selectBrokenSinceLastPass(row);
   const ids = rules.filter(({ id, outcome }) => outcome === 'held' && broken.has(id)).map(({ id }) => id);
@@ -35,11 +36,12 @@ export async function shownState(
 }
 
 /** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
-async function explain(kata: string, verdict: Verdict): Promise<Explained | undefined> {
+async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<Explained | undefined> {
   const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
   if (shown.size === 0) return undefined;
   const rules = (await readRules())[kata]?.filter(({ id }) => shown.has(id)) ?? [];
-  return Object.fromEntries(rules.map(({ id, title, explanation }) => [id, { title, why: explanation }]));
+  const worded = rules.map((rule) => ruleIn(languageSchema.parse(language), kata, rule));
+  return Object.fromEntries(worded.map(({ id, title, explanation }) => [id, { title, why: explanation }]));
 }
 
 /**

@@ -19,7 +19,7 @@ type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; h
 const tables = {
   submission: Prisma.sql`
     select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
-      "attemptId", "schedulesExplored", "schedulesPlanned", verdict
+      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict
     from "Submission"`,
   run: Prisma.sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
 };

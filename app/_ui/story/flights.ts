@@ -3,7 +3,7 @@ import { isUnreceived, messagesSent } from '../../../content/words/messages.ts';
 import { moment, type TimeUnit } from '../../../content/words/moment.ts';
 import type { Names } from '../../../content/words/names.ts';
 import { openSpans, type Span } from '../../../content/words/open-spans.ts';
-import { inLine } from '../../../content/words/reading.ts';
+import { typeInLine } from '../../../content/words/spelling.ts';
 import type { Flight } from '../../../content/words/state-view.ts';
 import type { Trace, TraceMessage } from '../../../contract/trace.ts';
 
@@ -22,7 +22,7 @@ export function flightsOf(trace: Trace, names: Names, time: TimeUnit): (index: n
       const since = from === index ? 'now' : `since ${moment(trace.events[from]!.at, time)}`;
       if (!message) return { what: 'message', from: names.short(trace.events[from]!.node), to: '?', since };
       return {
-        what: inLine(message.type ?? 'message', 40),
+        what: typeInLine(trace, message.type ?? 'message', 40),
         from: names.short(message.from),
         to: names.short(message.to),
         since: message.arrives?.length === 0 ? `${since}, will be lost` : since,

@@ -1,6 +1,7 @@
 /** Labels for broken rules about the answer that a client gets. */
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inLine, textIn } from '../../../words/reading.ts';
+import { spelt } from '../../../words/spelling.ts';
 import { answerInWords, isError, resultOf } from './calls.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';
 import { inMoney } from './money.ts';
@@ -126,6 +127,7 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
   'keys-expire': (moment) => yetAnswers(moment, 'its key had expired, yet', 'key expired'),
   'failure-modes-hold': unlikeTheTable,
   'four-failure-modes': unlikeTheTable,
-  'never-rejects': () => breach('rejects', 'rejects', 'instead of answering'),
+  'never-rejects': ({ scene: { trace } }) =>
+    breach(spelt(trace, 'rejects'), spelt(trace, 'rejects'), 'instead of answering'),
   'stale-claim-recovered': (moment) => yetAnswers(moment, 'claim abandoned, yet', 'stale claim'),
 };

@@ -1,7 +1,7 @@
 /** Lists a trace's calls, each at the moment it takes effect. */
 import type { Trace } from '../../../../contract/trace.ts';
 import type { CallRow } from '../../../words/kata-words.ts';
-import { askInWords, isAsked, resultOf } from './calls.ts';
+import { askInWords, isAsked, resultInWords } from './calls.ts';
 
 export const callHeads = ['ms', 'From', 'Call', 'Result'] as const;
 
@@ -11,6 +11,8 @@ export function callRowsOf(trace: Trace): CallRow[] {
     if (kind !== 'receive' || !message || !isAsked(trace, message)) return [];
     const answer = sent?.[0];
     const from = lanes[message.from]!.split(' ').at(-1)!;
-    return [{ event, at, from, call: askInWords(message), answer: answer ? resultOf(answer) : 'not received' }];
+    return [
+      { event, at, from, call: askInWords(message), answer: answer ? resultInWords(trace, answer) : 'not received' },
+    ];
   });
 }

@@ -2,6 +2,7 @@
 import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
 import { inLine, member, numberIn, textIn } from '../../../words/reading.ts';
 import type { MessageWords } from '../../../words/telling.ts';
+import { spelt, typeInLine } from '../../../words/spelling.ts';
 import { inMoney, type Money, moneyIn } from './money.ts';
 
 export interface Call {
@@ -69,6 +70,9 @@ export function resultOf({ type = '' }: TraceMessage): string {
   return inLine(arrow < 0 ? type : type.slice(arrow + 3), 40);
 }
 
+/** The result as the submission's language spells it: "True", "StoreUnavailable". */
+export const resultInWords = (trace: Trace, message: TraceMessage): string => spelt(trace, resultOf(message));
+
 /** Whether an answer is an error code, rather than a result. */
 export const isError = ({ type = '' }: TraceMessage): boolean => !type.includes(' → ');
 
@@ -90,7 +94,7 @@ export function failureOf(message: TraceMessage): MessageWords {
 export function paymentMessage(trace: Trace, message: TraceMessage): MessageWords {
   if (isAsked(trace, message)) return { label: askInWords(message), brief: callOf(message).name };
   if (isError(message)) return failureOf(message);
-  const result = resultOf(message);
+  const result = resultInWords(trace, message);
   // The legend calls an in-progress record a claim.
-  return { label: inLine(message.type, 24), brief: result === 'in_progress' ? 'claim' : result };
+  return { label: typeInLine(trace, message.type ?? '', 24), brief: result === 'in_progress' ? 'claim' : result };
 }

@@ -7,13 +7,21 @@ import { living, type StoredRecord, type Write } from './records.ts';
 /** Only the most recently written keys get a table, because a submission may write thousands. */
 const mostKeys = 4;
 
-/** `writes` must be in event order. */
-export function recordTables(writes: readonly Write[]): (index: number, at: number) => StatePart[] {
+/** `writes` must be in event order. `say` spells a name for the submission's language. */
+export function recordTables(
+  writes: readonly Write[],
+  say = (word: string) => word,
+): (index: number, at: number) => StatePart[] {
   const latestUpTo = latestByKey(writes);
-  return (index, at) => latestUpTo(index).map((write) => recordTable(write, index, at));
+  return (index, at) => latestUpTo(index).map((write) => recordTable(write, index, at, say));
 }
 
-function recordTable({ event, key, record, before, beforeAt }: Write, index: number, at: number): StatePart {
+function recordTable(
+  { event, key, record, before, beforeAt }: Write,
+  index: number,
+  at: number,
+  say: (word: string) => string,
+): StatePart {
   const now = living(record, at);
   const row = (name: string, read: (record: StoredRecord, seenAt: number) => string): StateRow => {
     const [then, text] = [before ? read(before, beforeAt ?? at) : 'none', now ? read(now, at) : 'none'];
@@ -30,8 +38,8 @@ function recordTable({ event, key, record, before, beforeAt }: Write, index: num
     rows: [
       row('status', ({ status }) => status),
       row('written by', ({ by }) => by),
-      ...((now ?? before)?.created === undefined ? [] : [row('createdAt', ({ created }) => timeOf(created))]),
-      row('answer', ({ response }) => response ?? 'null'),
+      ...((now ?? before)?.created === undefined ? [] : [row(say('createdAt'), ({ created }) => timeOf(created))]),
+      row('answer', ({ response }) => response ?? say('null')),
       row('expires', ({ expires }, seenAt) =>
         expires === null ? '–' : `in ${duration(Math.max(0, expires - seenAt))}`,
       ),

@@ -1,7 +1,8 @@
 /** Words for a request's events: what its handler receives, and what it does next. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import { inLine, textIn } from '../../../words/reading.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
+import { capitalised, inLine, textIn } from '../../../words/reading.ts';
 import type { EventWords } from '../../../words/telling.ts';
+import { spelt, typeInLine } from '../../../words/spelling.ts';
 import { answerInWords, askInWords, failureOf, isError } from './calls.ts';
 import { orderInWords } from './orders.ts';
 import type { PaymentsScene } from './scene.ts';
@@ -16,7 +17,7 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
       return { deed: `Arrives (${order.label.join(' ')})`, outcome, ...order };
     }
     case 'receive':
-      return { deed: `Receives ${heardInWords(event)}`, outcome, ...words };
+      return { deed: `Receives ${heardInWords(scene.trace, event)}`, outcome, ...words };
     case 'timer':
       return { deed: 'Wakes up', outcome, ...words };
     case 'crash': {
@@ -29,7 +30,7 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
       };
     }
     default:
-      return 'answer' in event.state ? ends(event) : { deed: 'Continues', outcome, ...words };
+      return 'answer' in event.state ? ends(scene.trace, event) : { deed: 'Continues', outcome, ...words };
   }
 }
 
@@ -46,9 +47,9 @@ function charging(scene: PaymentsScene, index: number): Pick<EventWords, 'label'
   return { label: [call], brief: call.split(' ')[0]! };
 }
 
-function heardInWords({ message }: TraceEvent): string {
+function heardInWords(trace: Trace, { message }: TraceEvent): string {
   if (!message) return 'an answer';
-  return isError(message) ? failureOf(message).label : inLine(message.type, 24);
+  return isError(message) ? failureOf(message).label : typeInLine(trace, message.type ?? '', 24);
 }
 
 /** "calls create 19.99 EUR without a claim"; empty if it calls nothing. */
@@ -61,11 +62,12 @@ function callsInWords({ unclaimed, unrecognised }: PaymentsScene, { sent = [] }:
   return calls.length === 0 ? '' : `calls ${calls.join(' and ')}`;
 }
 
-function ends({ state }: TraceEvent): EventWords {
+function ends(trace: Trace, { state }: TraceEvent): EventWords {
   const { answer, body, lost } = state;
   if (answer === 'rejected') {
     const error = textIn(state, 'error') ?? 'an error';
-    return { deed: 'Rejects', outcome: inLine(error, 80), label: ['rejects:', inLine(error, 24)], brief: 'rejects' };
+    const brief = spelt(trace, 'rejects');
+    return { deed: capitalised(brief), outcome: inLine(error, 80), label: [`${brief}:`, inLine(error, 24)], brief };
   }
   if (answer === 'none') return { deed: 'Times out', outcome: 'no answer', label: ['no answer'], brief: 'no answer' };
   if (typeof answer === 'string')

@@ -1,8 +1,8 @@
 /** Words for events at the store and the processor, which all requests share. */
-import type { TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import { duration } from '../../../words/moment.ts';
 import type { EventWords } from '../../../words/telling.ts';
-import { askInWords, callOf, failureOf, isError, resultOf } from './calls.ts';
+import { askInWords, callOf, failureOf, isError, resultInWords, resultOf } from './calls.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { PaymentsScene } from './scene.ts';
 
@@ -15,7 +15,7 @@ export function storeEvent(scene: PaymentsScene, index: number, message: TraceMe
   const letter = scene.names.short(message.from);
   const deed = `Receives ${letter}’s ${askInWords(message)}`;
   const answer = event.sent?.[0];
-  const outcome = answerInText(event);
+  const outcome = answerInText(scene.trace, event);
   if (answer && isError(answer)) return { deed, outcome, label: [failureOf(answer).label], brief: 'fails' };
   const write = scene.writeAt.get(index);
   if (!write) {
@@ -35,7 +35,7 @@ export function storeEvent(scene: PaymentsScene, index: number, message: TraceMe
 
 export function processorEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
   const event = scene.trace.events[index]!;
-  const words = scene.moveAt.has(index) ? moved(scene, index) : unmoved(event);
+  const words = scene.moveAt.has(index) ? moved(scene, index) : unmoved(scene.trace, event);
   return { deed: `Receives ${scene.names.short(message.from)}’s ${askInWords(message)}`, ...words };
 }
 
@@ -49,21 +49,21 @@ function moved({ trace, moves, moveAt }: PaymentsScene, index: number): Outcome 
   const all = sofar.length > 1 ? `${sumInMoney(sofar.flatMap((one) => one.money ?? []))} total` : null;
   const answer = event.sent?.[0];
   const unheard = !answer ? 'reply not received' : isError(answer) ? `but ${failureOf(answer).label}` : null;
-  const outcome = [`${amount} charged`, all, answerInText(event)].filter((part) => part !== null).join(', ');
+  const outcome = [`${amount} charged`, all, answerInText(trace, event)].filter((part) => part !== null).join(', ');
   return { outcome, label: [`${amount} charged`, all ?? unheard].filter((line) => line !== null), brief: amount };
 }
 
 /** A failed charge, or a repeated one that the processor recognised. */
-function unmoved(event: TraceEvent): Outcome {
+function unmoved(trace: Trace, event: TraceEvent): Outcome {
   const [answer] = event.sent ?? [];
-  const outcome = `${answerInText(event)}, no money moved`;
+  const outcome = `${answerInText(trace, event)}, no money moved`;
   if (!answer) return { outcome, label: ['no money moved'], brief: 'nothing moved' };
   if (isError(answer)) return { outcome, label: [failureOf(answer).label], brief: failureOf(answer).brief };
   return { outcome, label: [`${resultOf(answer)} again,`, 'no money moved'], brief: `${resultOf(answer)} again` };
 }
 
-function answerInText({ sent }: TraceEvent): string {
+function answerInText(trace: Trace, { sent }: TraceEvent): string {
   const answer = sent?.[0];
   if (!answer) return 'the reply is never received';
-  return isError(answer) ? failureOf(answer).label : `answers ${resultOf(answer)}`;
+  return isError(answer) ? failureOf(answer).label : `answers ${resultInWords(trace, answer)}`;
 }

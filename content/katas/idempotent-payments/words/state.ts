@@ -2,6 +2,7 @@
 import { duration } from '../../../words/moment.ts';
 import type { Scene } from '../../../words/scene.ts';
 import type { PartsReader } from '../../../words/state-view.ts';
+import { spelt } from '../../../words/spelling.ts';
 import { keyLivesMs, moneyTable } from './money-table.ts';
 import { keyInShort } from './orders.ts';
 import { recordTables } from './record-table.ts';
@@ -11,7 +12,7 @@ import { type PaymentsScene, paymentsSceneOf } from './scene.ts';
 
 export function paymentsState(base: Scene): PartsReader {
   const scene = paymentsSceneOf(base);
-  const recordsAfter = recordTables([...scene.writeAt.values()]);
+  const recordsAfter = recordTables([...scene.writeAt.values()], (word) => spelt(scene.trace, word));
   const requests = requestsAfter(scene);
   return (index) => ({
     parts: [

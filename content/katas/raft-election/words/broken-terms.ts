@@ -3,6 +3,7 @@ import { bringsBack, takesDown } from '../../../../contract/faults.ts';
 import type { TraceMessage } from '../../../../contract/trace.ts';
 import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { inLine, member } from '../../../words/reading.ts';
+import { spelt } from '../../../words/spelling.ts';
 import { logEndInWords } from './logs.ts';
 import { purposeOf, termOf } from './messages.ts';
 import { earlierWhere, leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
@@ -72,11 +73,12 @@ export function restartsHalfSaved(rule: string, moment: Moment): Breach | null {
 }
 
 /** Older traces do not name the field. */
-function invalidState({ event: { state, ledger } }: Moment): Breach {
+function invalidState({ scene, event: { state, ledger } }: Moment): Breach {
   const field = ledger?.malformed ?? (roles.has(state.state) ? 'log' : 'state');
   if (field === 'log') return breach('wrong log', 'starts with a wrong log');
   if (field === 'id') return breach('wrong id', 'starts with a wrong id');
-  if (field === 'currentTerm' || field === 'votedFor') return breach('invalid state', `${field} is invalid`);
+  if (field === 'currentTerm' || field === 'votedFor')
+    return breach('invalid state', `${spelt(scene.trace, field)} is invalid`);
   return breach('invalid state', `state is ${inLine(JSON.stringify(state.state), 15)}`);
 }
 

@@ -2,6 +2,7 @@
 import type { TraceMessage } from '../../../../contract/trace.ts';
 import { enumerated } from '../../../words/reading.ts';
 import type { EventWords } from '../../../words/telling.ts';
+import { spelt } from '../../../words/spelling.ts';
 import { isBehind } from './logs.ts';
 import { type Purpose, purposeOf, termOf } from './messages.ts';
 import { type Moment, selfOf, standsInShort, tallyOf, won } from './moment.ts';
@@ -46,7 +47,7 @@ function answersRequest(moment: Moment, message: TraceMessage): EventWords {
   const { scene, event, index } = moment;
   const asker = scene.names.id(message.from);
   const reply = event.sent?.find((one) => one.type === 'RequestVoteReply' && one.to === message.from);
-  const changed = changes(moment).filter((one) => !one.startsWith('votedFor'));
+  const changed = changes(moment).filter((one) => !one.startsWith(spelt(scene.trace, 'votedFor')));
   const all = (outcome: string): string => [...changed, outcome].join(', ');
   if (!reply) return said('', all('does not answer'), [`does not answer node ${asker}`], 'no answer');
   if (purposeOf(reply) === 'grants') {
@@ -97,13 +98,13 @@ export function changeInShort({ was, is }: Moment): string {
 }
 
 /** How an event changed a node's state, regardless of the cause. */
-export function changes({ was, is }: Moment): string[] {
+export function changes({ scene: { trace }, was, is }: Moment): string[] {
   if (!was) return [];
   const found: string[] = [];
   if (was.term !== is.term && is.term !== null)
     found.push(`${is.term < (was.term ?? 0) ? 'falls back to' : 'adopts'} term ${is.term}`);
   if (was.role !== is.role) found.push(was.role === 'leader' ? 'steps down' : `becomes ${is.role || 'nothing'}`);
   if (was.term === is.term && was.vote !== is.vote)
-    found.push(`votedFor becomes ${typeof is.vote === 'number' ? is.vote : 'null'}`);
+    found.push(`${spelt(trace, 'votedFor')} becomes ${typeof is.vote === 'number' ? is.vote : spelt(trace, 'null')}`);
   return found;
 }

@@ -1,8 +1,10 @@
 /** The viewer's state tables, with a column per node: memory, disk, counted votes and timers. */
+import type { Trace } from '../../../../contract/trace.ts';
 import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
 import { inLine, isObject, member, sameValue } from '../../../words/reading.ts';
 import type { Scene } from '../../../words/scene.ts';
 import type { PartsReader, StateCell } from '../../../words/state-view.ts';
+import { spelt, valueInLine } from '../../../words/spelling.ts';
 import { logEndInWords } from './logs.ts';
 import { electionNotes } from './notes.ts';
 import { rivalLeaders } from './rivals.ts';
@@ -28,8 +30,8 @@ export function electionState(scene: Scene): PartsReader {
     const states = statesAfter(index);
     const votes = votesTable(states, counted, byJudge);
     const parts = [
-      memoryPart(states),
-      ...(hasDisks ? [diskPart(states)] : []),
+      memoryPart(trace, states),
+      ...(hasDisks ? [diskPart(trace, states)] : []),
       votes,
       ...(hasTimers ? [timersTable(states)] : []),
     ];
@@ -37,7 +39,7 @@ export function electionState(scene: Scene): PartsReader {
   };
 }
 
-function memoryPart(states: readonly LaneState[]): Part {
+function memoryPart(trace: Trace, states: readonly LaneState[]): Part {
   const leaders = rivalLeaders(states);
   const others = new Set(
     states.flatMap((state) => ('event' in state ? Object.keys(state.event.state) : [])).slice(0, 200),
@@ -46,13 +48,13 @@ function memoryPart(states: readonly LaneState[]): Part {
   return {
     title: 'Memory',
     rows: [...expected, ...[...others].slice(0, mostOthers)].map((name) => ({
-      name: inLine(name, 24),
+      name: inLine(others.has(name) ? name : spelt(trace, name), 24),
       cells: states.map((state): StateCell => {
         if (state.kind !== 'up') return { text: name === 'state' ? absence[state.kind] : '' };
         const { event, earlier, acted } = state;
         const [now, then] = [event.state[name], earlier?.state[name]];
         return {
-          text: inLine(now, 40),
+          text: valueInLine(trace, now, 40),
           changed: acted && earlier !== undefined && !sameValue(now, then),
           odd: isUnsaved(state, name),
           broken: name === 'state' && leaders.includes(state.lane),
@@ -62,22 +64,23 @@ function memoryPart(states: readonly LaneState[]): Part {
   };
 }
 
-function diskPart(states: readonly LaneState[]): Part {
+function diskPart(trace: Trace, states: readonly LaneState[]): Part {
   const logs = states.map((state) => ('event' in state ? logEndInWords(state.event.ledger?.disk) : null));
   const logRow = { name: 'log ends with', cells: logs.map((log) => ({ text: log ?? '' })) };
   const rows = persistent.map((name) => ({
-    name,
+    name: spelt(trace, name),
     cells: states.map((state): StateCell => {
       if (!('event' in state)) return { text: '' };
       const { event, earlier, acted } = state;
-      const [now, then] = [saved(event.ledger?.disk, name), earlier && saved(earlier.ledger?.disk, name)];
+      const [now, then] = [saved(trace, event.ledger?.disk, name), earlier && saved(trace, earlier.ledger?.disk, name)];
       return { text: now, changed: acted && then !== undefined && now !== then, odd: isUnsaved(state, name) };
     }),
   }));
   return { title: 'Disk', rows: logs.some((log) => log !== null) ? [...rows, logRow] : rows };
 }
 
-const saved = (disk: unknown, name: string): string => (isObject(disk) ? inLine(member(disk, name), 40) : 'empty');
+const saved = (trace: Trace, disk: unknown, name: string): string =>
+  isObject(disk) ? valueInLine(trace, member(disk, name), 40) : 'empty';
 
 const isUnsaved = (state: LaneState, name: string): boolean =>
   state.kind === 'up' &&

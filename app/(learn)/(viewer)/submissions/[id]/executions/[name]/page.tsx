@@ -1,7 +1,7 @@
 /** One execution of a submission to step through. `?at=` names the event, as an index into its trace. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findRule } from '../../../../../../../content/kata-files/read-rules.ts';
+import { findRule, ruleIn } from '../../../../../../../content/kata-files/read-rules.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';
@@ -49,13 +49,14 @@ export default async function ExecutionPage({ params }: { params: Params }) {
     selectWorkOwner(actor, submission.owner),
     selectRunning(actor, submission),
   ]);
+  const worded = rule && ruleIn(submission.language, submission.kata, rule);
   return (
     <OpenedViewer
       json={JSON.stringify(execution)}
       kata={submission.kata}
       part={verdict.part}
       suite={verdict.suite}
-      rule={rule ? { title: rule.title, source: rule.source } : null}
+      rule={worded ? { title: worded.title, source: worded.source } : null}
       crumbs={crumbsOf(submission, learner)}
       running={running}
     />

@@ -1,0 +1,38 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { stateReaderOf } from '../../app/_ui/story/state.ts';
+import { tellingOf } from '../../app/_ui/story/telling.ts';
+import type { Trace } from '../../contract/trace.ts';
+import { readWording } from '../kata-files/read-vocabulary.ts';
+import { paidTwice } from '../katas/idempotent-payments/words/testing/paid-twice.ts';
+import { twoLeaders } from '../katas/raft-election/words/testing/two-leaders.ts';
+import { wordsOf } from './lookup.ts';
+import { spelt, valueInLine } from './spelling.ts';
+
+const wordingOf = (slug: string) => readWording(join(import.meta.dirname, '../katas', slug), 'python')!;
+
+const textsIn = (value: unknown): string[] =>
+  typeof value === 'string' ? [value] : value && typeof value === 'object' ? Object.values(value).flatMap(textsIn) : [];
+
+function viewerWords(trace: Trace): string {
+  const [telling, stateAfter] = [tellingOf(trace), stateReaderOf(trace)];
+  const events = trace.events.map((_, index) => [telling.event(index), stateAfter(index)]);
+  return textsIn([events, wordsOf(trace).calls?.rows(trace)]).join('\n');
+}
+
+test.each([
+  ['raft-election', twoLeaders, 'voted_for'],
+  ['idempotent-payments', paidTwice, 'None'],
+])('the viewer tells a Python trace of %s without JavaScript’s names', (slug, trace, expected) => {
+  const javaScript = /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|true|false)\b/g;
+  const words = viewerWords({ ...trace, spelling: wordingOf(slug).spelling });
+  expect(viewerWords(trace)).toMatch(javaScript);
+  expect(words.match(javaScript)).toBeNull();
+  expect(words).toContain(expected);
+});
+
+test('a learner’s text is never spelt, nor is a name that every object inherits', () => {
+  const trace = { nodes: 1, events: [], spelling: { null: 'None' } };
+  expect([null, 'null', 3].map((value) => valueInLine(trace, value, 9))).toEqual(['None', 'null', '3']);
+  expect(spelt(trace, 'constructor')).toBe('constructor');
+});

@@ -1,0 +1,18 @@
+/** Spells a contract's names as the submission's language does. A trace itself always holds JavaScript's. */
+import type { Trace } from '../../contract/trace.ts';
+import { inLine } from './reading.ts';
+
+/** `word` must be ours, never the learner's: a name, an error code, or `null`, `true` or `false`. */
+export const spelt = ({ spelling }: Trace, word: string): string =>
+  spelling && Object.hasOwn(spelling, word) ? inLine(spelling[word], 40) : word;
+
+/** Like `inLine`, but spells null and booleans. A learner's text "null" stays as it is. */
+export const valueInLine = (trace: Trace, value: unknown, most: number): string =>
+  value === null || typeof value === 'boolean' ? spelt(trace, String(value)) : inLine(value, most);
+
+/** A message's type, which may be an error code or end in a result: "insert → true". */
+export const typeInLine = (trace: Trace, type: string, most: number): string =>
+  inLine(
+    type.replace(/(?<=^| → )\w+$/, (word) => spelt(trace, word)),
+    most,
+  );

@@ -1,0 +1,70 @@
+/**
+ * Rewords the judge's sentences in a result for the submission's language. The judge does this once, so pages, exports
+ * and the terminal agree. Ids, schedules and events stay as they are, and so does everything that the learner wrote.
+ */
+import type { RunReport } from '../contract/run-report.ts';
+import type { Counterexample, Verdict, Violation } from '../contract/verdict.ts';
+import { reworded, rewordingsOf, translate, type Vocabulary, type Wording } from '../contract/vocabulary.ts';
+
+/** How a sentence quotes the learner. An exception's message has no closing mark, so it takes the rest. */
+const quoted = new RegExp(
+  [
+    /"(?:[^"\\]|\\.)*"?/, // a key, a name or a value
+    /(?<=threw )“.*/,
+    /(?<=threw: ).*/,
+    /(?<=^|with )[A-Z]\w*: .*/, // an exception, after its class
+    /(?<=with the body )(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+);
+
+export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
+  if (!wording) return result;
+  const { sentences: vocabulary, spelling } = wording;
+  const say = (text: string) => reworded(text, rewordingsOf(text, vocabulary, quoted));
+  const titled = (items: readonly { title: string }[]) =>
+    items.map((item) => ({ ...item, title: translate(item.title, vocabulary) }));
+  const violations = (list: readonly Violation[]) => list.map((violation) => violationIn(violation, wording));
+  const given: Verdict | RunReport = result;
+  return {
+    ...result,
+    ...('violations' in given && { violations: violations(given.violations) }),
+    ...('bonusViolations' in given && { bonusViolations: violations(given.bonusViolations) }),
+    ...('rules' in given && given.rules && { rules: titled(given.rules) }),
+    ...('stages' in given && given.stages && { stages: titled(given.stages) }),
+    ...('remarks' in given &&
+      given.remarks && { remarks: given.remarks.map((remark) => ({ ...remark, message: say(remark.message) })) }),
+    ...('complaints' in given && { complaints: given.complaints.map(say) }),
+    ...('error' in given && { error: say(given.error) }),
+    ...('trace' in given && { trace: { ...given.trace, spelling } }),
+    ...('sample' in given && { sample: { ...given.sample, spelling } }),
+    ...('counterexample' in given && given.counterexample && { counterexample: spelt(given.counterexample, spelling) }),
+  };
+}
+
+const spelt = (counterexample: Counterexample, spelling: Vocabulary): Counterexample => ({
+  ...counterexample,
+  trace: { ...counterexample.trace, spelling },
+});
+
+function violationIn(violation: Violation, { sentences: vocabulary, spelling }: Wording): Violation {
+  const { message, within, counterexample } = violation;
+  const rewordings = rewordingsOf(message, vocabulary, quoted);
+  // A citation is an index into the message, so it moves with the words before it.
+  const moved = (end: number) =>
+    rewordings.reduce((sum, { at, length, text }) => (at < end ? sum + text.length - length : sum), end);
+  return {
+    ...violation,
+    message: reworded(message, rewordings),
+    ...(within !== undefined && { within: withinIn(within, vocabulary) }),
+    counterexample: {
+      ...spelt(counterexample, spelling),
+      ...(counterexample.cited && { cited: counterexample.cited.map(moved) }),
+    },
+  };
+}
+
+/** The name may be the learner's own, such as `array`, so only the contract's names in camelCase change. */
+const withinIn = (name: string, vocabulary: Vocabulary): string =>
+  name.replace(/\b[a-z]+[A-Z]\w*/g, (word) => translate(word, vocabulary));
