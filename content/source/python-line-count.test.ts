@@ -1,0 +1,24 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { countPythonLines, ruffIsSound, startRuff } from './python-line-count.ts';
+
+startRuff(readFileSync('node_modules/@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm'));
+
+const long = 'def pay(a):\n    a(1)\n    a(2)\n';
+
+test.each<[string, string, number | string]>([
+  ['decorators and nested functions count', '@a\nasync def pay(a):\n  def b():\n    a(1)\n  b()\nb = 1\n', 5],
+  ['comments and docstrings do not count', 'def pay(a):\n  """é\n  b"""\n\n  # c\n  a("""\n  # d\n  """)\n', 4],
+  ['Ruff splits statements and rejoins lines', 'def pay(\na,\n): a(1); a(\n2,\n)\n', 3],
+  ['no comment switches Ruff off', '# fmt: off\ndef pay(a):\n  a(1); a(2)  # fmt: skip\n', 3],
+  ['tabs, CRLF and a mark change nothing', '\uFEFFdef pay(a):\r\n\ta(1)\r\n', 2],
+  ['the last definition counts', `${long}def pay(a):\n  a(1)\n`, 2],
+  ['a definition that may never run hides nothing', `${long}if a:\n  def pay(a):\n    a(1)\n`, 3],
+  ['an assignment counts whole', `${long}pay: A = a("""\nb\nc\nd""")\n`, 4],
+  ['a method of that name is not the function', 'class A:\n  def pay(a):\n    a(1)\n', 'absent'],
+  ['a syntax error is reported', 'def pay(:\n', 'unformattable'],
+])('%s', (_, source, expected) => {
+  const count = countPythonLines(source, 'pay');
+  expect(count.kind === 'counted' ? count.lines : count.kind).toBe(expected);
+  expect(ruffIsSound()).toBe(true);
+});
