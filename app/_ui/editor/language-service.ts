@@ -1,5 +1,5 @@
 /** Gives a kata's contract to the editor's TypeScript service, and asks it about a solution. Client only. */
-import { languageRecords, languages, type Language } from '../../../contract/languages.ts';
+import { languages, type Language } from '../../../contract/languages.ts';
 import {
   checkPath,
   checkText,
@@ -11,7 +11,7 @@ import {
   solutionPath,
   type Diagnostic,
 } from './contract.ts';
-import { monaco, typescript, type MonacoId } from './monaco.ts';
+import { editedAs, hasService, monaco, typescript, type ServedId } from './monaco.ts';
 import type { TypeState } from './type-state.ts';
 
 /** The parts of a kata that the language service needs. */
@@ -40,7 +40,7 @@ interface Service {
   getWorker: typeof typescript.getTypeScriptWorker;
 }
 
-const services: Readonly<Record<MonacoId, Service>> = {
+const services: Readonly<Record<ServedId, Service>> = {
   typescript: {
     defaults: typescript.typescriptDefaults,
     compilerOptions: shared,
@@ -54,12 +54,17 @@ const services: Readonly<Record<MonacoId, Service>> = {
   },
 };
 
-const serviceOf = (language: Language): Service => services[languageRecords[language].monacoId];
+function serviceOf(language: Language): Service | null {
+  const id = editedAs(language);
+  return hasService(id) ? services[id] : null;
+}
 
 /** Gives the kata's contract to every language service. Call it before creating a model for that kata. */
 export function teachContract({ slug, api }: KataContract): void {
   for (const language of languages) {
-    const { defaults, compilerOptions } = serviceOf(language);
+    const service = serviceOf(language);
+    if (!service) continue;
+    const { defaults, compilerOptions } = service;
     defaults.setCompilerOptions(compilerOptions);
     defaults.setEagerModelSync(true);
     defaults.setExtraLibs([
@@ -72,8 +77,10 @@ export function teachContract({ slug, api }: KataContract): void {
 
 /** Asks the worker to check the current solution. Rejects if the worker cannot answer. */
 export async function examine(language: Language, { slug, api }: KataContract): Promise<TypeState> {
+  const service = serviceOf(language);
+  if (!service) return { kind: 'unavailable' };
   const uri = monaco.Uri.parse(solutionPath(language));
-  const workerOf = await serviceOf(language).getWorker();
+  const workerOf = await service.getWorker();
   const worker = await workerOf(uri);
   const path = uri.toString();
   const [syntactic, semantic, contract] = await Promise.all([

@@ -39,6 +39,7 @@ import 'monaco-editor/features/unicodeHighlighter/register.js';
 import 'monaco-editor/features/wordHighlighter/register.js';
 import 'monaco-editor/features/wordOperations/register.js';
 import 'monaco-editor/features/wordPartOperations/register.js';
+import * as pythonSyntax from 'monaco-editor/languages/definitions/python/python.js';
 import * as typescriptSyntax from 'monaco-editor/languages/definitions/typescript/typescript.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
 import { languageRecords, languages, type Language, type LanguageRecord } from '../../../contract/languages.ts';
@@ -46,6 +47,8 @@ import { createWorker } from './editor-files.ts';
 import { startWorker } from './start-worker.ts';
 
 export type MonacoId = LanguageRecord['monacoId'];
+/** The languages that Monaco's TypeScript service checks. */
+export type ServedId = Exclude<MonacoId, 'python'>;
 
 const typescriptWorker = (name: string) => createWorker('typescript.worker.js', name);
 const editorWorker = () => createWorker('editor.worker.js', 'editor');
@@ -53,15 +56,15 @@ const editorWorker = () => createWorker('editor.worker.js', 'editor');
 /**
  * Monaco labels a language service's worker with the language's id. Any other label asks for the editor's own worker.
  */
-const serviceWorkers: Readonly<Record<MonacoId, (name: string) => Worker>> = {
+const serviceWorkers: Readonly<Record<ServedId, (name: string) => Worker>> = {
   typescript: typescriptWorker,
   javascript: typescriptWorker,
 };
-const isMonacoId = (label: string): label is MonacoId => Object.hasOwn(serviceWorkers, label);
+export const hasService = (label: string): label is ServedId => Object.hasOwn(serviceWorkers, label);
 
 self.MonacoEnvironment = {
   getWorker: (_moduleId, label) =>
-    startWorker(() => (isMonacoId(label) ? serviceWorkers[label](label) : editorWorker())),
+    startWorker(() => (hasService(label) ? serviceWorkers[label](label) : editorWorker())),
 };
 
 /**
@@ -87,6 +90,7 @@ const typescriptWithCalls: Syntax = {
 const syntaxes: Readonly<Record<MonacoId, Syntax>> = {
   typescript: typescriptWithCalls,
   javascript: typescriptWithCalls,
+  python: { configuration: pythonSyntax.conf, tokens: pythonSyntax.language },
 };
 
 /** The Monaco language for a source that the learner edits. */

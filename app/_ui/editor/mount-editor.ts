@@ -91,7 +91,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     const uri = monaco.Uri.parse(solutionPath(language));
     monaco.editor.getModel(uri)?.dispose();
     const model = monaco.editor.createModel(options.sources[language], editedAs(language), uri);
-    model.updateOptions({ tabSize: 2, insertSpaces: true });
+    model.updateOptions({ tabSize: language === 'python' ? 4 : 2, indentSize: 'tabSize', insertSpaces: true });
     model.onDidChangeContent(() => taking || changed(language));
     models.set(language, model);
     return model;
