@@ -1,0 +1,184 @@
+"""Runs one life's coroutines as asyncio's event loop would, but in virtual time. Knows no kata.
+
+A driver makes one `Loop` per life. In each event it settles a `Future` or starts a `Task`, then calls `run`.
+"""
+
+from collections import deque
+from collections.abc import Callable, Coroutine, Generator
+from types import CoroutineType
+from typing import Any
+
+PENDING, FINISHED, CANCELLED = range(3)
+
+
+class CancelledError(BaseException):
+    """The task was cancelled."""
+
+
+class InvalidStateError(Exception):
+    """The task has no result yet."""
+
+
+class Loop:
+    __slots__ = ("coroutines", "ready", "sleep")
+
+    def __init__(self, sleep: Callable[[float], Future]) -> None:
+        self.sleep = sleep
+        """Starts a wait of so many virtual milliseconds."""
+        self.ready: deque[tuple[Callable[[Any], None], Any]] = deque()
+        self.coroutines: dict[Task, Coroutine[Any, Any, Any]] = {}
+        """Those of the unfinished tasks. The collector would otherwise close one that nothing can wake."""
+
+    def run(self) -> None:
+        """Returns once every task has finished or waits for the judge."""
+        global _running
+        _running, ready = self, self.ready
+        try:
+            while ready:
+                callback, argument = ready.popleft()
+                callback(argument)
+        finally:
+            _running = None
+
+    def kill(self) -> None:
+        """Stops every task for good, without running any more of its code."""
+        _killed.extend(self.coroutines.values())
+        self.coroutines.clear()
+        self.ready.clear()
+
+
+_running: Loop | None = None
+
+# Freeing a suspended coroutine runs its `except`, `finally` and `__aexit__`, so these stay until the interpreter ends.
+_killed: list[Coroutine[Any, Any, Any]] = []
+
+
+def running_loop() -> Loop:
+    if _running is None:
+        raise RuntimeError("no running event loop. Use asyncio inside an async function")
+    return _running
+
+
+class Future:
+    """A result that is still to come. Only the runtime and drivers use the names with an underscore."""
+
+    __slots__ = ("_callbacks", "_error", "_loop", "_state", "_value")
+
+    def __init__(self, loop: Loop) -> None:
+        self._loop = loop
+        self._state = PENDING
+        self._value: Any = None
+        self._error: BaseException | None = None
+        self._callbacks: list[Callable[[Any], None]] = []
+
+    def __class_getitem__(cls, _item: object) -> type:
+        return cls
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {('pending', 'finished', 'cancelled')[self._state]}>"
+
+    def __await__(self) -> Generator[Future, None, Any]:
+        if self._state == PENDING:
+            yield self
+        return self.result()
+
+    def done(self) -> bool:
+        return self._state != PENDING
+
+    def cancelled(self) -> bool:
+        return self._state == CANCELLED
+
+    def result(self) -> Any:
+        if self._state == PENDING:
+            raise InvalidStateError("Result is not set.")
+        if self._error is not None:
+            raise self._error
+        return self._value
+
+    def exception(self) -> BaseException | None:
+        if self._state != FINISHED:
+            self.result()
+        return self._error
+
+    def cancel(self) -> bool:
+        return self._settle(None, CancelledError(), CANCELLED)
+
+    def add_done_callback(self, callback: Callable[[Any], None]) -> None:
+        if self._state == PENDING:
+            self._callbacks.append(callback)
+        else:
+            self._loop.ready.append((callback, self))
+
+    def _settle(self, value: Any, error: BaseException | None = None, state: int = FINISHED) -> bool:
+        """Only the first outcome counts: a call that was cancelled still gets its answer."""
+        if self._state != PENDING:
+            return False
+        self._value, self._error, self._state = value, error, state
+        for callback in self._callbacks:
+            self._loop.ready.append((callback, self))
+        self._callbacks.clear()
+        return True
+
+
+class Task(Future):
+    """A coroutine that runs beside the others."""
+
+    __slots__ = ("_awaited", "_must_cancel")
+
+    def __init__(self, coroutine: Coroutine[Any, Any, Any]) -> None:
+        if type(coroutine) is not CoroutineType:
+            raise TypeError(f"a coroutine was expected, got {type(coroutine).__name__}")
+        loop = running_loop()
+        super().__init__(loop)
+        self._awaited: Future | None = None
+        self._must_cancel = False
+        loop.coroutines[self] = coroutine
+        loop.ready.append((self._step, None))
+
+    def cancel(self) -> bool:
+        if self._state != PENDING:
+            return False
+        if self._awaited is None or not self._awaited.cancel():
+            self._must_cancel = True
+        return True
+
+    def _step(self, cause: object) -> None:
+        coroutines = self._loop.coroutines
+        coroutine = coroutines[self]
+        if self._must_cancel:
+            cause, self._must_cancel = CancelledError(), False
+        self._awaited = None
+        try:
+            awaited = coroutine.throw(cause) if isinstance(cause, BaseException) else coroutine.send(None)
+        except StopIteration as end:
+            if self._must_cancel:
+                super().cancel()
+            self._settle(end.value)
+        except CancelledError as error:
+            self._settle(None, error, CANCELLED)
+        except BaseException as error:
+            self._settle(None, error)
+        else:
+            self._wait_for(awaited)
+            return
+        del coroutines[self]
+
+    def _wait_for(self, awaited: object) -> None:
+        if isinstance(awaited, Future) and awaited is not self:
+            self._awaited = awaited
+            awaited.add_done_callback(self._step)
+            if self._must_cancel and awaited.cancel():
+                self._must_cancel = False
+        else:
+            error = None if awaited is None else RuntimeError(f"A task cannot wait for {awaited!r}")
+            self._loop.ready.append((self._step, error))
+
+
+def start(loop: Loop, coroutine: Coroutine[Any, Any, Any]) -> Task:
+    """Makes a task from outside the loop. It begins at the next `run`."""
+    global _running
+    before, _running = _running, loop
+    try:
+        return Task(coroutine)
+    finally:
+        _running = before
