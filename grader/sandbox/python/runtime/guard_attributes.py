@@ -42,13 +42,13 @@ _DOCUMENTED = frozenset(
     | {"_replace"}
 )
 """Public, in spite of their underscores."""
-_FORWARDING = (GenericAlias, MethodType, typing._BaseGenericAlias)
+_FORWARDING = (GenericAlias, MethodType, super, vars(typing)["_BaseGenericAlias"])
 """These pass an attribute on to any object that they were given."""
 
-PRIVATE: set[str] = {"obj"}
-"""The names that some shared class keeps to itself. `AttributeError.obj` is an object that a library was reading."""
-_private_of: dict[int, frozenset[str]] = {id(AttributeError): frozenset({"obj"})}
+PRIVATE: dict[str, set[int]] = {"obj": {id(AttributeError)}}
+"""Each private name, with the shared classes that have it. `AttributeError.obj` is what a library was reading."""
 _opaque: set[int] = set()
+_receiver_of = super.__dict__["__self__"].__get__
 
 
 def find_private_names() -> None:
@@ -58,9 +58,8 @@ def find_private_names() -> None:
             private = {name for name in names if name.startswith("_") and not _is_special(name)}
             # `__x` in a learner's class of the same name compiles to the same attribute.
             private |= {name[name.index("__") :] for name in private if "__" in name}
-            if private:
-                _private_of[id(cls)] = frozenset(private)
-                PRIVATE.update(private)
+            for name in private:
+                PRIVATE.setdefault(name, set()).add(id(cls))
             if private - {"_abc_impl", "_is_protocol"} and is_ours(cls):
                 _opaque.add(id(cls))
 
@@ -101,7 +100,7 @@ def own(thing: Any, name: str) -> Any:
     kind = type(thing)
     if type(kind) is type and kind.__base__ is object and id(kind) not in SHARED:
         return thing
-    holder = super.__dict__["__self__"].__get__(thing) if issubclass(kind, super) else thing
+    holder = _receiver_of(thing) if issubclass(kind, super) else thing
     classes = mro_of(type(holder))
     if is_foreign(holder):
         raise AttributeError(refusal(name))
@@ -109,7 +108,7 @@ def own(thing: Any, name: str) -> Any:
         if holder is thing and name in dict_of(holder):
             return thing
         classes += mro_of(holder)
-    if any(name in _private_of.get(id(cls), ()) for cls in classes):
+    if not PRIVATE[name].isdisjoint(map(id, classes)):
         raise AttributeError(refusal(name))
     return thing
 
@@ -117,7 +116,7 @@ def own(thing: Any, name: str) -> Any:
 def own_dict(thing: object) -> dict[str, Any]:
     kind = type(thing)
     plain = id(kind) not in SHARED or kind in (FunctionType, SimpleNamespace, _lru_cache_wrapper, partial)
-    if not plain or is_foreign(thing) or issubclass(kind, (type, super)):
+    if not plain or is_foreign(thing) or issubclass(kind, type):
         raise AttributeError(refusal("__dict__"))
     return thing.__dict__
 
@@ -145,7 +144,8 @@ def _checked_method(method: Any, name: str) -> Callable[..., Any]:
     bound = (method.__self__,) if type(method) is MethodType or type(method) is MethodWrapperType else ()
 
     def checked(*arguments: Any, **keywords: Any) -> Any:
-        receiver, *rest = *bound, *arguments
+        given: tuple[Any, ...] = (*bound, *arguments)
+        receiver, *rest = given
         if name in ("__set__", "__delete__"):
             receiver = rest[0]
         if name in _WRITERS and is_foreign(receiver):

@@ -1,5 +1,8 @@
 """Mends the library functions that would read, write, evaluate or remember something on a learner's behalf."""
 
+# The stubs leave out the private parts that this module replaces.
+# pyright: reportAttributeAccessIssue=false, reportIndexIssue=false, reportMissingImports=false
+
 import _string
 import abc
 import annotationlib
@@ -29,7 +32,7 @@ from guard_attributes import (
     refusal,
 )
 from guard_modules import BUILTINS
-from guard_shared import SHARED, all_classes, mro_of, patch, unchangeable
+from guard_shared import SHARED, all_classes, change_class, mro_of, patch, unchangeable
 from guard_source import FILE, HELPERS, compile_checked
 
 
@@ -144,6 +147,14 @@ def _mend_annotations() -> None:
         names.update(HELPERS, __builtins__=BUILTINS)
         return FunctionType(code, names, **rest)
 
+    def write(self: object, name: str, value: object) -> None:
+        # annotationlib turns its stand-ins for undefined names into forward references.
+        if name == "__class__" and value is annotationlib.ForwardRef and type(self) is annotationlib._Stringifier:
+            change_class(self, value)
+        else:
+            object.__setattr__(self, name, value)
+
+    patch(annotationlib._Stringifier, "__setattr__", write)
     patch(annotationlib.ForwardRef, "evaluate", evaluate)
     vars(typing)["evaluate_forward_ref"] = evaluate
     vars(annotationlib)["types"] = SimpleNamespace(vars(types), FunctionType=_Maker(with_other_globals))
@@ -184,8 +195,9 @@ def _mend_copying() -> None:
         if is_opaque(original) or id(original) in SHARED:
             return original
 
-        def make_own(*arguments: object) -> object:
-            made = make(*arguments)
+        def make_own(*arguments: Any) -> object:
+            # A bound method copies itself by name, and a learner chooses the name.
+            made = (checked_getattr if make is getattr else make)(*arguments)
             if rest and rest[0] is not None and is_foreign(made):
                 raise unchangeable()
             return made
@@ -197,7 +209,7 @@ def _mend_copying() -> None:
         memo[id(original), "kept"] = _Kept(original)
 
     def copy_wrapper(self: Any) -> object:
-        twin = type(self).__new__(type(self))
+        twin = self.__new__(type(self))
         if is_foreign(self) or is_foreign(twin):
             raise unchangeable()
         vars(twin).update(vars(self), data=self.data.copy())
@@ -228,7 +240,8 @@ def _mend_abstract_classes() -> None:
         answer = cls.__subclasshook__(subclass)
         if answer is not NotImplemented:
             return answer
-        return any(base is cls or (id(base) in SHARED and check(cls, base)) for base in mro_of(subclass))
+        # The last base is `object`, which is hashable even if the subclass is not.
+        return any(base is cls or (id(base) in SHARED and check(cls, base)) for base in mro_of(subclass)[:-1])
 
     def own_register(cls: Any, subclass: type) -> type:
         if id(cls._abc_impl) in SHARED:
@@ -237,6 +250,7 @@ def _mend_abstract_classes() -> None:
 
     patch(type, "__subclasses__", own_subclasses)
     patch(abc.ABCMeta, "__subclasscheck__", uncached_check)
+    vars(typing)["_abc_subclasscheck"] = uncached_check
     patch(abc.ABCMeta, "register", own_register)
 
 

@@ -27,7 +27,7 @@ _MISSING_BUILTINS = {
 _WITHHELD = {
     "abc": "get_cache_token",
     "contextlib": "chdir redirect_stderr redirect_stdout",
-    "enum": "global_enum",
+    "enum": "global_enum pickle_by_enum_name",
     "re": "RegexFlag DEBUG purge",
     "textwrap": "TextWrapper",
     "typing": "clear_overloads evaluate_forward_ref get_overloads no_type_check no_type_check_decorator",
@@ -37,6 +37,8 @@ _ONLY = {
     "types": "CoroutineType FunctionType GeneratorType MappingProxyType MethodType NoneType SimpleNamespace"
     " TracebackType UnionType",
 }
+# Combining two RegexFlags would make a new object that all nodes share.
+_FROZEN: dict[type, Callable[[Any], object]] = {list: tuple, set: frozenset, re.RegexFlag: int}
 
 _modules: dict[str, ModuleType] = {}
 _offered: set[str] = set()
@@ -77,12 +79,12 @@ def _frozen_copy(name: str, module: ModuleType) -> ModuleType:
     public = _ONLY[name].split() if name in _ONLY else getattr(module, "__all__", None)
     copy = _FrozenModule(name)
     for member in public or [member for member in vars(module) if not member.startswith("_")]:
-        value = getattr(module, member)
+        value: Any = getattr(module, member)
         if member not in _WITHHELD.get(name, "").split() and not isinstance(value, ModuleType):
-            # Combining two RegexFlags would make a new object that all nodes share.
-            for kind, frozen in ((list, tuple), (set, frozenset), (re.RegexFlag, int)):
-                value = frozen(value) if type(value) is kind else value
-            vars(copy)[member] = value
+            vars(copy)[member] = _FROZEN[type(value)](value) if type(value) in _FROZEN else value
+    if name not in STANDARD and "__getattr__" in vars(module):
+        # It says what to use in place of a missing name.
+        vars(copy)["__getattr__"] = module.__getattr__
     return copy
 
 
@@ -104,12 +106,18 @@ def _import(name: str, _globals: Any = None, _locals: Any = None, names: Any = N
     # If a name were missing, CPython would look in sys.modules for a submodule of that name.
     for member in names or ():
         if member != "*" and (member.startswith("_") or member not in vars(_modules[name])):
-            public = sorted(each for each in vars(_modules[name]) if not each.startswith("_"))
-            likely = sys.modules["_suggestions"]._generate_suggestions(public, member)
-            listed = f" It has {', '.join(public)}." if name in _offered and len(public) < 25 else ""
-            advice = f" Did you mean {likely}?" if likely else listed
-            raise ImportError(f"You can't import {member} from {name} here.{advice}")
+            raise ImportError(_why_missing(name, member))
     return _modules[name if names else name.partition(".")[0]]
+
+
+def _why_missing(name: str, member: str) -> str:
+    members = vars(_modules[name])
+    if "__getattr__" in members and not member.startswith("_"):
+        members["__getattr__"](member)  # Raises an ImportError with better advice.
+    public = sorted(each for each in members if not each.startswith("_"))
+    likely = sys.modules["_suggestions"]._generate_suggestions(public, member)
+    listed = f" It has {', '.join(public)}." if name in _offered and len(public) < 25 else ""
+    return f"You can't import {member} from {name} here.{f' Did you mean {likely}?' if likely else listed}"
 
 
 def _attrgetter(first: str, /, *others: str) -> Callable[[object], Any]:

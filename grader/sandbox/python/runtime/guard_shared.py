@@ -36,23 +36,40 @@ class _Word(_ctypes._SimpleCData):
     _type_ = "I"
 
 
-def patch(cls: type, name: str, value: object) -> None:
-    """Sets an attribute even on a built-in type, or deletes a built-in type's if `value` is None."""
+def flags_of(cls: type) -> Any:
+    """The type's flags, as a writable word."""
     flags = _Word.from_address(id(cls) + _FLAGS_OFFSET)
     if flags.value != cls.__flags__:
         raise RuntimeError("This build of CPython keeps a type's flags elsewhere.")
-    immutable = flags.value & _IMMUTABLE
-    flags.value &= ~_IMMUTABLE
+    return flags
+
+
+def change_class(thing: object, new: type) -> None:
+    """CPython allows this only between mutable classes, so both are thawed for a moment."""
+    before, after = flags_of(type(thing)), flags_of(new)
+    immutable = before.value & _IMMUTABLE
+    before.value &= ~_IMMUTABLE
+    after.value &= ~_IMMUTABLE
+    try:
+        object.__setattr__(thing, "__class__", new)
+    finally:
+        before.value |= immutable
+        after.value |= immutable
+
+
+def patch(cls: type, name: str, value: object) -> None:
+    """Sets an attribute even on a built-in type, or deletes a built-in type's if `value` is None."""
     # A built-in type's real dict is not the one that `setattr` writes to, so write to both.
     [members] = gc.get_referents(dict_of(cls))
     _kept.append(members.get(name))
+    flags = flags_of(cls)
+    immutable = flags.value & _IMMUTABLE
+    flags.value &= ~_IMMUTABLE
+    members[name] = value
+    type.__setattr__(cls, name, value)
     if value is None:
-        type.__setattr__(cls, name, None)
         del members[name]
         type.__delattr__(cls, name)
-    else:
-        members[name] = value
-        type.__setattr__(cls, name, value)
     flags.value |= immutable
 
 

@@ -182,7 +182,7 @@ class _Guard(ast.NodeTransformer):
             elif isinstance(part, ast.MatchMapping):
                 part.keys = [boxed(key) for key in part.keys]
             elif isinstance(part, ast.MatchClass):
-                doubtful = tuple(name for name in part.kwd_attrs if not is_free(name))
+                doubtful: Any = tuple(name for name in part.kwd_attrs if not is_free(name))
                 for name in doubtful:
                     if name not in PRIVATE:
                         raise self.refuse(part, refusal(name))

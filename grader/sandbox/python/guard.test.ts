@@ -1,0 +1,55 @@
+/** The guard alone, in a plain interpreter. The hostile programs try it again through the whole judge. */
+import { globSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { loadPyodide } from 'pyodide';
+import { describe, expect, test } from 'vitest';
+
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const python = await loadPyodide({ env: { PYTHONHASHSEED: '0' } });
+for (const file of [...globSync(here('runtime/guard*.py')), ...globSync(here('testing/guard_*.py'))])
+  python.FS.writeFile(basename(file), readFileSync(file));
+python.runPython('from guard_bench import run, writable_shared_objects');
+
+/** The `repr` of the program's `result`, or its error. Several programs run as nodes, and the last one answers. */
+const run = (...nodes: string[]): string => (python.globals.get('run') as (...nodes: string[]) => string)(...nodes);
+/** The sections of a file, each under a line `# title => what it gives`. A line `# next node` begins another node. */
+const cases = (file: string): (readonly [title: string, expected: string, nodes: string[]])[] =>
+  [...readFileSync(here(`testing/${file}`), 'utf8').matchAll(/^# (.+?) => (.+)\n([^]*?)(?=^# .+ => |$(?![^]))/gm)].map(
+    ([, title, expected, program]) => [title!, expected!, program!.split('# next node\n')] as const,
+  );
+
+describe('the guard lets a right program use', () => {
+  test.each(cases('right-programs.txt'))('%s', (_, expected, nodes) => expect(run(...nodes)).toBe(expected));
+});
+
+describe('the guard stops', () => {
+  test.each(cases('attacks.txt'))('%s', (_, expected, nodes) => expect(run(...nodes)).toContain(expected));
+});
+
+test('no permitted attribute leads from a module or a built-in to something that a node could change', () => {
+  expect(python.runPython('writable_shared_objects()')).toBe('');
+});
+
+describe('the text of a program', () => {
+  test.each([
+    ['tabs', 'if True:\n\tresult = 1\n'],
+    ['CRLF', 'if True:\r\n    result = \\\r\n 1\r\n'],
+    ['lone CRs', 'if True:\r    result = 1\r'],
+    ['a byte order mark', '\uFEFFresult = 1'],
+    ['a coding line', '# -*- coding: latin-1 -*-\nresult = len("é")'],
+    ['a coding line that names no encoding', '\uFEFF# coding: nonsense\nresult = 1'],
+    ['a coding line that would hide code', '# coding: utf-7\nresult = 1 #+AAo-result = 2'],
+  ])('may have %s', (_, source) => expect(run(source)).toBe('1'));
+
+  test.each([
+    ['x = 1\ny = "\0"', 'syntax at 2:6: Delete the invisible character'],
+    ['x = "😀"; import time', "import at 1:18: You can't import time here: the judge's time is virtual."],
+    ['\r\nimport logging', "import at 2:8: You can't import logging here: use print"],
+    ['from . import x', 'Remove the dot.'],
+    ['import json.decoder', 'Import what you need from json itself.'],
+    ['import antigravity', 'You can import __future__, abc,'],
+    ['from typing import Optinal', 'Did you mean Optional?'],
+    [`x = ${'-'.repeat(20_000)}1`, 'nested too deeply'],
+  ])('is refused with advice (%#)', (source, advice) => expect(run(source)).toContain(advice));
+});
