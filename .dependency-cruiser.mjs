@@ -10,12 +10,14 @@ const prisma = '^prisma/';
 const sim = '^grader/sim/';
 const check = '^grader/check/';
 const kit = '^grader/kit/';
+const guest = '^grader/guest/';
 const sandbox = '^grader/sandbox/';
 const judge = '^grader/[^/]+$';
 const suite = `${kata}suite/`;
+const facade = `${kata}facade/`;
 /** What a page may know of the katas. */
 const publicContent =
-  '^content/(?!testing/|spotting/|solution-files/|[^/]+/[^/]+-key[.]|(katas|examples)/[^/]+/((suite|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
+  '^content/(?!testing/|spotting/|solution-files/|[^/]+/[^/]+-key[.]|(katas|examples)/[^/]+/((suite|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
 /** What prose and stories are judged by. Only the server reads them, and its policy says who sees them and when. */
 const keys = '^content/(spotting/|[^/]+/[^/]+-key[.]ts$|(katas|examples)/[^/]+/(keys/|[^/]+-key[.]ts$))';
 const solutionFiles = '^content/solution-files/';
@@ -82,6 +84,8 @@ export default {
     may(sim, contract),
     may(check, contract),
     may(kit, contract, sim, check),
+    may(guest, contract),
+    may(facade, contract, guest, `${kata}[^/]+[.]d[.]ts$`),
     may(sandbox, contract),
     packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
     may(judge, contract, sandbox),

@@ -110,12 +110,14 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   const { message: error, line, column, trace: whole } = smallest.shows;
   if (!whole || whole.events.length === 0) return { error, line, column };
   const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, smallest.schedule, seed) : null;
-  const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash.trace : undefined;
-  const trace = withDetails(endOf(whole), again && endOf(again));
+  const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash : undefined;
+  const trace = withDetails(endOf(whole), again?.trace && endOf(again.trace));
+  // Behind the guest protocol, a call has a line only while it is observed.
+  const at = line === undefined && again?.message === error ? again : smallest.shows;
   const last = trace.events.length - 1;
   const schedule = smallest.schedule.asData();
   const counterexample = { seed, schedule, violatedAt: last, causes: [last], shrunkFrom: lengthOf(crash), trace };
-  return { error, line, column, counterexample };
+  return { error, line: at.line, column: at.column, counterexample };
 }
 
 /** The last events of a trace, as many as a verdict has room for, without the timers that changed nothing. */

@@ -1,3 +1,5 @@
+import { descriptionOf } from '../../contract/guest-protocol.ts';
+
 /** Describes a value in a few words, without running any of its code. */
 export function described(value: unknown): string {
   switch (typeof value) {
@@ -10,7 +12,7 @@ export function described(value: unknown): string {
     case 'bigint':
       return 'a bigint';
     case 'symbol':
-      return 'a symbol';
+      return descriptionOf(value) ?? 'a symbol';
     case 'function':
       return 'a function';
     case 'object':

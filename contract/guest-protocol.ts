@@ -1,0 +1,65 @@
+/**
+ * The guest protocol (docs/protocol.md): how the judge talks to a program that is not JavaScript. A kata's facade knows
+ * no language, an engine's transport knows no kata, and these types are all that they share.
+ */
+import type { ExportKind, Guest } from './judge-session.ts';
+
+/** A symbol stands for a value that no frame can carry: see `foreignValue`. */
+export type Value = number | string | boolean | null | symbol | readonly Value[];
+
+/** An event or a call: its name, then its arguments. A call's arguments are hostile. */
+export type Frame = readonly Value[];
+
+/** Handles one of the program's calls. Returns the answer, if that call has one. */
+export type Listener = (call: Frame) => Value | undefined;
+
+/** The line to one life: one process of the learner's, with a module instance of its own. */
+export interface Channel {
+  /** Sends an event, and passes the program's calls to the listener until the event ends. Rethrows its errors. */
+  turn(event: Frame): void;
+  close(): void;
+}
+
+/** Why a source cannot be judged. Line and column are the learner's, from 1. */
+export interface Refusal {
+  kind: 'refused';
+  reason: 'syntax' | 'import' | 'missing-export';
+  message: string;
+  line?: number;
+  column?: number;
+}
+
+/** What ends the whole job, even if the program or the suite carried on. */
+export type Collapse = { kind: 'exhausted'; resource: 'memory'; limit: number } | { kind: 'crashed'; error: string };
+
+export interface Transport {
+  /** Compiles the program and checks that it defines `exports`. Called once, first. */
+  load(exports: Readonly<Record<string, ExportKind>>): Refusal | undefined;
+  open(listener: Listener): Channel;
+  /** Ends every life, because another execution begins. */
+  restart(seed: number): void;
+  collapse(): Collapse | undefined;
+  /** Called last, after a pass. Says in a sentence if lives have affected one another outside the protocol. */
+  findSharing(): string | undefined;
+}
+
+/** The default export of a kata's `facade/index.ts`, made by `defineFacade`. */
+export interface Facade {
+  /** `realm` supplies the console and the seeded randomness. `watchAll` asks for lines and output in every execution. */
+  guestOf(transport: Transport, realm: Guest, watchAll: boolean): Guest;
+}
+
+const foreignMark = 'foreign value: ';
+const descriptionUnitsMax = 80;
+
+/**
+ * Stands for a value of the wrong type, described in its own language's words: "a dict". It is a symbol so that it
+ * fails every check of a suite's, whose rules then say what is wrong.
+ */
+export const foreignValue = (description: string): symbol => Symbol(foreignMark + description);
+
+/** Undefined unless `foreignValue` made the symbol. */
+export const descriptionOf = ({ description }: symbol): string | undefined =>
+  description?.startsWith(foreignMark)
+    ? description.slice(foreignMark.length).slice(0, descriptionUnitsMax)
+    : undefined;

@@ -1,0 +1,46 @@
+/** Makes a program in any language look to a suite like a JavaScript module. */
+import type { Facade } from '../../contract/guest-protocol.ts';
+import type { Position } from '../../contract/judge-session.ts';
+import { Fault, type Host, Life, type Watch } from './life.ts';
+
+export interface FacadeModule {
+  /** The contract's exports, for one module instance. A verdict calls each function by its name here. */
+  instantiate(): Record<string, unknown>;
+  /** Called before each execution. Every life has ended by then. */
+  restart?(): void;
+}
+
+/** `open` is called once per submission. `launch` starts a life. */
+export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModule): Facade => ({
+  guestOf(transport, realm, watchAll) {
+    const watch: Watch = { on: watchAll, line: undefined, lines: new WeakMap() };
+    const module = open((host) => new Life(transport, watch, host));
+    const positionOf = (seen: unknown): Position | undefined => {
+      const line = seen instanceof Fault ? seen.line : watch.lines.get(seen as object);
+      return line === undefined ? undefined : { line, column: 1 };
+    };
+    return {
+      ...realm,
+      promising: false,
+      instantiate: () => module.instantiate(),
+      // The program has no frames on this stack, so its `line` call stands in for them.
+      Error: function (this: object) {
+        if (watch.line !== undefined) watch.lines.set(this, watch.line);
+      } as unknown as ErrorConstructor,
+      describe: (thrown) => ({
+        error: thrown instanceof Fault ? thrown.message : realm.describe(thrown).error,
+        ...positionOf(thrown),
+      }),
+      locate: (seen) => (typeof seen === 'function' ? { line: 1, column: 1, within: seen.name } : positionOf(seen)),
+      listen(on) {
+        watch.on = on || watchAll;
+        realm.listen(on);
+      },
+      reseed(seed) {
+        transport.restart(seed);
+        module.restart?.();
+        realm.reseed(seed);
+      },
+    };
+  },
+});

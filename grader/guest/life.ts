@@ -1,0 +1,131 @@
+/** One process of the learner's, from its start to its crash or the end of the execution. Handles the common calls. */
+import type { Channel, Frame, Transport, Value } from '../../contract/guest-protocol.ts';
+
+/** What a facade gives a life. Arguments come from the program, so pass them to the suite as they are. */
+export interface Host {
+  /** The life's clock, in virtual milliseconds. */
+  now(): number;
+  /** The wall clock when `now` was 0, in milliseconds since 1970. */
+  epochMs: number;
+  random?: () => number;
+  /** Returns a handle for `clearTimer`. */
+  setTimer?: (milliseconds: Value | undefined, fire: () => void) => unknown;
+  clearTimer?: (handle: unknown) => void;
+  /** Handles `done` and the kata's own calls. Throws `unknownCall` for any other. */
+  hear(call: Frame): Value | undefined;
+}
+
+/** The program failed. */
+export class Fault extends Error {
+  readonly line: number | undefined;
+
+  constructor(message: string, line?: number) {
+    super(message);
+    this.line = line;
+  }
+}
+
+export const unknownCall = (): Fault => new Fault('Your program made a call that this kata does not have.');
+
+/** What all of a submission's lives share. */
+export interface Watch {
+  /** Whether lives that start now report their lines and output. */
+  on: boolean;
+  /** The line of the call that is being handled, if the program named it. */
+  line: number | undefined;
+  /** The line of the call within which the judge created an error. */
+  readonly lines: WeakMap<object, number>;
+}
+
+const errorUnitsMax = 500;
+const nameUnitsMax = 100;
+
+export class Life {
+  readonly #host: Host;
+  readonly #watch: Watch;
+  readonly #channel: Channel;
+  readonly #timers = new Map<Value | undefined, unknown>();
+  #done = false;
+
+  /** Starts the life, which evaluates the learner's module. */
+  constructor(transport: Transport, watch: Watch, host: Host) {
+    this.#host = host;
+    this.#watch = watch;
+    this.#channel = transport.open((call) => this.#hear(call));
+    this.turn(['start', host.now(), Math.floor(Math.random() * 2 ** 32), host.epochMs, watch.on]);
+  }
+
+  /** Sends an event, which begins with its name and the life's clock. Throws if the program fails or misuses a call. */
+  turn(event: Frame): void {
+    const watch = this.#watch;
+    this.#done = false;
+    try {
+      this.#channel.turn(event);
+    } catch (thrown) {
+      if (watch.line !== undefined && Error.isError(thrown)) watch.lines.set(thrown, watch.line);
+      watch.line = undefined;
+      throw thrown;
+    }
+    if (!this.#done) throw new Fault('Your program did not finish an event.');
+  }
+
+  /** Frees the life before the execution ends, as after a crash. */
+  end(): void {
+    this.#channel.close();
+  }
+
+  #hear(call: Frame): Value | undefined {
+    if (this.#done) throw unknownCall();
+    if (call[0] === 'line') {
+      this.#watch.line = lineOf(call[1]);
+      return undefined;
+    }
+    const answer = this.#answer(call);
+    this.#watch.line = undefined;
+    return answer;
+  }
+
+  #answer(call: Frame): Value | undefined {
+    const host = this.#host;
+    switch (call[0]) {
+      case 'done':
+        this.#done = true;
+        // The first event only evaluates the module, so there is no state to report.
+        return call.length > 1 ? host.hear(call) : undefined;
+      case 'random':
+        if (!host.random) throw unknownCall();
+        return host.random();
+      case 'setTimer':
+        return this.#setTimer(call);
+      case 'clearTimer':
+        if (this.#timers.has(call[1])) host.clearTimer?.(this.#timers.get(call[1]));
+        this.#timers.delete(call[1]);
+        return undefined;
+      case 'print':
+        if (typeof call[1] === 'string') console.log(call[1]);
+        return undefined;
+      case 'failed':
+        throw new Fault(typeof call[1] === 'string' ? call[1].slice(0, errorUnitsMax) : 'Error', lineOf(call[2]));
+      default:
+        return host.hear(call);
+    }
+  }
+
+  #setTimer(call: Frame): undefined {
+    const host = this.#host;
+    const id = call[1];
+    const name = call[3];
+    if (!host.setTimer || typeof id !== 'number') throw unknownCall();
+    const fire = (): void => {
+      this.#timers.delete(id);
+      this.turn(['timer', host.now(), id]);
+    };
+    // A verdict names the function that broke a rule.
+    if (typeof name === 'string') Object.defineProperty(fire, 'name', { value: name.slice(0, nameUnitsMax) });
+    this.#timers.set(id, host.setTimer(call[2], fire));
+    return undefined;
+  }
+}
+
+const lineOf = (value: Value | undefined): number | undefined =>
+  Number.isSafeInteger(value) && (value as number) > 0 ? (value as number) : undefined;
