@@ -1,3 +1,6 @@
+import type { Language } from './languages.ts';
+import type { Wording } from './vocabulary.ts';
+
 /** What the judge needs to know of a kata. */
 export interface JudgedKata {
   slug: string;
@@ -9,4 +12,17 @@ export interface JudgedKata {
   staticFile?: string;
   /** Like `suiteFile`, for each part that can be judged alone, by the part's name. */
   parts?: Readonly<Record<string, string>>;
+  /** The absolute path of the module that default-exports its `Facade`. Every language but JavaScript needs it. */
+  facadeFile?: string;
+  python?: PythonKata;
+  /** How each language words a result. */
+  wordings?: Partial<Record<Language, Wording | undefined>>;
+}
+
+/** A kata's side of the Python engine. The paths are absolute. */
+export interface PythonKata {
+  /** The name by which a learner imports the contract. */
+  module: string;
+  stubFile: string;
+  driverFile: string;
 }

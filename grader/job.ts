@@ -3,20 +3,19 @@
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '../contract/judged-kata.ts';
-import { type Language, languageRecords } from '../contract/languages.ts';
+import type { Language } from '../contract/languages.ts';
 import { CannotReplay } from '../contract/replay.ts';
 import type { RunRequest } from '../contract/request.ts';
 import { runReportSchema, type RunReport } from '../contract/run-report.ts';
 import type { StaticRule } from '../contract/static-checks.ts';
 import { printable, wellFormedJson } from '../contract/text/sanitise.ts';
 import { verdictSchema, type Verdict } from '../contract/verdict.ts';
-import { admit } from './sandbox/admission/admit.ts';
 import { bundleJudge, type JudgeScript } from './sandbox/bundle.ts';
 import type { Job } from './sandbox/processes/child-protocol.ts';
 import { endingOf, type Ending, type Provenance } from './sandbox/endings.ts';
 import type { Limits } from './sandbox/limits.ts';
 import type { Broken } from './sandbox/outcome.ts';
-import type { Parser } from './sandbox/admission/parser.ts';
+import type { Engine } from './sandbox/engine.ts';
 import type { Pool } from './sandbox/processes/pool.ts';
 import type { SuiteDescription } from './sandbox/realm-protocol.ts';
 import type { OnProgress } from './sandbox/processes/sandbox-process.ts';
@@ -26,7 +25,7 @@ import { asReplay, withStaticFindings, withStaticRules } from './sandbox/static-
 /** The parts of a judge that all its jobs share. */
 export interface JobContext {
   pool: Pool;
-  parser: Parser;
+  engineOf: (language: Language) => Engine;
   /** Loads the static checks in a kata's `staticFile`. */
   staticsOf: (file: string) => Promise<Statics>;
   limits: Limits;
@@ -53,7 +52,7 @@ interface PreparedJob {
   statics: Statics | undefined;
   /** How many invariants there are, including static ones and excluding bonuses. */
   invariants: number;
-  /** The suite's version, static checks included. */
+  /** The suite's version, the static checks and the engine included. */
   suite: string;
   seed: number;
 }
@@ -115,15 +114,18 @@ export async function carryOut<Result>(
   }
 }
 
-async function prepare(request: JobRequest, { pool, parser, staticsOf, seedKey }: JobContext): Promise<PreparedJob> {
-  const { suiteFile, staticFile } = request.kata;
-  // Starting a process takes as long as bundling the suite, so do both at once. Admission notices a failed parser.
+async function prepare(request: JobRequest, { pool, engineOf, staticsOf, seedKey }: JobContext): Promise<PreparedJob> {
+  const { suiteFile, facadeFile, staticFile } = request.kata;
+  // Starting a process takes as long as bundling the suite, so do both at once.
   pool.wake();
-  parser.wake().catch(() => undefined);
-  const script = await bundleJudge(suiteFile);
+  const [script, version] = await Promise.all([
+    bundleJudge(suiteFile, facadeFile),
+    engineOf(request.language).versionFor(request.kata),
+  ]);
   const description = await pool.describe(script);
   const statics = staticFile === undefined ? undefined : await staticsOf(staticFile);
-  const suite = statics ? mergedHash(script.hash, statics.hash) : script.hash;
+  const others = [statics?.hash, version].filter((hash) => hash !== undefined);
+  const suite = others.length > 0 ? mergedHash(script.hash, ...others) : script.hash;
   const invariants = description.invariants.length + (statics?.rules.length ?? 0);
   const seed = request.seed ?? seedOf(suite, request.source, await seedKey?.());
   return { script, description, statics, invariants, suite, seed };
@@ -132,20 +134,16 @@ async function prepare(request: JobRequest, { pool, parser, staticsOf, seedKey }
 async function decide(
   { kata, language, source, job: asked, onProgress }: JobRequest,
   { script, description, statics, seed }: PreparedJob,
-  { pool, parser, limits }: JobContext,
+  { pool, engineOf, limits }: JobContext,
 ): Promise<Ending | Broken> {
-  const admission = await admit(source, language, description.exports, parser);
+  const admission = await engineOf(language).admit({ kata, language, source, exports: description.exports });
   if (admission.kind === 'rejected') return admission;
 
   const job = isStaticReplay(asked, statics) ? { kind: 'grade' as const, schedules: 1 } : asked;
   // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
   const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
   const stretched = { ...limits, cpuMs: limits.cpuMs * stretch };
-  const outcome = await runnerFor(language, pool).judge(
-    script,
-    { guest: admission.code, seed, limits: stretched, job },
-    onProgress,
-  );
+  const outcome = await pool.judge(script, { program: admission.program, seed, limits: stretched, job }, onProgress);
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
     throw new CannotReplay(printable(outcome.message, refusalUnitsMax));
@@ -158,15 +156,6 @@ async function decide(
   const findings = checked?.kind === 'checked' ? checked.findings : null;
   const whole = withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);
   return asked.kind === 'grade' && asked.replay ? asReplay(whole, asked.replay.invariant) : whole;
-}
-
-/** What runs an admitted source in this language. */
-function runnerFor(language: Language, isolates: Pool): Pick<Pool, 'judge'> {
-  switch (languageRecords[language].engine.kind) {
-    case 'javascript':
-    case 'python':
-      return isolates;
-  }
 }
 
 /** A static rule's violation has no schedule, so replaying it means checking the source again. */

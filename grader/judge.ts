@@ -9,6 +9,8 @@ import type { RunReport } from '../contract/run-report.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
 import { bundleJudge, hashModule, stopBundling } from './sandbox/bundle.ts';
+import { inLanguage } from './in-language.ts';
+import { createEngines } from './sandbox/engines.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { memoise } from './sandbox/memoise.ts';
 import { createParser, type Parser } from './sandbox/admission/parser.ts';
@@ -83,7 +85,8 @@ export function createJudge(options: JudgeOptions): Judge {
     if (part === undefined) return kata;
     const suiteFile = new Map(Object.entries(kata.parts ?? {})).get(part);
     if (suiteFile === undefined) throw new RangeError(`${slug} has no part ${JSON.stringify(part)} to judge`);
-    return { slug, schedules: kata.schedules, suiteFile };
+    const { staticFile: _, ...whole } = kata;
+    return { ...whole, suiteFile };
   };
   const checkers = new Map<string, Promise<StaticChecker>>();
   const checkerOf = memoise(async (file) => createStaticChecker(file, undefined, lanes), checkers);
@@ -91,14 +94,20 @@ export function createJudge(options: JudgeOptions): Judge {
     const checker = await checkerOf(file);
     return { checker, rules: await checker.invariants(), hash: await hashModule(file) };
   };
-  const context: JobContext = { pool, parser, staticsOf, limits, seedKey, log };
+  const context: JobContext = { pool, engineOf: createEngines(katas, parser), staticsOf, limits, seedKey, log };
 
   return {
     async warm() {
       pool.wake();
-      await pool.warm(await Promise.all(katas.map(({ suiteFile }) => bundleJudge(suiteFile))));
-      await Promise.all(katas.flatMap(({ parts = {} }) => Object.values(parts).map((file) => bundleJudge(file))));
+      await pool.warm(await Promise.all(katas.map(({ suiteFile, facadeFile }) => bundleJudge(suiteFile, facadeFile))));
+      await Promise.all(
+        katas.flatMap(({ parts = {}, facadeFile }) =>
+          Object.values(parts).map((file) => bundleJudge(file, facadeFile)),
+        ),
+      );
       await Promise.all(katas.flatMap(({ staticFile }) => (staticFile ? [staticsOf(staticFile)] : [])));
+      // A Python that cannot be built must not stop other languages. Its first job logs why.
+      await Promise.allSettled(katas.map((kata) => context.engineOf('python').versionFor(kata)));
       await parser.wake();
       await stopBundling();
     },
@@ -107,17 +116,20 @@ export function createJudge(options: JudgeOptions): Judge {
       const kata = kataOf(request);
       const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
       const job = { kind: 'grade', schedules, replay } as const;
-      return carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
+      const verdict = await carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
+      return inLanguage(verdict, kata.wordings?.[request.language]);
     },
 
     async run(request) {
-      return carryOut({ ...request, kata: kataOf(request), job: { kind: 'run' } }, asReport, context);
+      const kata = kataOf(request);
+      const report = await carryOut({ ...request, kata, job: { kind: 'run' } }, asReport, context);
+      return inLanguage(report, kata.wordings?.[request.language]);
     },
 
     async walls(folder) {
       const [first] = katas;
       if (!first) return [];
-      const script = await bundleJudge(first.suiteFile);
+      const script = await bundleJudge(first.suiteFile, first.facadeFile);
       // Nothing can be created below /dev/null, so it stands in if we could not create a folder.
       return withTargets(folder, async (targets) =>
         describeWalls(await pool.probe(script, targets.folder ?? '/dev/null'), await tryWalls(targets)),

@@ -3,17 +3,27 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JudgedKata } from '../../contract/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
+import { pythonModuleOf } from '../kata.ts';
+import { readWording } from './read-vocabulary.ts';
 
 /** Every kata that accepts code, as `createJudge` takes them. */
 export const suiteFiles = (): JudgedKata[] =>
-  judgedKatas.map(({ slug, schedules, fromMemory }) => {
-    const folder = join(import.meta.dirname, '../katas', slug, 'suite');
+  judgedKatas.map(({ slug, schedules, fromMemory, languages }) => {
+    const home = join(import.meta.dirname, '../katas', slug);
+    const folder = join(home, 'suite');
+    const facadeFile = join(home, 'facade', 'index.ts');
+    const driverFile = join(home, 'python', 'driver.py');
     const staticFile = join(folder, 'static', 'index.ts');
     return {
       slug,
       schedules,
       suiteFile: join(folder, 'index.ts'),
       ...(existsSync(staticFile) && { staticFile }),
+      ...(existsSync(facadeFile) && { facadeFile }),
+      ...(existsSync(driverFile) && {
+        python: { module: pythonModuleOf(slug), stubFile: join(home, 'api.pyi'), driverFile },
+      }),
+      wordings: Object.fromEntries(languages.map((language) => [language, readWording(home, language)])),
       ...(fromMemory && { parts: { [fromMemory.part]: join(folder, 'parts', `${fromMemory.part}.ts`) } }),
     };
   });

@@ -20,10 +20,18 @@ export interface JudgeScript {
 const sandboxFolder = dirname(fileURLToPath(import.meta.url));
 
 /**
- * Bundles the realm with the suite in `suiteFile` (absolute), once per process. The same sources give the same bytes
+ * Bundles the realm with the suite in `suiteFile` and perhaps a facade (both absolute), once per process. The same sources give the same bytes
  * anywhere.
  */
-export const bundleJudge = memoise(bundle);
+export const bundleJudge = (suiteFile: string, facadeFile = ''): Promise<JudgeScript> =>
+  bundled(`${suiteFile}\n${facadeFile}`);
+
+const bundled = memoise((files) => bundle(...(files.split('\n') as [string, string])));
+
+/** Bundles one of the sandbox's own modules into an expression whose value is its default export. */
+export const bundleExpression = memoise((specifier) =>
+  expressionOf(`export { default } from ${JSON.stringify(specifier)};`),
+);
 
 /** A module's version: the hash of its code and of our modules that it imports. Computed once per process. */
 export const hashModule = memoise(async (file) => {
@@ -46,13 +54,15 @@ export const hashModule = memoise(async (file) => {
 
 const hashOf = (code: string): string => createHash('sha256').update(code).digest('hex').slice(0, 12);
 
-async function bundle(suiteFile: string): Promise<JudgeScript> {
-  const specifier = `./${relative(sandboxFolder, suiteFile).split(sep).join('/')}`;
+const specifierOf = (file: string): string => JSON.stringify(`./${relative(sandboxFolder, file).split(sep).join('/')}`);
+
+async function bundle(suiteFile: string, facadeFile: string): Promise<JudgeScript> {
   const [code, ownRealm] = await Promise.all([
     // The suite is evaluated first, before the realm is hardened.
-    expressionOf(`import suite from ${JSON.stringify(specifier)};
+    expressionOf(`import suite from ${specifierOf(suiteFile)};
+${facadeFile ? `import facade from ${specifierOf(facadeFile)};` : 'const facade = undefined;'}
 import { openRealm } from './realm/main.ts';
-export default openRealm(suite);`),
+export default openRealm(suite, facade);`),
     expressionOf(`import { openOwnRealm } from './realm/own-realm.ts';
 export default openOwnRealm();`),
   ]);

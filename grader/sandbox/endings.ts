@@ -48,6 +48,10 @@ export function endingOf(outcome: Outcome, positions: SourcePositions, limits: L
     }
     case 'unfit':
       return { kind: 'rejected', reason: 'missing-export', message: outcome.message };
+    case 'refused': {
+      const message = printable(outcome.message, errorUnitsMax);
+      return { kind: 'rejected', reason: outcome.reason, message, ...originalOf(outcome, positions) };
+    }
     case 'uncompilable': {
       const message = outcome.error.startsWith('RangeError') ? tooDeep : printable(outcome.error, errorUnitsMax);
       return { kind: 'rejected', reason: 'syntax', message, ...originalOf(outcome, positions) };

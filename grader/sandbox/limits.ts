@@ -22,6 +22,8 @@ export interface Limits {
   consoleKib: number;
   /** KiB of the judge's own answer: the traces of a submission's executions. */
   answerKib: number;
+  /** After a pass, the executions whose nodes are replayed alone, if the nodes share an interpreter. */
+  isolatedReplays: number;
 }
 
 export const defaultLimits: Limits = {
@@ -30,6 +32,7 @@ export const defaultLimits: Limits = {
   memoryMib: 256,
   consoleKib: 256,
   answerKib: 4_096,
+  isolatedReplays: 20,
 };
 
 /**

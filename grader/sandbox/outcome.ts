@@ -12,6 +12,7 @@ import type {
   RunResult,
   SessionResult,
 } from '../../contract/judge-session.ts';
+import type { Refusal } from '../../contract/guest-protocol.ts';
 import type { resources } from '../../contract/verdict.ts';
 
 export type Outcome =
@@ -21,6 +22,8 @@ export type Outcome =
   | { kind: 'unfit'; message: string }
   /** The engine cannot compile something that the parser accepted, such as a malformed regular expression. */
   | ({ kind: 'uncompilable' } & CrashSite)
+  /** A hosted program's own compiler or guard does not accept it. */
+  | Refusal
   /** The suite cannot read the schedule that it was asked to replay. */
   | { kind: 'unplayable'; message: string }
   /** The pool adds `endless` if it can identify the function that never returned. */

@@ -1,22 +1,19 @@
 /**
- * Admission checks size, syntax, imports and exports, outside the sandbox and without running anything. The parser
+ * JavaScript's admission checks syntax, imports and exports, outside the sandbox and without running anything. The parser
  * reprints an admitted source as a strict-mode module, so the learner's text cannot break out of its wrapper.
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
 import type { Loader } from 'esbuild';
-import type { z } from 'zod';
-import { languageRecords, type Engine, type Language } from '../../../contract/languages.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
+import { languageRecords, type EngineChoice, type Language } from '../../../contract/languages.ts';
 import type { ExportKind } from '../../../contract/judge-session.ts';
-import type { rejectedSchema } from '../../../contract/verdict.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
 import { lineStarts, sourcePositions, type SourcePositions } from './source-positions.ts';
+import type { Rejection } from '../engine.ts';
 import { guestFile, wrapGuest } from '../guest-module.ts';
 import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake } from './paste-mistakes.ts';
 
-type Rejection = z.infer<typeof rejectedSchema>;
 export type Admission = { kind: 'admitted'; code: string; positions: SourcePositions } | Rejection;
 
 /** Checks and reprints a submission. `exports` are the contract's. Rejects only if `parser` itself fails. */
@@ -26,15 +23,15 @@ export async function admit(
   exports: Readonly<Record<string, ExportKind>>,
   parser: Pick<Parser, 'parse'> = sharedParser,
 ): Promise<Admission> {
-  const { engine } = languageRecords[language];
-  const admission = await admitFor(engine, source, exports, parser);
-  if (admission.kind === 'admitted' || admission.reason === 'too-large') return admission;
+  const engine = choiceOf(language);
+  const admission = await admitModule(source, engine.loader, exports, parser);
+  if (admission.kind === 'admitted') return admission;
   // Only a rejected source is searched for these mistakes, so a wrong guess can never fail a correct solution.
   const mistake = pasteMistake(source);
   if (mistake) return { kind: 'rejected', reason: admission.reason, ...mistake };
   const { superset } = engine;
   if (superset === undefined || admission.reason !== 'syntax' || admission.line === undefined) return admission;
-  const retried = await admitFor(languageRecords[superset].engine, source, exports, parser);
+  const retried = await admitModule(source, choiceOf(superset).loader, exports, parser);
   const getsFurther =
     retried.kind === 'admitted' || retried.reason !== 'syntax' || (retried.line ?? 0) > admission.line + 1;
   return getsFurther ? { ...admission, message: `${admission.message} ${looksLike(superset, language)}` } : admission;
@@ -46,18 +43,10 @@ function looksLike(likely: Language, chosen: Language): string {
   return `${mismatch} Choose ${name} in the editor and paste it there, or name the file ${endings[0]}.`;
 }
 
-async function admitFor(
-  engine: Engine,
-  source: string,
-  exports: Readonly<Record<string, ExportKind>>,
-  parser: Pick<Parser, 'parse'>,
-): Promise<Admission> {
-  const bytes = Buffer.byteLength(source, 'utf8');
-  if (bytes > sourceLimitBytes) return tooLarge(bytes);
-  switch (engine.kind) {
-    case 'javascript':
-      return admitModule(source, engine.loader, exports, parser);
-  }
+function choiceOf(language: Language): EngineChoice & { kind: 'javascript' } {
+  const { engine } = languageRecords[language];
+  if (engine.kind !== 'javascript') throw new RangeError(`${language} is not for this engine`);
+  return engine;
 }
 
 /** Reprints a source as a wrapped module for an isolate. */
@@ -94,12 +83,6 @@ const neutralise = (source: string): string =>
 
 /** The parser, the lexer and the engine each have a nesting limit, and share this message. */
 export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
-
-const tooLarge = (bytes: number): Rejection => ({
-  kind: 'rejected',
-  reason: 'too-large',
-  message: `Your code is ${bytes.toLocaleString('en')} bytes long; the limit is ${sourceLimitBytes.toLocaleString('en')}.`,
-});
 
 function misparsed(parsed: Exclude<Parsed, { kind: 'parsed' }>, source: string): Rejection {
   if (parsed.kind === 'unparsable') return { kind: 'rejected', reason: 'syntax', message: tooDeep };

@@ -6,7 +6,7 @@
 import ivm from 'isolated-vm';
 import type { JudgeRequest } from '../processes/child-protocol.ts';
 import { guestFile } from '../guest-module.ts';
-import { compileGuest, type Entry, enter, type LoadedScript } from './isolate.ts';
+import { type Entry, enterWith, type LoadedScript } from './isolate.ts';
 import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
 
@@ -26,8 +26,7 @@ export async function findEndless(
   stepMs = firstStepMs,
 ): Promise<Endless | undefined> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
-  const { context, entry } = await enter(isolate, script);
-  const guest = await compileGuest(isolate, context, request.guest);
+  const { entry, guest } = await enterWith(isolate, script, request);
   if (guest.kind === 'uncompilable') return undefined;
   isolate.startCpuProfiler('job');
   const stopped = stoppedStep(entry, guest.module, request, stepMs);

@@ -22,7 +22,14 @@ async function judged(
   const admitted = await admit(source, 'javascript', description.exports);
   if (admitted.kind !== 'admitted') throw new Error(admitted.message);
   const job = { kind: 'grade', schedules } as const;
-  const request: JudgeRequest = { kind: 'judge', hash, guest: admitted.code, seed: 1, limits, job };
+  const request: JudgeRequest = {
+    kind: 'judge',
+    hash,
+    program: { kind: 'module', code: admitted.code },
+    seed: 1,
+    limits,
+    job,
+  };
   return judgeInIsolate(script, request, report);
 }
 

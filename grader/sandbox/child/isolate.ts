@@ -5,6 +5,7 @@
 import ivm from 'isolated-vm';
 import type { ChildReply, JudgeRequest } from '../processes/child-protocol.ts';
 import { converse } from './conversation.ts';
+import { hostProgram } from './host-program.ts';
 import { guestFile } from '../guest-module.ts';
 import type { Outcome } from '../outcome.ts';
 import { type Pulse, startPulse } from './pulse.ts';
@@ -53,8 +54,7 @@ export async function judgeInIsolate(
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   const pulse = startPulse(report);
   try {
-    const { context, entry } = await enter(isolate, script);
-    const guest = await compileGuest(isolate, context, request.guest);
+    const { entry, guest } = await enterWith(isolate, script, request);
     if (guest.kind === 'uncompilable') return guest;
     return await converse(
       isolate,
@@ -72,12 +72,28 @@ export async function judgeInIsolate(
   }
 }
 
-/** A hardened realm in a new context, with its entry function. */
+/** A hardened realm with the submission in it: a module, or the transport to a hosted program. */
+export async function enterWith(
+  isolate: ivm.Isolate,
+  script: LoadedScript,
+  { program, limits }: JudgeRequest,
+): Promise<{ entry: Entry; guest: Compiled }> {
+  const context = await isolate.createContext();
+  if (program.kind === 'hosted') {
+    const module = await hostProgram(isolate, context, program, limits);
+    return { ...(await enter(isolate, script, context)), guest: { kind: 'module', module } };
+  }
+  const { entry } = await enter(isolate, script, context);
+  return { entry, guest: await compileGuest(isolate, context, program.code) };
+}
+
+/** A hardened realm, by default in a new context, with its entry function. */
 export async function enter(
   isolate: ivm.Isolate,
   script: LoadedScript,
+  given?: ivm.Context,
 ): Promise<{ context: ivm.Context; entry: Entry }> {
-  const context = await isolate.createContext();
+  const context = given ?? (await isolate.createContext());
   const compiled = await isolate.compileScript(script.code, {
     filename: 'judge',
     ...(script.cachedData ? { cachedData: script.cachedData } : {}),

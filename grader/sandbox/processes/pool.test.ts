@@ -5,7 +5,12 @@ import { createPool } from './pool.ts';
 import type { Exchange, SandboxProcess } from './sandbox-process.ts';
 
 const script = { code: '', ownRealm: '', hash: 'abc' };
-const request = { guest: '', seed: 1, limits: defaultLimits, job: { kind: 'run' } as const };
+const request = {
+  program: { kind: 'module', code: '' } as const,
+  seed: 1,
+  limits: defaultLimits,
+  job: { kind: 'run' } as const,
+};
 const loaded: ChildReply & { kind: 'loaded' } = {
   kind: 'loaded',
   description: { kind: 'described', exports: {}, invariants: [], reusable: true },

@@ -136,6 +136,7 @@ export function createPool(
   ): Promise<Outcome | undefined> => {
     if (submissionsMax === 0 || request.job.kind !== 'grade' || !descriptions.get(script.hash)?.reusable)
       return undefined;
+    if (request.program.kind !== 'module') return undefined;
     const limits = warmLimits(request.limits);
     const tried = await send(
       slot,

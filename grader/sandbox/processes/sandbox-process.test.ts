@@ -29,7 +29,14 @@ async function openLoaded(): Promise<{
     process,
     judge: (guest, changed = {}) => {
       const limits = { ...defaultLimits, ...changed };
-      const request: JudgeRequest = { kind: 'judge', hash: script.hash, guest, seed: 1, limits, job: { kind: 'run' } };
+      const request: JudgeRequest = {
+        kind: 'judge',
+        hash: script.hash,
+        program: { kind: 'module', code: guest },
+        seed: 1,
+        limits,
+        job: { kind: 'run' },
+      };
       return process.exchange(request, limits);
     },
   };
@@ -76,7 +83,7 @@ describe('a sandbox process', () => {
     const request: JudgeRequest = {
       kind: 'judge',
       hash: 'unknown',
-      guest: '',
+      program: { kind: 'module', code: '' },
       seed: 1,
       limits: defaultLimits,
       job: { kind: 'run' },

@@ -2,6 +2,7 @@
  * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
  * judge built. So no guest value is ever copied out, and a later microtask cannot change the reply.
  */
+import type { Facade, Transport } from '../../../contract/guest-protocol.ts';
 import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
@@ -11,8 +12,8 @@ import { harden } from './harden.ts';
 import type { OwnRealm } from './own-realm.ts';
 import type { GuestModule } from './own-realm.ts';
 
-/** A submission comes as a module of this realm or, in a warm isolate, with a realm of its own. */
-type Submission = GuestModule | OwnRealm;
+/** A submission comes as a module of this realm, with a realm of its own in a warm isolate, or behind a transport. */
+type Submission = GuestModule | OwnRealm | Transport;
 
 /** Whether the suite refused to replay a schedule: see `Suite.open`. */
 const isRefusal = (thrown: unknown): thrown is Error =>
@@ -24,11 +25,13 @@ const isRefusal = (thrown: unknown): thrown is Error =>
  */
 export function openRealm(
   suite: Suite,
+  facade?: Facade,
 ): (command: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
   const { allocation, output, errors, platform, world } = furnish(suite.instead);
   harden();
 
   let guest: Guest | undefined;
+  let transport: Transport | undefined;
   let session: JudgeSession | undefined;
   /** How many executions have begun: see child/pulse.ts. A warm isolate has none, because its limits decide nothing. */
   let begun: Int32Array | undefined;
@@ -64,11 +67,16 @@ export function openRealm(
         output.keep(command.consoleUnits);
         suite.reset?.();
         session = undefined;
-        alarm = typeof submission === 'object' ? submission.alarm : undefined;
-        guest =
-          typeof submission === 'object'
-            ? createWarmGuest(submission)
-            : counting(createGuest(submission!, world, output, errors));
+        alarm = undefined;
+        if (typeof submission === 'function') guest = counting(createGuest(submission, world, output, errors));
+        else if ('alarm' in submission!) [guest, alarm] = [createWarmGuest(submission), submission.alarm];
+        else {
+          transport = submission!;
+          const refusal = transport.load(suite.exports);
+          if (refusal) return refusal;
+          const realm = createGuest(() => ({}), world, output, errors);
+          guest = counting(facade!.guestOf(transport, realm, command.consoleUnits > 0));
+        }
         guest.reseed(command.seed);
         const exports = guest.instantiate();
         const complaint = wrongKind(exports, suite.exports);
@@ -91,6 +99,9 @@ export function openRealm(
       }
       case 'conclude': {
         const result = session!.concluding ? yield* session!.concluding() : session!.conclude();
+        const passed = result.kind === 'explored' && result.violations.every(({ bonus }) => bonus);
+        const sharing = passed ? transport?.findSharing() : undefined;
+        if (sharing !== undefined) return { kind: 'crashed', error: sharing };
         return { ...result, remarks: remarks() };
       }
       case 'run': {
@@ -113,12 +124,12 @@ export function openRealm(
     try {
       if (command !== goOn) answering = answer(JSON.parse(command) as RealmCommand, submission);
       const step = answering!.next();
-      if (!step.done && !allocation.failed()) return waiting;
+      if (!step.done && !allocation.failed() && !transport?.collapse()) return waiting;
       reply = step.done ? step.value : outOfMemory();
     } catch (thrown) {
       reply = { kind: 'crashed', ...errors.describe(thrown) };
     }
-    if (allocation.failed() && reply.kind !== 'printed') reply = outOfMemory();
+    if (reply.kind !== 'printed') reply = transport?.collapse() ?? (allocation.failed() ? outOfMemory() : reply);
     // A session may overlook a crash, as it does after a broken rule. A warm isolate must not.
     if (alarm?.threw) reply = { kind: 'crashed', error: 'Thrown in a warm isolate' };
     return JSON.stringify(reply);

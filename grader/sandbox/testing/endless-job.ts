@@ -19,6 +19,13 @@ await sandbox.exchange({ kind: 'load', ...script }, defaultLimits);
 console.log(sandbox.pid);
 const job = { kind: 'grade', schedules: 10 } as const;
 await sandbox.exchange(
-  { kind: 'judge', hash: script.hash, guest: admitted.code, seed: 1, limits: defaultLimits, job },
+  {
+    kind: 'judge',
+    hash: script.hash,
+    program: { kind: 'module', code: admitted.code },
+    seed: 1,
+    limits: defaultLimits,
+    job,
+  },
   { ...defaultLimits, cpuMs: 3_600_000 },
 );

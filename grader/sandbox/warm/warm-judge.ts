@@ -34,7 +34,7 @@ const heapMibMax = 64;
 export function createWarmJudge(script: LoadedScript, ownRealm: string): WarmJudge {
   let kept: WarmIsolate | undefined;
   return async (request, report) => {
-    const module = warmModuleOf(request.guest);
+    const module = request.program.kind === 'module' && warmModuleOf(request.program.code);
     if (!module) return { kind: 'declined', reason: 'ineligible' };
     const warm = kept ?? (await open(script, ownRealm, request.limits.memoryMib));
     kept = undefined;

@@ -1,0 +1,29 @@
+/** The Python engine: CPython as WebAssembly, inside the isolate. Only the interpreter can parse a source. */
+import { createHash } from 'node:crypto';
+import type { JudgedKata } from '../../../contract/judged-kata.ts';
+import { bundleExpression } from '../bundle.ts';
+import type { Engine } from '../engine.ts';
+import { memoise } from '../memoise.ts';
+import { ensureImages, imageFilesOf } from './image/images.ts';
+import { ownPositions } from './own-positions.ts';
+
+/** `katas` are all that the judge knows, because building their images together takes no longer than building one. */
+export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
+  const offering = katas.flatMap(({ python }) => (python ? [python] : []));
+  const built = memoise(() => ensureImages(offering));
+  const prepared = memoise(async (slug) => {
+    const kata = katas.find((one) => one.slug === slug)?.python;
+    if (!kata) throw new Error(`${slug} has no driver for Python`);
+    const [transport] = await Promise.all([bundleExpression('./python/transport/index.ts'), built('all')]);
+    const { hash, ...files } = imageFilesOf(kata);
+    return { transport, ...files, version: createHash('sha256').update(`${hash}\n${transport}`).digest('hex') };
+  });
+  return {
+    versionFor: async ({ slug }) => (await prepared(slug)).version,
+    async admit({ kata, source }) {
+      const { transport, module, image } = await prepared(kata.slug);
+      const program = { kind: 'hosted', transport, module, image, source } as const;
+      return { kind: 'admitted', program, positions: ownPositions(source) };
+    },
+  };
+}

@@ -1,0 +1,101 @@
+/**
+ * Builds memory images. It runs as a process of its own, because it blocks for seconds: see images.ts. No learner's
+ * code ever runs here.
+ */
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import type { ImageHead } from '../transport/image.ts';
+import { type Exports, instantiate } from '../transport/instance.ts';
+import { bootSystem } from './boot-system.ts';
+import { type Order, pyodideFile, readKata, readRuntime } from './inputs.ts';
+import { slimModule } from './slim-module.ts';
+
+interface BootExports extends Exports {
+  __wasm_call_ctors(): void;
+  malloc(bytes: number): number;
+  Py_InitializeEx(signals: 0): void;
+  PyRun_SimpleString(text: number): number;
+  PyByteArray_AsString(object: number): number;
+  PyByteArray_Size(object: number): number;
+  __stack_low: WebAssembly.Global;
+  __stack_high: WebAssembly.Global;
+  _PyRuntime: WebAssembly.Global;
+  _PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: WebAssembly.Global;
+}
+
+/** Where `tp_flags` lies in a type object, and Py_TPFLAGS_IMMUTABLETYPE. */
+const flagsOffset = 84;
+const immutableFlag = 1 << 8;
+
+const order = JSON.parse(process.argv[2]!) as Order;
+const moduleBytes = readFileSync(pyodideFile('pyodide.asm.wasm'));
+const trampoline = readTrampoline();
+
+let printed = '';
+const memory = (): Buffer => Buffer.from(python.memory.buffer);
+const python = instantiate(
+  { python: new WebAssembly.Module(moduleBytes), trampoline },
+  { bytesMax: 2 ** 28, outOfMemory: () => undefined },
+  bootSystem(memory, readFileSync(pyodideFile('python_stdlib.zip')), (text) => (printed += text)),
+) as BootExports;
+
+/** Pyodide keeps this module inside its JavaScript, as hexadecimal text. */
+function readTrampoline(): Uint8Array<ArrayBuffer> {
+  const glue = readFileSync(pyodideFile('pyodide.asm.mjs'), 'utf8');
+  const [, hex] = /function getWasmTrampolineModule\(\)\{[^"]+"([\da-f]+)"/.exec(glue) ?? [];
+  if (!hex) throw new Error('This version of Pyodide keeps its trampoline elsewhere.');
+  return Uint8Array.from(Buffer.from(hex, 'hex'));
+}
+
+/** Returns what the code printed. */
+function run(code: string): string {
+  const at = python.malloc(Buffer.byteLength(code) + 1);
+  memory().write(`${code}\0`, at);
+  printed = '';
+  if (python.PyRun_SimpleString(at) !== 0) throw new Error(`Python failed:\n${printed}`);
+  return printed;
+}
+
+/** Writes a whole file or none, because another process may be building the same one. */
+function write(file: string, bytes: Uint8Array): void {
+  const draft = `${file}.${process.pid}.tmp`;
+  writeFileSync(draft, bytes);
+  renameSync(draft, file);
+}
+
+function imageOf(addresses: { turn: number; command: number; inbox: number; classes: number[] }): Buffer {
+  for (const kind of addresses.classes)
+    memory().writeUInt32LE((memory().readUInt32LE(kind + flagsOffset) | immutableFlag) >>> 0, kind + flagsOffset);
+  const inbox = { at: python.PyByteArray_AsString(addresses.inbox), length: python.PyByteArray_Size(addresses.inbox) };
+  const regions = [
+    [0, python.__stack_low.value as number],
+    [python.__stack_high.value as number, inbox.at],
+    [inbox.at + inbox.length, python.sbrk(0)],
+  ].map(([at, end]) => ({ at: at!, length: end! - at! }));
+  const { turn, command } = addresses;
+  const head: ImageHead = { turn, command, inbox, regions, trampoline: [...trampoline] };
+  const parts = regions.map(({ at, length }) => memory().subarray(at, at + length));
+  return Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), ...parts]);
+}
+
+const trampolineOffset = memory().readUInt32LE(python._PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET.value as number);
+memory().writeUInt32LE(
+  python.__indirect_function_table.length - 1,
+  (python._PyRuntime.value as number) + trampolineOffset,
+);
+python.__wasm_call_ctors();
+try {
+  python.Py_InitializeEx(0);
+} catch (cause) {
+  throw new Error(`Python did not start:\n${printed}`, { cause });
+}
+const { boot, modules } = readRuntime();
+// JSON's strings and objects are also Python's.
+run(`${boot}\nload_runtime(${JSON.stringify(modules)})`);
+
+const common = Buffer.from(memory());
+for (const { kata, file } of order.images) {
+  memory().fill(0).set(common);
+  const texts = readKata(kata).map((text) => JSON.stringify(text));
+  write(file, imageOf(JSON.parse(run(`load_kata(${texts.join()})`))));
+}
+write(order.module, slimModule(moduleBytes));

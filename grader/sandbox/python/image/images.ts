@@ -1,0 +1,63 @@
+/** Finds each kata's memory image, and builds those that are missing. They are named by their inputs' hash. */
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { chmod, mkdir, readdir, rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import type { PythonKata } from '../../../../contract/judged-kata.ts';
+import { commonInputs, type Order, readKata } from './inputs.ts';
+
+/** Inside the sandbox's own folder, which its processes may read. Git ignores it. */
+const folder = join(dirname(import.meta.dirname), 'generated');
+
+export interface ImageFiles {
+  module: string;
+  image: string;
+  /** Changes with the interpreter, the runtime, the contract and the driver. */
+  hash: string;
+}
+
+const hashOf = (texts: readonly string[]): string =>
+  createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 12);
+
+/** Where a kata's image is, or will be once it is built. */
+export function imageFilesOf(kata: PythonKata): ImageFiles {
+  const common = commonInputs();
+  const hash = hashOf([...common, ...readKata(kata)]);
+  return {
+    module: join(folder, `python.${hashOf(common)}.wasm`),
+    image: join(folder, `${kata.module}.${hash}.image`),
+    hash,
+  };
+}
+
+/** Builds the missing images in one go, which takes a few seconds. Calls `building` first, if there are any. */
+export async function ensureImages(katas: readonly PythonKata[], building?: () => void): Promise<void> {
+  const missing = katas
+    .map((kata) => ({ kata, ...imageFilesOf(kata) }))
+    .filter(({ module, image }) => !existsSync(module) || !existsSync(image));
+  if (missing.length === 0) return;
+  building?.();
+  const order: Order = {
+    module: missing[0]!.module,
+    images: missing.map(({ kata, image }) => ({ kata, file: image })),
+  };
+  await mkdir(folder, { recursive: true });
+  const builder = join(import.meta.dirname, 'build-images.ts');
+  // Optimising the interpreter would take longer than it runs here.
+  await promisify(execFile)(process.execPath, ['--liftoff-only', '--no-warnings', builder, JSON.stringify(order)]);
+
+  const built = [order.module, ...order.images.map(({ file }) => file)];
+  // The sandbox's processes run as another user.
+  await Promise.all([chmod(folder, 0o755), ...built.map((file) => chmod(file, 0o644))]);
+  await removeOlderThan(built.map((file) => basename(file)));
+}
+
+async function removeOlderThan(built: readonly string[]): Promise<void> {
+  const stemOf = (name: string): string => name.split('.')[0]!;
+  const stems = new Set(built.map(stemOf));
+  for (const name of await readdir(folder))
+    if (stems.has(stemOf(name)) && !built.includes(name) && !name.endsWith('.tmp'))
+      await rm(join(folder, name), { force: true });
+}

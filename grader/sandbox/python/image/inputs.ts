@@ -1,0 +1,39 @@
+/** Everything that goes into an image. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, dirname, join } from 'node:path';
+import type { PythonKata } from '../../../../contract/judged-kata.ts';
+
+/** What build-images.ts is to write: the module, and an image for each kata. */
+export interface Order {
+  module: string;
+  images: { kata: PythonKata; file: string }[];
+}
+
+const engineFolder = dirname(import.meta.dirname);
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
+
+export const pyodideFile = (name: string): string =>
+  join(dirname(createRequire(import.meta.url).resolve('pyodide/package.json')), name);
+
+/** `modules` holds each module's source by its name. */
+export function readRuntime(): { boot: string; modules: Record<string, string> } {
+  const files = readdirSync(join(engineFolder, 'runtime')).filter((file) => file.endsWith('.py'));
+  const modules = files.sort().map((file) => [basename(file, '.py'), read(engineFolder, 'runtime', file)] as const);
+  return { boot: read(engineFolder, 'image', 'boot.py'), modules: Object.fromEntries(modules) };
+}
+
+/** The arguments of `load_kata` in boot.py. */
+export const readKata = ({ module, stubFile, driverFile }: PythonKata): string[] => [
+  module,
+  read(stubFile),
+  read(driverFile),
+];
+
+/** What decides the bytes of every kata's image. */
+export const commonInputs = (): string[] => [
+  (JSON.parse(read(pyodideFile('package.json'))) as { version: string }).version,
+  JSON.stringify(readRuntime()),
+  ...['boot-system.ts', 'build-images.ts', 'slim-module.ts'].map((file) => read(engineFolder, 'image', file)),
+  read(engineFolder, 'transport', 'instance.ts'),
+];

@@ -1,0 +1,55 @@
+"""Describes a learner's exception: its headline, its line, and the part of its traceback that is the learner's."""
+
+from _suggestions import _generate_suggestions  # pyright: ignore[reportMissingImports]
+from itertools import groupby
+from types import TracebackType
+
+from wire import SOLUTION, Frame
+
+_MESSAGE_LENGTH_MAX = 300
+_FRAMES_MAX = 5
+
+
+def failed(error: BaseException) -> Frame:
+    """The call that reports it."""
+    return ("failed", *described(error))
+
+
+def described(error: BaseException) -> tuple[str, int | None]:
+    """The text lists the innermost frame first."""
+    steps = _steps(BaseException.__traceback__.__get__(error))  # pyright: ignore[reportAttributeAccessIssue, reportOptionalMemberAccess]
+    places = [place for place, _ in groupby((step.tb_lineno, step.tb_frame.f_code.co_name) for step in steps)]
+    lines = [f"  line {line}, in {name[:40]}" for line, name in places[:_FRAMES_MAX]]
+    return "\n".join((_headline(error, steps), *lines)), places[0][0] if places else None
+
+
+def _steps(step: TracebackType | None) -> list[TracebackType]:
+    steps: list[TracebackType] = []
+    while step is not None:
+        if step.tb_frame.f_code.co_filename == SOLUTION:
+            steps.append(step)
+        step = step.tb_next
+    return steps[::-1]
+
+
+def _headline(error: BaseException, steps: list[TracebackType]) -> str:
+    try:
+        message = "".join((str(error), ""))[:_MESSAGE_LENGTH_MAX] + _suggestion(error, steps)
+    except BaseException:
+        message = ""
+    name = type(error).__name__[:60]
+    return f"{name}: {message}" if message else name
+
+
+def _suggestion(error: BaseException, steps: list[TracebackType]) -> str:
+    if type(error) is AttributeError and error.name:
+        names = dir(error.obj)
+    elif type(error) is NameError and error.name and steps:
+        frame = steps[0].tb_frame
+        if error.name in dir(frame.f_locals.get("self")):
+            return f". Did you mean self.{error.name}?"
+        names = [*frame.f_locals, *frame.f_globals, *frame.f_builtins]
+    else:
+        return ""
+    likely = _generate_suggestions([name for name in names if not name.startswith("__")], error.name)
+    return f". Did you mean {likely}?" if likely else ""

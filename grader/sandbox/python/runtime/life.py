@@ -1,0 +1,86 @@
+"""One process of the learner's. A kata's driver subclasses it, with a method `on_NAME` for each event."""
+
+from collections.abc import Callable
+from random import Random
+from types import AsyncGeneratorType, CoroutineType, GeneratorType
+from typing import Any
+
+import namespaces
+import wire
+from values import real
+from wire import Frame, call
+
+
+class Life:
+    __slots__ = ("generator", "last_timer", "lent", "namespace", "now", "printed", "seed", "timers", "watched")
+
+    def __init__(self) -> None:
+        self.now: float = 0
+        self.watched = self.printed = False
+        self.generator: Random | None = None
+        self.lent: namespaces.Lent | None = None
+        self.timers: dict[int, Callable[[], object]] = {}
+        self.last_timer = 0
+
+    def on_start(self, seed: int, _epoch_ms: float, watched: bool) -> Frame:
+        self.seed = seed
+        self.watched = wire.watched = watched
+        self.lent = namespaces.borrow(lambda: self.printed or self.generator is not None)
+        self.namespace: dict[str, Any] = self.lent.namespace
+        return ("done",)
+
+    def on_timer(self, timer: int) -> Frame:
+        returned = self.timers.pop(timer)()
+        if returned is not None:
+            synchronous(returned, "A timer callback")
+        return self.report()
+
+    def report(self) -> Frame:
+        """The call that ends an event."""
+        return ("done",)
+
+    def set_timer(self, milliseconds: object, callback: Callable[[], object]) -> int:
+        if not callable(callback):
+            raise TypeError(_no_callback(milliseconds, callback))
+        self.last_timer = timer = self.last_timer + 1
+        self.timers[timer] = callback
+        if self.watched:
+            call(("setTimer", timer, real(milliseconds), _name_of(callback)))
+        else:
+            call(("setTimer", timer, real(milliseconds)))
+        return timer
+
+    def clear_timer(self, timer: object) -> None:
+        if type(timer) is int and self.timers.pop(timer, None) is not None:
+            call(("clearTimer", timer))
+
+    def end(self) -> None:
+        """Runs none of the learner's code."""
+        self.timers.clear()
+        if self.lent is not None:
+            namespaces.give_back(self.lent)
+            self.lent = None
+
+
+def synchronous(returned: object, handler: str) -> None:
+    """Raises if a handler returned its work instead of doing it."""
+    if type(returned) in (CoroutineType, AsyncGeneratorType):
+        raise TypeError(
+            f"{handler} returned a coroutine. Handlers in this kata are synchronous: remove async and await."
+        )
+    if type(returned) is GeneratorType:
+        raise TypeError(f"{handler} returned a generator, so its body never ran. Remove yield.")
+
+
+def _no_callback(milliseconds: object, callback: object) -> str:
+    if callable(milliseconds):
+        return "set_timer takes the delay in milliseconds first, then the callback."
+    found = "None" if callback is None else type(callback).__name__
+    return f"set_timer needs a function as its callback, not {found}. Pass the function without calling it."
+
+
+def _name_of(callback: object) -> str:
+    """Reads only built-in attributes, so that the learner's code cannot tell that it is watched."""
+    if type(callback) is type(_name_of.__get__(0)):
+        callback = callback.__func__  # pyright: ignore[reportAttributeAccessIssue]
+    return callback.__code__.co_name if type(callback) is type(_name_of) else ""

@@ -1,0 +1,145 @@
+"""Gives each life a module instance of its own.
+
+Executing a module with a few dataclasses costs more than all the events of a life, and a verdict has thousands of
+lives. So an instance is lent again, but only if everything that it reaches is exactly as it was after its execution.
+"""
+
+import gc
+import marshal
+import re
+from collections import OrderedDict, defaultdict, deque
+from collections.abc import Callable
+from itertools import chain
+from operator import attrgetter, is_
+from types import CellType, CodeType, MemberDescriptorType
+from typing import Any
+
+import guard
+
+_HEAP_TYPE = 1 << 9
+_UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))
+_SIZED = (dict, list, set, deque)
+_FIXED = frozenset(
+    "tuple frozenset method mappingproxy GenericAlias Union member_descriptor getset_descriptor _tuplegetter"
+    " builtin_function_or_method method_descriptor wrapper_descriptor".split()
+)
+"""Built-in kinds that cannot change, although their parts may."""
+_TRANSPARENT = frozenset(
+    "object type function cell property classmethod staticmethod partial str int float dict list set deque defaultdict"
+    " SimpleNamespace TypeAliasType TypeVar Generic".split()
+)
+"""Built-in kinds whose whole state the collector sees. An iterator or a bytearray, say, has more."""
+_MISSES_MAX = 20
+
+_name_of = attrgetter("__name__", "__qualname__")
+_code = b""
+_idle: list[Lent] = []
+_hits = _misses = 0
+
+
+class Lent:
+    __slots__ = ("classes", "dicts", "holders", "namespace", "sized", "state")
+
+    def __init__(self, namespace: dict[str, Any]) -> None:
+        self.namespace = namespace
+        self.holders: list[Any] = []
+        self.dicts: list[Any] = []
+        self.sized: list[Any] = []
+        self.classes: list[type] = []
+        self.state: tuple[list[object], list[object]] | None = None
+        """None if it cannot be lent again."""
+
+    def read(self) -> tuple[list[object], list[object]]:
+        """The objects that it holds, and what else could differ: how they are divided among lists, and names."""
+        held = gc.get_referents(*self.holders)
+        held.extend(chain.from_iterable(self.dicts))
+        return held, [*map(len, self.sized), *map(_name_of, self.classes)]
+
+
+def prepare(code: CodeType) -> None:
+    global _code
+    _code = marshal.dumps(code)
+
+
+def borrow(had_effects: Callable[[], bool]) -> Lent:
+    """`had_effects` tells whether the module has just printed or drawn a number, which each life must do for itself."""
+    global _hits, _misses
+    if _idle:
+        _hits += 1
+        return _idle.pop()
+    _misses += 1
+    lent = Lent(guard.new_namespace())
+    # Each instance gets its own code, because the interpreter specialises code for the classes that it meets.
+    exec(marshal.loads(_code), lent.namespace)
+    if _misses <= _MISSES_MAX + _hits and not had_effects() and _find_holders(lent):
+        lent.state = lent.read()
+    return lent
+
+
+def give_back(lent: Lent) -> None:
+    if lent.state is None:
+        return
+    (held, shape), (held_before, shape_before) = lent.read(), lent.state
+    if len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before)):
+        _idle.append(lent)
+
+
+def _find_holders(lent: Lent) -> bool:
+    """Lists everything that could change. False if some of it cannot be watched."""
+    # The image's objects are frozen, so the collector lists only this submission's.
+    recent = set(map(id, gc.get_objects()))
+    seen: set[int] = set()
+    pending: list[Any] = [lent.namespace]
+    while pending:
+        one = pending.pop()
+        kind = type(one)
+        if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent):
+            continue
+        seen.add(id(one))
+        base = next(each for each in kind.__mro__ if not _is_written_in_python(each)).__name__
+        if base in ("_abc_data", "NoDefaultType"):
+            continue
+        if not (base in _FIXED or base in _TRANSPARENT) or not _is_whole(one):
+            return False
+        if base not in _FIXED or _is_written_in_python(kind):
+            lent.holders.append(one)
+        if issubclass(kind, _SIZED):
+            if kind not in (*_SIZED, defaultdict) or issubclass(kind, OrderedDict):
+                return False
+            lent.sized.append(one)
+            if issubclass(kind, dict):
+                lent.dicts.append(one)
+                pending.extend(one)
+        if issubclass(kind, type):
+            lent.classes.append(one)
+        elif kind.__dictoffset__ and _is_written_in_python(kind):
+            # Until it has a real dict, an instance shows the collector its attributes' values but not their names.
+            object.__getattribute__(one, "__dict__")
+        pending.extend(gc.get_referents(one))
+    return True
+
+
+def _is_shared(one: object, recent: set[int]) -> bool:
+    if gc.is_tracked(one):
+        return id(one) not in recent
+    return issubclass(type(one), type) or type(one) is object
+
+
+def _is_written_in_python(kind: type) -> bool:
+    """Such a class adds only a dict and slots to its base."""
+    return bool(kind.__flags__ & _HEAP_TYPE) and ("__firstlineno__" in vars(kind) or "__slots__" in vars(kind))
+
+
+def _is_whole(one: Any) -> bool:
+    """False for an empty slot or cell, which the collector skips, and for an empty set, which remembers its past."""
+    kind = type(one)
+    if kind is set or kind is CellType:
+        return bool(gc.get_referents(one))
+    try:
+        for each in filter(_is_written_in_python, kind.__mro__):
+            for slot in vars(each).values():
+                if type(slot) is MemberDescriptorType:
+                    slot.__get__(one)
+    except AttributeError:
+        return False
+    return True

@@ -1,0 +1,92 @@
+"""The interpreter's two entry points: `turn` for a life's event, and `command` for the transport's own needs."""
+
+import gc
+import sys
+from collections.abc import Callable
+from marshal import loads
+from types import ModuleType
+from typing import Any
+
+import exports
+import guard
+import namespaces
+import output
+import seeded_random
+import wire
+from failure import failed
+from life import Life
+from wire import Frame, calls, inbox
+
+_lives: dict[int, Life] = {}
+_handlers: dict[str, Callable[..., Frame]] = {}
+_offered: list[str] = []
+_new_life: Callable[[], Life] = Life
+
+
+def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[type], None]) -> None:
+    """Adds a kata, and seals the interpreter. The image is taken next."""
+    global _new_life
+    # The stub is the module, so the two cannot disagree.
+    contract = sys.modules[name] = ModuleType(name)
+    exec(compile(stub, f"{name}.pyi", "exec"), vars(contract))
+    driver = sys.modules["driver"] = ModuleType("driver")
+    exec(compile(driver_source, "driver.py", "exec"), vars(driver))
+
+    _new_life = driver.Driver
+    for method in dir(driver.Driver):
+        if method.startswith("on_"):
+            first, *others = method.removeprefix("on_").split("_")
+            _handlers[first + "".join(map(str.capitalize, others))] = getattr(driver.Driver, method)
+    offered = {name: contract, "random": seeded_random.module(), **getattr(driver, "OFFERED", {})}
+    _offered.extend(offered)
+    guard.seal(offered, {"print": output.print}, make_immutable)
+    gc.collect()
+    gc.freeze()
+    gc.set_threshold(10_000)
+
+
+def turn() -> None:
+    number, name, now, *arguments = loads(inbox)
+    life = wire.life = _lives.get(number) or _lives.setdefault(number, _new_life())
+    life.now = now
+    wire.watched = life.watched
+    try:
+        last = _handlers[name](life, *arguments)
+    except BaseException as error:
+        last = failed(error)
+    if life.watched:
+        output.finish_line()
+    calls.append(last)
+    try:
+        wire.flush()
+    except wire.Stopped:
+        pass
+
+
+def command() -> None:
+    name, *arguments = loads(inbox)
+    if name == "end":
+        for number in arguments:
+            if number in _lives:
+                _lives.pop(number).end()
+    elif refusal := _load(*arguments):
+        calls.append(refusal)
+        wire.flush()
+
+
+def _load(source: str, wanted: list[list[str]]) -> Frame | None:
+    try:
+        namespaces.prepare(guard.admit(source, _offered))
+    except guard.Refused as refused:
+        return ("refused", refused.reason, refused.message, refused.line, refused.column)
+    except SyntaxError as error:
+        return ("refused", "syntax", f"{type(error).__name__}: {error.msg}", error.lineno, error.offset)
+    life: Any = _new_life()
+    wire.life = life
+    try:
+        life.on_start(0, 0, False)
+    except BaseException as error:
+        return failed(error)
+    complaint = exports.complaint(life.namespace, wanted)
+    life.end()
+    return None if complaint is None else ("refused", "missing-export", complaint)

@@ -1,0 +1,68 @@
+"""The only way out of the interpreter. Calls are collected, and written when one needs an answer or the event ends."""
+
+import sys
+from marshal import dumps, loads
+from posix import write
+from typing import Any
+
+from values import marshallable
+
+type Frame = tuple[Any, ...]
+
+SOLUTION = "solution.py"
+
+# These agree with transport/interpreter.ts.
+_JUDGE = 3
+_HEARD, _UNREADABLE = 0, 1
+inbox = bytearray(1 << 20)
+
+# Later versions share repeated objects, so their bytes would depend on the heap's history.
+_MARSHAL_VERSION = 2
+_CALLS_MAX = 500
+
+life: Any = None
+"""The life whose event is running."""
+watched = False
+"""Whether that life reports its lines and output."""
+calls: list[Frame] = []
+
+
+class Stopped(BaseException):
+    """The judge has ended the event, as it does after a misused call."""
+
+
+def call(frame: Frame) -> None:
+    """Makes a call that has no answer. Put no list in it that the learner could still change."""
+    if watched:
+        calls.append(("line", _line()))
+    calls.append(frame)
+    if len(calls) > _CALLS_MAX:
+        flush()
+
+
+def ask(frame: Frame) -> Any:
+    """Makes a call, and returns its answer."""
+    if watched:
+        calls.append(("line", _line()))
+    calls.append(frame)
+    flush()
+    return loads(inbox)
+
+
+def flush() -> None:
+    try:
+        status = write(_JUDGE, dumps(calls, _MARSHAL_VERSION))
+    except ValueError:
+        status = _UNREADABLE
+    if status == _UNREADABLE:
+        status = write(_JUDGE, dumps(marshallable(calls), _MARSHAL_VERSION))
+    calls.clear()
+    if status != _HEARD:
+        raise Stopped
+
+
+def _line() -> int | None:
+    frame = sys._getframe()
+    while frame and frame.f_code.co_filename != SOLUTION:
+        frame = frame.f_back
+    return frame.f_lineno if frame else None

@@ -1,0 +1,25 @@
+/** The format of a memory image: a sealed interpreter with one kata's driver, ready for a submission. */
+
+export interface ImageHead {
+  /** The addresses of the two entry points in runtime/turns.py. */
+  turn: number;
+  command: number;
+  inbox: { at: number; length: number };
+  /** The parts of the memory that follow the head. The stack and the inbox need no copy. */
+  regions: { at: number; length: number }[];
+  /** The bytes of the module that `instantiate` needs. */
+  trampoline: number[];
+}
+
+export interface Image extends ImageHead {
+  /** The regions, one after the other. */
+  bytes: Uint8Array;
+}
+
+/** The file is the head as a line of JSON, then the regions. */
+export function readImage(file: ArrayBufferLike): Image {
+  const all = new Uint8Array(file);
+  const newline = all.indexOf(0x0a);
+  const head = JSON.parse(String.fromCharCode(...all.subarray(0, newline))) as ImageHead;
+  return { ...head, bytes: all.subarray(newline + 1) };
+}

@@ -1,0 +1,64 @@
+/** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
+import type { Frame, Listener, Refusal, Transport, Value } from '../../../../contract/guest-protocol.ts';
+import type { OpenTransport } from '../../program.ts';
+import { readImage } from './image.ts';
+import { startInterpreter } from './interpreter.ts';
+import { createReplays } from './replays.ts';
+
+const sharing =
+  'Your code keeps state outside its own module, where another node or an earlier schedule can reach it: run alone, a node answered the same events differently. Keep all state in your own objects.';
+
+const ignore: Listener = () => undefined;
+
+const openTransport: OpenTransport = ({ module, image, source, limits }): Transport => {
+  // The other half is for the judge, the image and the engine's compilers.
+  const interpreter = startInterpreter(module, readImage(image), limits.memoryMib / 2);
+  const replays = createReplays(limits.isolatedReplays);
+  let restore: (() => void) | undefined;
+  let lives = 0;
+  const alive = new Set<number>();
+  const end = (numbers: readonly number[]): void => {
+    if (numbers.length > 0 && !interpreter.collapse()) interpreter.enter('command', 'end', numbers, ignore);
+  };
+  return {
+    load(exports) {
+      let refusal: Refusal | undefined;
+      interpreter.enter('command', 'load', [source, Object.entries(exports)], (call) => {
+        // A module that raises will do so again in its first life, which reports it.
+        if (call[0] === 'refused') refusal ??= refusalOf(call);
+        return undefined;
+      });
+      if (!refusal && limits.isolatedReplays > 0) restore = interpreter.remember();
+      return refusal;
+    },
+    open(listener) {
+      const life = lives++;
+      alive.add(life);
+      return {
+        turn(event) {
+          if (!alive.has(life)) throw new Error('This life has ended');
+          interpreter.enter('turn', life, event, replays.listenerFor(life, event, listener));
+        },
+        close: () => end(alive.delete(life) ? [life] : []),
+      };
+    },
+    restart(seed) {
+      end([...alive]);
+      alive.clear();
+      replays.begin(seed);
+    },
+    collapse: () => interpreter.collapse(),
+    findSharing: () => (restore && replays.differ(interpreter, restore) ? sharing : undefined),
+  };
+};
+export default openTransport;
+
+const reasons = ['syntax', 'import', 'missing-export'] as const;
+const isPosition = (value: Value | undefined): value is number => Number.isSafeInteger(value) && (value as number) > 0;
+
+const refusalOf = ([, reason, message, line, column]: Frame): Refusal => ({
+  kind: 'refused',
+  reason: reasons.find((known) => known === reason) ?? 'syntax',
+  message: typeof message === 'string' ? message.slice(0, 500) : 'Your code cannot be compiled.',
+  ...(isPosition(line) && { line, column: isPosition(column) ? column : 1 }),
+});

@@ -1,0 +1,103 @@
+/** One CPython, started from an image. Only bytes cross its wall, and it is never entered again after it has broken. */
+import type { Collapse, Frame, Listener, Value } from '../../../../contract/guest-protocol.ts';
+import type { Image } from './image.ts';
+import { instantiate } from './instance.ts';
+import { readFrames } from './read-frames.ts';
+import { type Memory, writeFrame, writeValue } from './write-frame.ts';
+
+export interface Interpreter {
+  /** Calls an entry point of runtime/turns.py with a frame, and passes its calls to `listener`. */
+  enter(entry: 'turn' | 'command', head: Value, frame: Frame, listener: Listener): void;
+  collapse(): Collapse | undefined;
+  /** Returns a function that puts the memory back as it is now. */
+  remember(): () => void;
+}
+
+// These agree with runtime/wire.py.
+const judgeFile = 3;
+const status = { heard: 0, unreadable: 1, stopped: 2 };
+
+/** More than any honest event writes. */
+const writtenBytesMax = 8 * 2 ** 20;
+
+export function startInterpreter(python: WebAssembly.Module, image: Image, heapMib: number): Interpreter {
+  let collapse: Collapse | undefined;
+  let listener: Listener = () => undefined;
+  /** What the listener threw. It must not unwind through the interpreter's frames. */
+  let stop: { thrown: unknown } | undefined;
+
+  const outOfMemory = (): void => void (collapse ??= { kind: 'exhausted', resource: 'memory', limit: heapMib });
+
+  const hear = (start: number, length: number): number => {
+    if (length > writtenBytesMax) outOfMemory();
+    if (stop || collapse) return status.stopped;
+    const calls = readFrames(memory, start, length);
+    if (!calls) return status.unreadable;
+    try {
+      for (let index = 0; index < calls.length; index++) {
+        const answer = listener(calls[index]!);
+        if (answer !== undefined) fitted(writeValue(memory, image.inbox.at, answer));
+      }
+      return status.heard;
+    } catch (thrown) {
+      stop = { thrown };
+      return status.stopped;
+    }
+  };
+  const fitted = (end: number): void => {
+    if (end > image.inbox.at + image.inbox.length) outOfMemory();
+  };
+
+  const exports = instantiate(
+    { python, trampoline: Uint8Array.from(image.trampoline) },
+    { bytesMax: heapMib * 2 ** 20, outOfMemory },
+    {
+      fd_write(file: number, parts: number, count: number, written: number) {
+        const { view } = current();
+        let length = 0;
+        for (let part = 0; part < count; part++) length += view.getUint32(parts + 8 * part + 4, true);
+        // The status travels as the number of bytes written. Whatever CPython writes to other files is dropped.
+        view.setUint32(written, file === judgeFile ? hear(view.getUint32(parts, true), length) : length, true);
+        return 0;
+      },
+    },
+  );
+  const viewed = (): Memory => ({
+    bytes: new Uint8Array(exports.memory.buffer),
+    view: new DataView(exports.memory.buffer),
+  });
+  let memory = viewed();
+  /** Growing detaches the old buffer, whose views then have no entries. */
+  const current = (): Memory => (memory.bytes[0] === undefined ? (memory = viewed()) : memory);
+
+  const last = image.regions.at(-1)!;
+  const missing = last.at + last.length - memory.bytes.length;
+  if (missing > 0) exports.memory.grow(Math.ceil(missing / 65_536));
+  let offset = 0;
+  for (const { at, length } of image.regions) current().bytes.set(image.bytes.subarray(offset, (offset += length)), at);
+
+  const call = exports.PyObject_CallNoArgs;
+  return {
+    enter(entry, head, frame, hearing) {
+      if (!collapse) fitted(writeFrame(current(), image.inbox.at, head, frame));
+      listener = hearing;
+      stop = undefined;
+      try {
+        if (!collapse && call(entry === 'turn' ? image.turn : image.command) === 0) throw new Error('No answer');
+      } catch (thrown) {
+        collapse ??= { kind: 'crashed', error: thrown instanceof RangeError ? tooDeep : broken };
+      }
+      if (collapse) throw new Error('The interpreter has stopped');
+      if (stop) throw (stop as { thrown: unknown }).thrown;
+    },
+    collapse: () => collapse,
+    remember() {
+      const regions = image.regions.with(-1, { at: last.at, length: exports.sbrk(0) - last.at });
+      const copies = regions.map(({ at, length }) => ({ at, bytes: current().bytes.slice(at, at + length) }));
+      return () => copies.forEach(({ at, bytes }) => current().bytes.set(bytes, at));
+    },
+  };
+}
+
+const tooDeep = 'RecursionError: your code, or a value that it built, is nested too deeply.';
+const broken = 'Your code stopped the Python interpreter.';
