@@ -18,6 +18,8 @@ export default {
     'ops/{doctor,pages}.ts',
     'ops/web/testing/toy-page.ts',
     'ops/testing/judge-processes.ts',
+    'grader/sandbox/python/{image/build-images,transport/index}.ts',
+    'content/katas/*/facade/index.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
     'content/{katas,examples}/*/suite/{index,parts/*,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',
@@ -46,6 +48,7 @@ export default {
   ignoreDependencies: [
     '@fontsource-variable/.*', // Fonts and styles, named in CSS.
     'tailwindcss',
+    'browser-basedpyright', // ops/editor-bundle.ts copies its worker by path.
     '@prisma/client', // Imported by what is generated.
   ],
   // System tools, used if the machine has them.

@@ -3,10 +3,12 @@
  */
 import { runCommand } from '../contract/command/failure.ts';
 import { chooseBuild, thisMachine } from '../prisma/embedded/builds/choose-build.ts';
+import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 await runCommand(async () => {
   await ensureGenerated(console.log);
+  await ensurePython(console.log);
   await ensure(site(), console.log);
   await chooseBuild(thisMachine());
 });

@@ -8,6 +8,7 @@
  */
 import { runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
+import { ensurePython } from './build-python.ts';
 import { ensureGenerated } from './products.ts';
 import { readSettings } from './settings.ts';
 import { stopSignal, untilAborted } from './stop-signal.ts';
@@ -19,6 +20,7 @@ await runCommand(async () => {
   const parts = ['web', 'worker'] as const;
   await requireReachable(settings, parts);
   await ensureGenerated(log);
+  await ensurePython(log);
   const installation = await startInstallation({ settings, mode: 'development', parts, log });
   const { createSetUpLink } = await import('./set-up-link.ts');
   const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());

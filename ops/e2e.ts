@@ -3,11 +3,13 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { requireChromium } from './chromium.ts';
 import { runCommand } from '../contract/command/failure.ts';
+import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 await runCommand(async () => {
   const log = (line: string): void => console.log(line);
   await ensureGenerated(log);
+  await ensurePython(log);
   await ensure(site(), log);
   const playwright = join(import.meta.dirname, '../node_modules/.bin/playwright');
   const env = { SCREENSHOTS: '1', ...process.env, CHROMIUM_PATH: requireChromium(log) };

@@ -9,6 +9,7 @@
 import { commandLine } from '../contract/command/command-line.ts';
 import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
+import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { proxyWarning, readSettings, settingWarnings } from './settings.ts';
 import { siteFirst } from './site-first.ts';
@@ -27,6 +28,7 @@ async function main(): Promise<void> {
   for (const warning of settingWarnings()) log(warning);
   await requireReachable(settings, parts);
   await ensureGenerated(log, stopping);
+  if (parts.includes('worker')) await ensurePython(log, stopping).catch(goOnWithoutPython);
   if (parts.includes('web')) await ensure(site(), log, stopping);
   const installation = await startInstallation({
     settings,
@@ -52,6 +54,12 @@ async function main(): Promise<void> {
   if (failure !== undefined) throw new OperatorError(`${failure}; everything was stopped.`);
   log('Stopped.');
   process.exit(0);
+}
+
+/** Other languages still work, and the judge tries again with each Python job. */
+function goOnWithoutPython(error: unknown): void {
+  if (!(error instanceof OperatorError)) throw error;
+  log(`Warning: ${error.message}\nUntil you fix this, Python submissions are not judged and count against nobody.`);
 }
 
 function partsOf(name: string | undefined): readonly ('web' | 'worker')[] {

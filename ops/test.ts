@@ -14,6 +14,7 @@ import { canaries, findLeaks } from './bundle-secrets.ts';
 import { requireChromium } from './chromium.ts';
 import { shareCompiledCode } from './compile-cache.ts';
 import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
+import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { stopSignal } from './stop-signal.ts';
 import { chooseTests } from './test-choice.ts';
@@ -111,14 +112,21 @@ async function browserTests(files: readonly string[] = []): Promise<void> {
   flaky.push(...read.flaky);
 }
 
+/** Otherwise every test process that judges Python would build it. */
+async function python(): Promise<void> {
+  if (!(await holds(() => ensurePython(log, signal)))) total.failed += 1;
+}
+
 async function everything(): Promise<void> {
   const building = holds(build);
-  const [built] = await Promise.all([building, checks(), building.then(() => unitTests())]);
+  const prepared = Promise.all([building, python()]);
+  const [built] = await Promise.all([building, checks(), prepared.then(() => unitTests())]);
   if (built) await browserTests();
   else total.failed += 1;
 }
 
 async function part({ unit, browser }: { unit: string[]; browser: string[] }): Promise<void> {
+  await python();
   if (unit.length > 0) await unitTests(unit);
   if (browser.length === 0) return;
   if (await holds(build)) await browserTests(browser);

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readdir, rm } from 'node:fs/promises';
+import { access, chmod, constants, mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { PythonKata } from '../../../../contract/judged-kata.ts';
@@ -32,8 +32,15 @@ export function imageFilesOf(kata: PythonKata): ImageFiles {
   };
 }
 
-/** Builds the missing images in one go, which takes a few seconds. Calls `building` first, if there are any. */
-export async function ensureImages(katas: readonly PythonKata[], building?: () => void): Promise<void> {
+/**
+ * Builds the missing images in one go, which takes a few seconds. Calls `building` first, if there are any. Otherwise
+ * it writes nothing, so the code may be read-only. An error's message is for the operator.
+ */
+export async function ensureImages(
+  katas: readonly PythonKata[],
+  building?: () => void,
+  signal?: AbortSignal,
+): Promise<void> {
   const missing = katas
     .map((kata) => ({ kata, ...imageFilesOf(kata) }))
     .filter(({ module, image }) => !existsSync(module) || !existsSync(image));
@@ -43,15 +50,37 @@ export async function ensureImages(katas: readonly PythonKata[], building?: () =
     module: missing[0]!.module,
     images: missing.map(({ kata, image }) => ({ kata, file: image })),
   };
-  await mkdir(folder, { recursive: true });
-  const builder = join(import.meta.dirname, 'build-images.ts');
-  // Optimising the interpreter would take longer than it runs here.
-  await promisify(execFile)(process.execPath, ['--liftoff-only', '--no-warnings', builder, JSON.stringify(order)]);
+  await requireFolder();
+  await build(order, signal);
 
   const built = [order.module, ...order.images.map(({ file }) => file)];
   // The sandbox's processes run as another user.
   await Promise.all([chmod(folder, 0o755), ...built.map((file) => chmod(file, 0o644))]);
   await removeOlderThan(built.map((file) => basename(file)));
+}
+
+async function requireFolder(): Promise<void> {
+  try {
+    await mkdir(folder, { recursive: true });
+    await access(folder, constants.W_OK);
+  } catch (cause) {
+    const advice = 'Run “node ops/bootstrap.cjs ops/build.ts” once, as the user who owns the code.';
+    throw new Error(`Python’s memory images are missing, and ${folder} is not writable. ${advice}`, { cause });
+  }
+}
+
+async function build(order: Order, signal: AbortSignal | undefined): Promise<void> {
+  const builder = join(import.meta.dirname, 'build-images.ts');
+  // Optimising the interpreter would take longer than it runs here.
+  const args = ['--liftoff-only', '--no-warnings', builder, JSON.stringify(order)];
+  try {
+    await promisify(execFile)(process.execPath, args, { signal });
+  } catch (cause) {
+    const { stderr, signal: killedBy, code } = cause as { stderr?: string; signal?: string; code?: unknown };
+    const reason =
+      stderr?.trim() || `it ended with ${killedBy ?? String(code)}. Check that there is enough free memory.`;
+    throw new Error(`The builder of Python’s memory images failed: ${reason}`, { cause });
+  }
 }
 
 async function removeOlderThan(built: readonly string[]): Promise<void> {
