@@ -11,7 +11,7 @@ export type Program =
    */
   | { kind: 'hosted'; transport: string; module: string; image: string; source: string };
 
-/** Runs in the isolate before the realm is hardened, and must run none of the learner's code. */
+/** Runs in the isolate, and must run none of the learner's code yet. */
 export type OpenTransport = (parts: {
   module: WebAssembly.Module;
   image: SharedArrayBuffer;

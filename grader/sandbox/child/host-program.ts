@@ -8,15 +8,15 @@ import type { Program } from '../program.ts';
 const modules = new Map<string, ivm.ExternalCopy>();
 const images = new Map<string, ivm.ExternalCopy>();
 
-/** Call it before the realm is hardened, which removes WebAssembly. Returns the transport. */
+/** Returns the transport. It gets a context of its own, because the judge's realm has no WebAssembly. */
 export async function hostProgram(
   isolate: ivm.Isolate,
-  context: ivm.Context,
   { transport, module, image, source }: Program & { kind: 'hosted' },
   limits: Limits,
 ): Promise<ivm.Reference> {
   if (!modules.has(module)) modules.set(module, new ivm.ExternalCopy(new WebAssembly.Module(readFileSync(module))));
   if (!images.has(image)) images.set(image, new ivm.ExternalCopy(readShared(image)));
+  const context = await isolate.createContext();
   const script = await isolate.compileScript(
     `(module, image, rest) => (${transport})({ module, image, ...JSON.parse(rest) })`,
     { filename: 'judge' },

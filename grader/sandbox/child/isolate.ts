@@ -78,22 +78,17 @@ export async function enterWith(
   script: LoadedScript,
   { program, limits }: JudgeRequest,
 ): Promise<{ entry: Entry; guest: Compiled }> {
-  const context = await isolate.createContext();
-  if (program.kind === 'hosted') {
-    const module = await hostProgram(isolate, context, program, limits);
-    return { ...(await enter(isolate, script, context)), guest: { kind: 'module', module } };
-  }
-  const { entry } = await enter(isolate, script, context);
-  return { entry, guest: await compileGuest(isolate, context, program.code) };
+  const { context, entry } = await enter(isolate, script);
+  if (program.kind === 'module') return { entry, guest: await compileGuest(isolate, context, program.code) };
+  return { entry, guest: { kind: 'module', module: await hostProgram(isolate, program, limits) } };
 }
 
-/** A hardened realm, by default in a new context, with its entry function. */
+/** A hardened realm in a new context, with its entry function. */
 export async function enter(
   isolate: ivm.Isolate,
   script: LoadedScript,
-  given?: ivm.Context,
 ): Promise<{ context: ivm.Context; entry: Entry }> {
-  const context = given ?? (await isolate.createContext());
+  const context = await isolate.createContext();
   const compiled = await isolate.compileScript(script.code, {
     filename: 'judge',
     ...(script.cachedData ? { cachedData: script.cachedData } : {}),

@@ -12,9 +12,7 @@ from wire import Frame, call
 
 type Saved = tuple[Any, Any, Any]
 
-MESSAGES: dict[str, Callable[..., object]] = {
-    kind.__name__: kind for kind in (RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply)
-}
+KINDS = (AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply)
 
 
 def terms_of(log: object) -> object:
@@ -54,17 +52,20 @@ class Environment(contract.Environment):
     def disk(self) -> Disk:
         return wire.life.disk
 
-    def send(self, to: int, message: contract.Message) -> None:
-        if isinstance(message, AppendEntries):
+    def send(self, to: int, message: Any) -> None:
+        kind: type | None = type(message)
+        if kind not in KINDS:
+            kind = next((base for base in KINDS if isinstance(message, base)), None)
+        if kind is AppendEntries:
             entries = message.entries
             terms = () if entries == [] else terms_of(entries)
             call(("send", to, "AppendEntries", message.term, message.leader_id, terms))
-        elif isinstance(message, AppendEntriesReply):
+        elif kind is AppendEntriesReply:
             call(("send", to, "AppendEntriesReply", message.term, message.success))
-        elif isinstance(message, RequestVote):
+        elif kind is RequestVote:
             last_index, last_term = message.last_log_index, message.last_log_term
             call(("send", to, "RequestVote", message.term, message.candidate_id, last_index, last_term))
-        elif isinstance(message, RequestVoteReply):
+        elif kind is RequestVoteReply:
             call(("send", to, "RequestVoteReply", message.term, message.vote_granted))
         else:
             call(("send", to, foreign(message)))
@@ -76,10 +77,10 @@ class Environment(contract.Environment):
         wire.life.clear_timer(timer)
 
     def random(self) -> float:
-        return float(wire.ask(("random",)))
+        return wire.ask(("random",)) or 0.0
 
     def now(self) -> float:
-        return float(wire.life.now)
+        return wire.life.now + 0.0
 
 
 class Driver(Life):
@@ -95,8 +96,17 @@ class Driver(Life):
         log = attribute(node, "log")
         return (*self.report(), attribute(node, "id"), terms_of(log))
 
-    def on_receive(self, sender: int, kind: str, *fields: object) -> Frame:
-        returned = self.node.receive(sender, MESSAGES[kind](*fields))
+    def on_receive(self, sender: int, kind: str, term: int, first: Any, second: Any = 0, third: Any = 0) -> Frame:
+        # Most common first. Unpacking arguments into a class would cost twice as much.
+        if kind == "AppendEntries":
+            message = AppendEntries(term, first, second)
+        elif kind == "AppendEntriesReply":
+            message = AppendEntriesReply(term, first)
+        elif kind == "RequestVote":
+            message = RequestVote(term, first, second, third)
+        else:
+            message = RequestVoteReply(term, first)
+        returned = self.node.receive(sender, message)
         if returned is not None:
             synchronous(returned, "receive()")
         return self.report()
@@ -106,14 +116,11 @@ class Driver(Life):
         try:
             term, vote, state = node.current_term, node.voted_for, node.state
         except AttributeError:
-            term = vote = state = MISSING
-        if state is MISSING:
-            term, vote, state = (attribute(node, name) for name in ("current_term", "voted_for", "state"))
-        return ("done", term, vote, state if type(state) is str else plain(state))
+            pass
+        else:
+            return ("done", term, vote, state if type(state) is str else plain(state))
+        return ("done", attribute(node, "current_term"), attribute(node, "voted_for"), attribute(node, "state"))
 
     def end(self) -> None:
         super().end()
         self.node = None
-
-
-MISSING = object()

@@ -21,6 +21,8 @@ _lives: dict[int, Life] = {}
 _handlers: dict[str, Callable[..., Frame]] = {}
 _offered: list[str] = []
 _new_life: Callable[[], Life] = Life
+_shared = vars(wire)
+"""Setting a module's attribute through its dict is several times as fast."""
 
 
 def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[type], None]) -> None:
@@ -46,10 +48,13 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
 
 
 def turn() -> None:
-    number, name, now, *arguments = loads(inbox)
-    life = wire.life = _lives.get(number) or _lives.setdefault(number, _new_life())
+    number, name, now, arguments = loads(inbox)
+    if number not in _lives:
+        _lives[number] = _new_life()
+    life = _lives[number]
     life.now = now
-    wire.watched = life.watched
+    if life is not wire.life:
+        _shared["life"], _shared["watched"] = life, life.watched
     try:
         last = _handlers[name](life, *arguments)
     except BaseException as error:
@@ -64,7 +69,7 @@ def turn() -> None:
 
 
 def command() -> None:
-    name, *arguments = loads(inbox)
+    _, name, _, arguments = loads(inbox)
     if name == "end":
         for number in arguments:
             if number in _lives:

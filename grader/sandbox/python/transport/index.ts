@@ -2,7 +2,7 @@
 import type { Frame, Listener, Refusal, Transport, Value } from '../../../../contract/guest-protocol.ts';
 import type { OpenTransport } from '../../program.ts';
 import { readImage } from './image.ts';
-import { startInterpreter } from './interpreter.ts';
+import { runtime, startInterpreter } from './interpreter.ts';
 import { createReplays } from './replays.ts';
 
 const sharing =
@@ -18,12 +18,12 @@ const openTransport: OpenTransport = ({ module, image, source, limits }): Transp
   let lives = 0;
   const alive = new Set<number>();
   const end = (numbers: readonly number[]): void => {
-    if (numbers.length > 0 && !interpreter.collapse()) interpreter.enter('command', 'end', numbers, ignore);
+    if (numbers.length > 0 && !interpreter.collapse()) interpreter.enter(runtime, ['end', 0, ...numbers], ignore);
   };
   return {
     load(exports) {
       let refusal: Refusal | undefined;
-      interpreter.enter('command', 'load', [source, Object.entries(exports)], (call) => {
+      interpreter.enter(runtime, ['load', 0, source, Object.entries(exports)], (call) => {
         // A module that raises will do so again in its first life, which reports it.
         if (call[0] === 'refused') refusal ??= refusalOf(call);
         return undefined;
@@ -37,7 +37,7 @@ const openTransport: OpenTransport = ({ module, image, source, limits }): Transp
       return {
         turn(event) {
           if (!alive.has(life)) throw new Error('This life has ended');
-          interpreter.enter('turn', life, event, replays.listenerFor(life, event, listener));
+          interpreter.enter(life, event, replays.listenerFor(life, event, listener));
         },
         close: () => end(alive.delete(life) ? [life] : []),
       };

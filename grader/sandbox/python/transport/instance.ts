@@ -18,7 +18,6 @@ export type Imports = Record<string, (...parameters: never[]) => unknown>;
 export const pageBytes = 65_536;
 export const noSuchFile = -44;
 
-// The realm removes the global before it judges.
 const { Global, Instance, Module } = WebAssembly;
 
 /**

@@ -1,17 +1,20 @@
 /** One CPython, started from an image. Only bytes cross its wall, and it is never entered again after it has broken. */
-import type { Collapse, Frame, Listener, Value } from '../../../../contract/guest-protocol.ts';
+import type { Collapse, Frame, Listener } from '../../../../contract/guest-protocol.ts';
 import type { Image } from './image.ts';
 import { instantiate } from './instance.ts';
 import { readFrames } from './read-frames.ts';
 import { type Memory, writeFrame, writeValue } from './write-frame.ts';
 
 export interface Interpreter {
-  /** Calls an entry point of runtime/turns.py with a frame, and passes its calls to `listener`. */
-  enter(entry: 'turn' | 'command', head: Value, frame: Frame, listener: Listener): void;
+  /** Sends an event to a life, or a command to `runtime`, and passes the calls to `listener`. */
+  enter(life: number, frame: Frame, listener: Listener): void;
   collapse(): Collapse | undefined;
   /** Returns a function that puts the memory back as it is now. */
   remember(): () => void;
 }
+
+/** In place of a life's number: `command` in runtime/turns.py. */
+export const runtime = -1;
 
 // These agree with runtime/wire.py.
 const judgeFile = 3;
@@ -78,12 +81,12 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
 
   const call = exports.PyObject_CallNoArgs;
   return {
-    enter(entry, head, frame, hearing) {
-      if (!collapse) fitted(writeFrame(current(), image.inbox.at, head, frame));
+    enter(life, frame, hearing) {
+      if (!collapse) fitted(writeFrame(current(), image.inbox.at, life, frame));
       listener = hearing;
       stop = undefined;
       try {
-        if (!collapse && call(entry === 'turn' ? image.turn : image.command) === 0) throw new Error('No answer');
+        if (!collapse && call(life === runtime ? image.command : image.turn) === 0) throw new Error('No answer');
       } catch (thrown) {
         collapse ??= { kind: 'crashed', error: thrown instanceof RangeError ? tooDeep : broken };
       }

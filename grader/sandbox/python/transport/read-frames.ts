@@ -6,9 +6,9 @@ import type { Memory } from './write-frame.ts';
 const depthMax = 12;
 /** Texts up to this many bytes are mostly the names of calls, so each is decoded once. */
 const wordBytesMax = 20;
-const wordsMax = 1_000;
 
-const words = new Map<number, string>();
+/** By a hash of length, first and last byte. */
+const words: string[] = Array.from({ length: 256 }, () => '');
 let bytes: Uint8Array;
 let view: DataView;
 let at = 0;
@@ -42,11 +42,11 @@ function readValue(depth: number): Value | undefined {
   if (number < 0 || number > end - at) return undefined;
   if (kind === code.text) return number <= wordBytesMax ? readWord(number) : readText(number);
   if ((kind !== code.tuple && kind !== code.list) || depth >= depthMax) return undefined;
-  const list: Value[] = [];
-  for (let left = number; left > 0; left--) {
+  const list = new Array<Value>(number);
+  for (let index = 0; index < number; index++) {
     const item = readValue(depth + 1);
     if (item === undefined) return undefined;
-    list.push(item);
+    list[index] = item;
   }
   return list;
 }
@@ -76,12 +76,11 @@ function readDescription(depth: number): Value | undefined {
 }
 
 function readWord(length: number): string {
-  let hash = length;
-  for (let index = 0; index < length; index++) hash = (Math.imul(hash, 31) + bytes[at + index]!) & 0x3fffffff;
-  const known = words.get(hash);
-  if (known?.length === length) {
+  const hash = (length * 29 + bytes[at]! * 7 + bytes[at + length - 1]!) & 255;
+  const known = words[hash]!;
+  if (known.length === length) {
     let same = 0;
-    while (same < length && known.charCodeAt(same) === bytes[at + same] && bytes[at + same]! < 0x80) same++;
+    while (same < length && known.charCodeAt(same) === bytes[at + same]) same++;
     if (same === length) {
       at += length;
       return known;
@@ -89,7 +88,7 @@ function readWord(length: number): string {
   }
   const text = readText(length);
   // As a property's name it is interned, and then compares with a literal by identity.
-  if (words.size < wordsMax) words.set(hash, Object.keys({ [text]: 0 })[0]!);
+  if (/^[a-z_]+$/i.test(text)) words[hash] = Object.keys({ [text]: 0 })[0]!;
   return text;
 }
 

@@ -63,7 +63,7 @@ function differs(interpreter: Interpreter, life: number, { event, calls, answers
   let made = 0;
   let different = false;
   try {
-    interpreter.enter('turn', life, event, (call) => {
+    interpreter.enter(life, event, (call) => {
       different ||= !same(call, calls[made]);
       // The judge stopped the event at the last recorded call, unless that was `done`.
       if (different || made === calls.length - 1) throw new Error('Replayed');

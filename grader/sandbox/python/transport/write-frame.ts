@@ -8,13 +8,19 @@ export interface Memory {
   view: DataView;
 }
 
-/** Writes a list of `head` and `values` at `at`. Returns where it ends. */
-export function writeFrame(memory: Memory, at: number, head: Value, values: readonly Value[]): number {
-  memory.bytes[at] = code.tuple;
-  memory.view.setInt32(at + 1, values.length + 1, true);
-  at = writeValue(memory, at + 5, head);
-  for (let index = 0; index < values.length; index++) at = writeValue(memory, at, values[index]!);
+/** Writes `(life, name, clock, (the rest))` at `at`, which spares Python taking it apart. Returns where it ends. */
+export function writeFrame(memory: Memory, at: number, life: number, event: readonly Value[]): number {
+  at = writeValue(memory, beginTuple(memory, at, 4), life);
+  at = writeValue(memory, writeValue(memory, at, event[0]!), event[1]!);
+  at = beginTuple(memory, at, event.length - 2);
+  for (let index = 2; index < event.length; index++) at = writeValue(memory, at, event[index]!);
   return at;
+}
+
+function beginTuple({ bytes, view }: Memory, at: number, length: number): number {
+  bytes[at] = code.tuple;
+  view.setInt32(at + 1, length, true);
+  return at + 5;
 }
 
 /** Returns where the value ends. A whole number becomes an int. */
