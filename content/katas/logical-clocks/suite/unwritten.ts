@@ -1,5 +1,5 @@
 /** Recognises a function that the learner has not written yet. */
-import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
+import type { Subject } from '../../../../grader/kit/subject.ts';
 
 /**
  * Whether `call`, which gives the guest's function valid arguments, ends in that function's own placeholder. The
@@ -7,20 +7,22 @@ import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
  */
 export function isUnwritten(subject: Subject, name: string, guest: unknown, call: () => unknown): boolean {
   const error = errorOf(subject, call);
-  if (error === `Error: ${name} is not written yet`) return true;
+  if (error === declared || error === `Error: ${name} is not written yet`) return true;
   // A signature from memory throws an error without a message, and so might a real bug. But real code reads `this` or
   // an argument first, and fails differently without them.
   return error === bare && errorOf(subject, () => Reflect.apply(guest as () => unknown, undefined, [])) === bare;
 }
 
 const bare = 'Error';
+/** Behind the guest protocol, the program recognises its own placeholder, and the facade marks the error. */
+const declared = Symbol('unwritten');
 
-function errorOf(subject: Subject, call: () => unknown): string | null {
+function errorOf(subject: Subject, call: () => unknown): string | typeof declared | null {
   try {
-    subject.touch(call);
+    call();
     return null;
-  } catch (error) {
-    if (!(error instanceof Crash)) throw error;
-    return error.message.replace(/: $/, '');
+  } catch (thrown) {
+    if (Error.isError(thrown) && Object.hasOwn(thrown, 'unwritten')) return declared;
+    return subject.crash(thrown).message.replace(/: $/, '');
   }
 }

@@ -1,0 +1,113 @@
+/**
+ * Logical clocks as frames, for every language but JavaScript. The suite checks each value, exactly as it does for
+ * JavaScript. A life is one module instance, and may hold several processes, which it numbers from 0 as it creates them.
+ *
+ * Events, each with its values and then those of its `done`:
+ * - `newProcess` (id, number of processes): the clocks, and the names of the methods that the process lacks.
+ * - `localEvent` (process), `send` (process, receiver), `receive` (process, message): the clocks, and the result.
+ * - `reread`: every stamp and message that its processes have returned or received, as they are now.
+ * - `simulate` (processes, ticks): the trace.
+ * - `concurrentPairs` and `verify` (trace): the pairs.
+ *
+ * Clocks and stamps are lists of Lamport time and vector, and a message adds its sender and receiver. In `reread`, a
+ * received message comes before the stamp of its receive. A trace is a list of events: process, kind, Lamport time,
+ * vector, and the message's number or null.
+ *
+ * Calls: `draws` is answered with the next few numbers of `random`. `changed` (trace, index) says that the life has
+ * modified a trace that it was given, counted from 0. `unwritten` says that the `failed` which follows comes from the
+ * function's own placeholder.
+ */
+import type { Value } from '../../../../contract/guest-protocol.ts';
+import { defineFacade } from '../../../../grader/guest/facade.ts';
+import type { Message, TraceEvent } from '../api.d.ts';
+import { Instance } from './instance.ts';
+import { isList, Kept } from './kept.ts';
+
+const methods = ['localEvent', 'send', 'receive'] as const;
+
+/** One class serves all instances, so that the engine optimises it once. */
+class AnyProcess {
+  lamport: unknown = undefined;
+  vector: unknown = undefined;
+  readonly #instance: Instance;
+  readonly #kept: Kept;
+  readonly #number: number;
+
+  constructor({ instance, kept }: Module, number: number, id: number, processCount: number) {
+    this.#instance = instance;
+    this.#kept = kept;
+    this.#number = number;
+    const lacking = this.#act(['newProcess', 0, id, processCount]);
+    for (const name of methods)
+      if (isList(lacking) && lacking.includes(name)) Object.defineProperty(this, name, { value: undefined });
+  }
+
+  localEvent(): unknown {
+    return this.#kept.returned(this.#act(['localEvent', 0, this.#number]));
+  }
+
+  send(receiver: number): unknown {
+    return this.#kept.returned(this.#act(['send', 0, this.#number, receiver]));
+  }
+
+  receive(message: Message): unknown {
+    const stamp = this.#act(['receive', 0, this.#number, [message.lamport, message.vector, message.from, message.to]]);
+    this.#kept.received(message);
+    return this.#kept.returned(stamp);
+  }
+
+  #act(event: readonly Value[]): Value | undefined {
+    const [, clocks, answer] = this.#instance.ask(event);
+    this.lamport = isList(clocks) ? clocks[0] : undefined;
+    this.vector = isList(clocks) ? clocks[1] : undefined;
+    return answer;
+  }
+}
+
+interface Module {
+  instance: Instance;
+  kept: Kept;
+}
+
+export default defineFacade((launch) => ({
+  instantiate() {
+    const instance = new Instance(launch);
+    const module = { instance, kept: new Kept(instance) };
+    let processes = 0;
+    const pairsOf = (name: string, trace: TraceEvent[]): unknown => {
+      instance.given.push(trace);
+      return instance.ask([name, 0, trace.map(rowOf)])[1];
+    };
+    return {
+      Process: function Process(id: number, processCount: number) {
+        return new AnyProcess(module, processes++, id, processCount);
+      },
+      simulate({ processes, ticks, random }: { processes: number; ticks: number; random: () => number }): unknown {
+        // A call per draw would cost more than the simulation. Most ticks take two or three, and spare ones do no harm.
+        const draws = (): number[] => {
+          const numbers = [];
+          for (let left = 3 * ticks + 1; left > 0; left--) numbers.push(random());
+          return numbers;
+        };
+        const trace = instance.ask(['simulate', 0, processes, ticks], draws)[1];
+        return isList(trace) ? trace.map(eventOf) : trace;
+      },
+      concurrentPairs: (trace: TraceEvent[]) => pairsOf('concurrentPairs', trace),
+      verify: (trace: TraceEvent[]) => pairsOf('verify', trace),
+    };
+  },
+}));
+
+const rowOf = (event: TraceEvent): Value => [
+  event.process,
+  event.kind,
+  event.lamport,
+  event.vector,
+  event.message ?? null,
+];
+
+function eventOf(row: Value): unknown {
+  if (!isList(row)) return row;
+  const [process, kind, lamport, vector, message] = row;
+  return { process, kind, lamport, vector, message: kind === 'local' ? (message ?? undefined) : message };
+}
