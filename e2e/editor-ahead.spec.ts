@@ -48,6 +48,7 @@ test('home fetches no other page ahead, and a kata’s page fetches its editor b
 
     await page.goto(`${url}/katas/idempotent-payments`);
     const workers = ['editor.worker.js', 'prettier.worker.js', 'typescript.worker.js'];
+    // None of Python's files is among them.
     const needed = ['bundle.css', 'bundle.js', 'codicon.ttf', ...workers].sort();
     await expect.poll(editorFiles).toEqual(needed);
     expect(page.workers()).toEqual([]);

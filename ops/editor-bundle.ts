@@ -18,7 +18,7 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   target: ['chrome111', 'firefox111', 'safari16.4'],
   // Escaped letters would hide a sentence from ops/bundle-secrets.ts.
   charset: 'utf8',
-  loader: { '.ttf': 'file' },
+  loader: { '.ttf': 'file', '.wasm': 'file' },
   logLevel: 'warning',
   // monaco-vim's browser build bundles parts of an older Monaco, and its ES module uses paths that Monaco no longer
   // exports.
@@ -45,7 +45,14 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   ],
 });
 
-const workers = ['editor', 'typescript', 'prettier'].map((name) => source(`${name}.worker.ts`));
+const workers = ['editor', 'typescript', 'prettier', 'ruff'].map((name) => source(`${name}.worker.ts`));
+/** The package's worker is ready to run, and 17 MB, so it is copied instead of bundled. */
+const copyPyright = (options: BuildOptions) =>
+  ({
+    ...options,
+    entryPoints: ['./node_modules/browser-basedpyright/dist/pyright.worker.js'],
+    loader: { '.js': 'copy' },
+  }) satisfies BuildOptions;
 const namesAre = (names: string) => ({ 'process.env.NEXT_PUBLIC_EDITOR_FILES': JSON.stringify(names) });
 
 /** JSON that maps each file's plain name to its name with the hash. */
@@ -55,7 +62,9 @@ const namesOf = (files: readonly OutputFile[]): string =>
 /** Writes nothing, because Next needs the names first and then empties `distDir`. */
 export async function bundleEditor(distDir: string): Promise<{ files: OutputFile[]; names: string }> {
   const options = { ...optionsFor(distDir), entryNames: '[name]-[hash]', minify: true, write: false } as const;
-  const { outputFiles: workerFiles } = await build({ ...options, entryPoints: workers });
+  const bundled = await build({ ...options, entryPoints: workers });
+  const copied = await build({ ...copyPyright(options), write: false });
+  const workerFiles = [...bundled.outputFiles, ...copied.outputFiles];
   const define = namesAre(namesOf(workerFiles));
   const { outputFiles } = await build({ ...options, entryPoints: [source('bundle.ts')], define });
   const files = [...workerFiles, ...outputFiles];
@@ -65,6 +74,7 @@ export async function bundleEditor(distDir: string): Promise<{ files: OutputFile
 /** For development: builds the files now and after every change. A page gets them when it is reloaded. */
 export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'): Promise<void> {
   const entryPoints = [source('bundle.ts'), ...workers];
+  await build(copyPyright(optionsFor(join(distDir, 'dev'))));
   const bundler = await context({
     ...optionsFor(join(distDir, 'dev')),
     entryPoints,

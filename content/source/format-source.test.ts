@@ -17,7 +17,7 @@ async function format(source: string, language: Language = 'typescript', counted
   return formatted;
 }
 
-test.each(files('{katas,examples}/*/{starter.*,memory.*,api.d.ts}'))(
+test.each(files('{katas,examples}/*/{{starter,memory}.{ts,js},api.d.ts}'))(
   '%s fits 80 columns, and formatting leaves it as it is',
   async (file) => {
     const source = read(file);
@@ -54,7 +54,7 @@ describe('in the payments kata', () => {
     expect(formatted.source).toContain(`export const handlePayment = async () => {\n  ${answer}\n};`);
   });
 
-  test.each(files(`katas/${'idempotent-payments'}/solutions/*`))(
+  test.each(files(`katas/${'idempotent-payments'}/solutions/*.{ts,js}`))(
     'formatting %s keeps the judge’s count, and formatting again changes nothing',
     async (file) => {
       const [source, language, name] = [read(file), languageOf(file), handlerLimit.function];

@@ -17,7 +17,7 @@ export type LineCount =
   /** The formatter refuses the source. */
   | { kind: 'unformattable'; message: string };
 
-const parsers: Record<LanguageRecord['parser'], Parser> = {
+const parsers: Partial<Record<LanguageRecord['parser'], Parser>> = {
   typescript: typescript.parsers.typescript,
   babel: babel.parsers.babel,
 };
@@ -36,7 +36,7 @@ export const prettyPrint = (source: string, language: Language, style: Options):
   format(source, { ...optionsFor(language), ...style });
 
 const parse = async (text: string, language: Language): Promise<Module> =>
-  moduleOf(await parsers[languageRecords[language].parser].parse(text, optionsFor(language) as never));
+  moduleOf(await parsers[languageRecords[language].parser]!.parse(text, optionsFor(language) as never));
 
 /**
  * The offsets between which `countLines` counts; null if there is no such function. Rejects if the text does not parse.

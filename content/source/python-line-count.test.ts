@@ -1,8 +1,11 @@
+import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { countPythonLines, ruffIsSound, startRuff } from './python-line-count.ts';
 
-startRuff(readFileSync('node_modules/@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm'));
+const binary = 'node_modules/@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm';
+startRuff(readFileSync(binary));
 
 const long = 'def pay(a):\n    a(1)\n    a(2)\n';
 
@@ -21,4 +24,13 @@ test.each<[string, string, number | string]>([
   const count = countPythonLines(source, 'pay');
   expect(count.kind === 'counted' ? count.lines : count.kind).toBe(expected);
   expect(ruffIsSound()).toBe(true);
+});
+
+// In a process of its own, because it leaves Ruff unusable.
+test('nesting that overflows the stack is refused, and the process asks to be replaced', async () => {
+  const script = `const { countPythonLines, ruffIsSound, startRuff } = await import('./content/source/python-line-count.ts');
+    startRuff(fs.readFileSync('${binary}'));
+    console.log(countPythonLines('a = ' + '['.repeat(30_000) + ']'.repeat(30_000), 'a').kind, ruffIsSound());`;
+  const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', script]);
+  expect(stdout.trim()).toBe('unformattable false');
 });

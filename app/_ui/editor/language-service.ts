@@ -19,6 +19,8 @@ export interface KataContract {
   slug: string;
   /** The text of its api.d.ts. */
   api: string;
+  /** The text of its api.pyi, unless that is hidden. */
+  python?: string;
 }
 
 const shared = {

@@ -18,3 +18,9 @@ declare module 'monaco-editor/editor/browser/config/tabFocus.js' {
     setTabFocusMode(on: boolean): void;
   };
 }
+
+/** esbuild copies the file, and gives its address. */
+declare module '*/ruff_wasm_bg.wasm' {
+  const address: string;
+  export default address;
+}

@@ -39,11 +39,11 @@ import 'monaco-editor/features/unicodeHighlighter/register.js';
 import 'monaco-editor/features/wordHighlighter/register.js';
 import 'monaco-editor/features/wordOperations/register.js';
 import 'monaco-editor/features/wordPartOperations/register.js';
-import * as pythonSyntax from 'monaco-editor/languages/definitions/python/python.js';
 import * as typescriptSyntax from 'monaco-editor/languages/definitions/typescript/typescript.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
 import { languageRecords, languages, type Language, type LanguageRecord } from '../../../contract/languages.ts';
 import { createWorker } from './editor-files.ts';
+import { pythonConfiguration, pythonTokens } from './python-syntax.ts';
 import { startWorker } from './start-worker.ts';
 
 export type MonacoId = LanguageRecord['monacoId'];
@@ -90,7 +90,7 @@ const typescriptWithCalls: Syntax = {
 const syntaxes: Readonly<Record<MonacoId, Syntax>> = {
   typescript: typescriptWithCalls,
   javascript: typescriptWithCalls,
-  python: { configuration: pythonSyntax.conf, tokens: pythonSyntax.language },
+  python: { configuration: pythonConfiguration, tokens: pythonTokens },
 };
 
 /** The Monaco language for a source that the learner edits. */

@@ -3,6 +3,7 @@
  * lazily by code-editor.tsx.
  */
 import type { Language } from '../../../contract/languages.ts';
+import { openRuff } from './ask-ruff.ts';
 import { solutionPath } from './contract.ts';
 import type { FormatReport } from './format-report.ts';
 import { provideFormatter } from './formatter.ts';
@@ -11,6 +12,8 @@ import { compareLines } from './line-difference.ts';
 import { editedAs, monaco } from './monaco.ts';
 import { appearance, chosenAppearance, followTheme } from './appearance.ts';
 import { refusePaste } from './no-paste.ts';
+import { servePython, type PythonService } from './python-service.ts';
+import { indentPastesWithSpaces } from './python-syntax.ts';
 import { revealLine } from './reveal-line.ts';
 import type { EditorSettings } from './settings.ts';
 import { watchTab, type TabState } from './tab-key.ts';
@@ -111,8 +114,10 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     ...(options.pasteOff && typedOnly),
   });
   keepTypedLines(editor);
+  indentPastesWithSpaces(editor);
   const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};
-  const formatter = provideFormatter(options.counted, options.onFormat);
+  const ruff = openRuff();
+  const formatter = provideFormatter(options.counted, ruff, options.onFormat);
   let formatting = false;
   let endVim: (() => void) | null = null;
   const stopVim = () => {
@@ -123,7 +128,14 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
 
   let disposed = false;
   let pause: ReturnType<typeof setTimeout> | undefined;
+  // Started on first use, so only a learner who writes Python downloads it.
+  let python: PythonService | undefined;
+  const tellPython = (state: TypeState) => {
+    if (!disposed && shown === 'python') options.onTypes({ ...state, checker: 'Python' });
+  };
   const askTypes = async () => {
+    if (shown === 'python')
+      return (python ??= servePython(modelOf(shown), options.contract, ruff, tellPython)).examine();
     const [language, version] = [shown, modelOf(shown).getVersionId()];
     const stale = () => disposed || language !== shown || version !== modelOf(shown).getVersionId();
     const state = await examine(language, options.contract).catch((): TypeState => ({ kind: 'unavailable' }));
@@ -214,6 +226,8 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       stopTheme();
       stopVim();
       formatter.dispose();
+      python?.dispose();
+      ruff.stop();
       allowPaste();
       tabFocus.dispose();
       editor.dispose();

@@ -22,3 +22,11 @@ it('says which exports are missing and which are of another type', () => {
   );
   expect(describeContract({ kind: 'ready', problems: 3, contract: [] })).toBeNull();
 });
+
+it('speaks of Python in its own words', () => {
+  const checker = 'Python';
+  expect(describeTypes({ checker, kind: 'syntax-only', problems: 2 })).toBe('Python syntax only, 2 problems');
+  expect(describeContract({ checker, kind: 'ready', problems: 0, contract: [{ kind: 'missing', name: 'Node' }] })).toBe(
+    'Contract: Node is not defined yet.',
+  );
+});

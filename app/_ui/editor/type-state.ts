@@ -2,22 +2,29 @@
 import { counted } from '../../../contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
 
-export type TypeState =
+/** `checker` is TypeScript unless it is given. */
+export type TypeState = { checker?: 'Python' } & (
   | { kind: 'starting' }
   /** `problems` counts the solution's syntax and type errors. `contract` lists its missing or mistyped exports. */
   | { kind: 'ready'; problems: number; contract: readonly ContractProblem[] }
   /** The worker failed to start or died. That is our failure, and the learner can still submit. */
-  | { kind: 'unavailable' };
+  | { kind: 'unavailable' }
+  /** The type checker is not running, but the parser is. */
+  | { kind: 'syntax-only'; problems: number }
+);
 
 /** The status text in the editor's footer. */
 export function describeTypes(state: TypeState): string {
+  const checker = state.checker ?? 'TypeScript';
   switch (state.kind) {
     case 'starting':
-      return 'TypeScript starting';
+      return `${checker} starting`;
     case 'ready':
-      return `TypeScript ready, ${counted(state.problems, 'problem')}`;
+      return `${checker} ready, ${counted(state.problems, 'problem')}`;
+    case 'syntax-only':
+      return `${checker} syntax only, ${counted(state.problems, 'problem')}`;
     case 'unavailable':
-      return 'TypeScript unavailable';
+      return `${checker} unavailable`;
   }
 }
 
@@ -26,8 +33,9 @@ export function describeContract(state: TypeState): string | null {
   if (state.kind !== 'ready' || state.contract.length === 0) return null;
   const missing = state.contract.filter(({ kind }) => kind === 'missing').map(({ name }) => name);
   const differing = state.contract.filter(({ kind }) => kind === 'differs').map(({ name }) => name);
+  const offered = state.checker === 'Python' ? 'defined' : 'exported';
   const sentences = [
-    missing.length > 0 ? `${list(missing)} ${missing.length === 1 ? 'is' : 'are'} not exported yet` : null,
+    missing.length > 0 ? `${list(missing)} ${missing.length === 1 ? 'is' : 'are'} not ${offered} yet` : null,
     differing.length > 0 ? `${list(differing)} ${differing.length === 1 ? 'has' : 'have'} the wrong type` : null,
   ];
   return `Contract: ${sentences.filter((sentence) => sentence !== null).join('; ')}.`;

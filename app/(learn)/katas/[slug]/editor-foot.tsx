@@ -7,7 +7,7 @@ import type { Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { LineLimit } from '../../../../content/kata.ts';
 import type { LineCount } from '../../../../content/source/line-count.ts';
-import { lineLimitOf } from '../../../../content/source/line-limit.ts';
+import { limitedFunctionIn, lineLimitOf } from '../../../../content/source/line-limit.ts';
 import { describeTypes } from '../../../_ui/editor/type-state.ts';
 import { useLineCount } from '../../../_ui/editor/use-line-count.ts';
 import type { Solution } from './use-solution.ts';
@@ -21,7 +21,8 @@ interface EditorFootProps {
 
 export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
   const { cursor, types, tab } = solution;
-  const limit = lineLimitOf(kata.slug);
+  const stated = lineLimitOf(kata.slug);
+  const limit = stated && { ...stated, function: limitedFunctionIn(solution.language, stated) };
   const count = useLineCount(limit?.function ?? null, solution.language, solution.source);
   return (
     <div className="pane-foot editor-foot">

@@ -9,7 +9,7 @@ import { clockTerms, codingOffers, extraText, modeNames } from '../../../_ui/att
 import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
 import { Chosen, StartChoice } from '../../../_ui/attempt/start-choice.tsx';
 import type { useStart } from '../../../_ui/attempt/use-start.ts';
-import { fetchAhead } from '../../../_ui/editor/fetch-ahead.ts';
+import { fetchAhead, filesAhead } from '../../../_ui/editor/fetch-ahead.ts';
 import { loadEditor } from '../../../_ui/editor/load-editor.ts';
 import { personalBestMs } from './result.ts';
 import { firstMode } from './start-defaults.ts';
@@ -29,12 +29,17 @@ interface StartPanelProps {
 export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =>
   asked.language ?? work.language ?? kata.languages[0]!;
 
-export function StartPanel({ page, start, plain, onLanguage, ...props }: StartPanelProps) {
+export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
   const { kata, attempts, asked, extraMinutes } = page;
-  const { waiting, begin } = useEditorFirst(kata, start.begin);
+  const language = firstLanguage(page);
+  const [ahead, setAhead] = useState(language);
+  const { waiting, begin } = useEditorFirst(kata, ahead, start.begin);
   const starting = props.starting ?? waiting;
   const first = firstMode(asked.mode, attempts);
-  const language = firstLanguage(page);
+  const onLanguage = (chosen: Language) => {
+    setAhead(chosen);
+    props.onLanguage(chosen);
+  };
   const onStart = (mode: Mode, chosen: Language | null) => {
     // The editor takes its language from the address until the attempt has a draft.
     if (chosen !== null && chosen !== language) history.replaceState(null, '', `?language=${chosen}`);
@@ -85,7 +90,7 @@ function Terms({ page: { kata, attempts, extraMinutes } }: Pick<StartPanelProps,
  * Loads the editor while the learner reads, and holds back a start until it has loaded, so that no time is lost. Its
  * workers and icons follow, but hold nothing back: a learner can type without them.
  */
-function useEditorFirst(kata: Kata, start: (mode: Mode) => Promise<unknown>) {
+function useEditorFirst(kata: Kata, language: Language, start: (mode: Mode) => Promise<unknown>) {
   /** Null once loading has finished. */
   const loading = useRef<Promise<void> | null>(null);
   const [waiting, setWaiting] = useState<Mode | null>(null);
@@ -94,12 +99,11 @@ function useEditorFirst(kata: Kata, start: (mode: Mode) => Promise<unknown>) {
     const leaving = new AbortController();
     const finish = () => {
       loading.current = null;
-      const counter = countsLines ? (['prettier.worker.js'] as const) : [];
-      void fetchAhead(['codicon.ttf', 'editor.worker.js', 'typescript.worker.js', ...counter], leaving.signal);
+      void fetchAhead(filesAhead(language, countsLines), leaving.signal);
     };
     loading.current = loadEditor().then(finish, finish);
     return () => leaving.abort();
-  }, [countsLines]);
+  }, [language, countsLines]);
   const begin = async (mode: Mode) => {
     if (waiting !== null) return;
     if (loading.current !== null) {

@@ -28,7 +28,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     kata,
     server: given?.draft ?? null,
     work: props.work,
-    api: props.contracts.typescript ?? '',
+    contracts: props.contracts,
     pasteOff: given !== null && isFromMemory(given),
     onAttempt,
   });

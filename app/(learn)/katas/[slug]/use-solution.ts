@@ -21,8 +21,8 @@ export interface SolutionSettings {
   kata: { slug: string; languages: readonly Language[] };
   server: ServerDraft | null;
   work: Work;
-  /** The text of the kata's api.d.ts; empty if it is hidden. */
-  api: string;
+  /** The text of the kata's contract per language; empty if they are hidden. */
+  contracts: Partial<Record<Language, string>>;
   pasteOff: boolean;
   onAttempt(news: AttemptNews): void;
 }
@@ -32,7 +32,7 @@ export interface Cursor {
   column: number;
 }
 
-export function useSolution({ owner, kata, server, work, api, pasteOff, onAttempt }: SolutionSettings) {
+export function useSolution({ owner, kata, server, work, contracts, pasteOff, onAttempt }: SolutionSettings) {
   const editor = useRef<EditorHandle | null>(null);
   /** The same as `editor.current`, for effects that must run once the editor exists. */
   const [mounted, setMounted] = useState<EditorHandle | null>(null);
@@ -83,7 +83,7 @@ export function useSolution({ owner, kata, server, work, api, pasteOff, onAttemp
     setProse(opened.prose);
     setRecovered(opened.recovered);
     return {
-      contract: { slug: kata.slug, api: api || standInFor(kata.slug, all) },
+      contract: { slug: kata.slug, api: contracts.typescript ?? standInFor(kata.slug, all), python: contracts.python },
       languages: kata.languages,
       language: shown,
       sources: all,

@@ -1,0 +1,68 @@
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expect, test } from './harness/test.ts';
+
+test.use({ languageService: true });
+
+// One test, because basedpyright takes seconds of CPU time to start.
+test('the editor checks, completes, indents, counts and formats Python, and finds syntax errors without its checker', async ({
+  workbench,
+  context,
+}) => {
+  test.slow();
+  const { page, editor, text } = workbench;
+  const { keyboard } = page;
+  const checker = '**/static/editor/pyright.worker-*';
+  await context.route(checker, (route) => route.abort('internetdisconnected'));
+  await workbench.open('/katas/idempotent-payments?language=python');
+  await workbench.paste('def handle_payment(:\n');
+  await expect(editor.locator('[data-types]')).toHaveText(/^Python syntax only, [1-9]/);
+  await expect(editor.locator('.squiggly-error').first()).toBeVisible();
+
+  await context.unroute(checker);
+  await page.evaluate(() => window.dispatchEvent(new Event('online')));
+  await expect(editor.locator('[data-types=ready]')).toBeVisible({ timeout: 60_000 });
+  const pasted = [
+    '\uFEFFimport time',
+    'from idempotent_payments import Environment',
+    'async def handle_payment(request,environment:Environment):',
+    "\tenvironment.store.get('key'); return environment.clock",
+    '',
+  ];
+  await workbench.paste(pasted.join('\r\n'));
+  // The judge refuses `time`, nothing awaits `get`, and `clock` does not exist.
+  await workbench.untilTyped('Python ready, 3 problems');
+  await expect(editor).toContainText('schema and failure_modes are not defined yet');
+  await expect(editor).toContainText('3 of 29 lines');
+  await keyboard.press('Shift+Alt+F');
+  await expect(text).toContainText('environment.store.get("key")');
+
+  await keyboard.press('Control+End');
+  await keyboard.insertText('async def claim(environment: Environment):');
+  await keyboard.press('Enter');
+  await expect(editor).toContainText(/Ln \d+, Col 5/);
+  await keyboard.insertText('return await environment.store');
+  await keyboard.type('.');
+  const offered = page.locator('.suggest-widget.visible').getByRole('option');
+  await expect(offered.filter({ hasText: 'insert' })).toBeVisible();
+  await takeScreenshots(page, 'editor-python');
+  await keyboard.type('get(');
+  await expect(page.locator('.parameter-hints-widget.visible')).toContainText('key: str');
+  await keyboard.type('Req');
+  await offered
+    .filter({ hasText: /^Request/ })
+    .first()
+    .click();
+  await expect(text).toContainText('from idempotent_payments import Environment, Request');
+  await keyboard.press('Escape');
+  await text.getByText('Request', { exact: true }).first().hover();
+  await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('class Request');
+  for (const key of ['Escape', 'Control+/']) await keyboard.press(key);
+  await expect(text).toContainText('# return await');
+
+  await workbench.choose('typescript');
+  await expect(editor.locator('[data-types]')).toHaveText(/^TypeScript/);
+  await workbench.choose('python');
+  await workbench.untilTyped(/^Python ready/);
+  await expect(editor).toContainText('3 of 29 lines');
+  await expectAccessible(page, false);
+});
