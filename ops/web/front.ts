@@ -18,7 +18,7 @@ import { answerFailure, answerHot } from './answer-hot.ts';
 import { isFromThisMachine } from './from-this-machine.ts';
 import type { PageProcesses } from './page-processes.ts';
 import { passOn, passOnUpgrade } from './pass-on.ts';
-import { contentSecurityPolicy, securityHeaders } from './security-headers.ts';
+import { contentSecurityPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 import { siteMetrics } from './site-metrics.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from './site-process.ts';
 import { staticFiles } from './static-files.ts';
@@ -80,6 +80,8 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     const path = pathOf(request.url!);
     const route = path === null ? null : findRoute(path);
     if (route !== null) return answerHot((asked) => route(asked, front), exchange);
+    const forWorker = webAssemblyPolicy(path ?? '');
+    if (forWorker !== null) response.setHeader('Content-Security-Policy', forWorker);
     if (path !== null && (await serveFile?.(decodeURIComponent(path), request, response))) return;
 
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contentSecurityPolicy, securityHeaders } from './security-headers.ts';
+import { contentSecurityPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 
 test('a page may run scripts of this site and of this answer alone', () => {
   const policy = contentSecurityPolicy('abc', false);
@@ -10,6 +10,11 @@ test('a page may run scripts of this site and of this answer alone', () => {
 test('every other answer has the same policy without a nonce', () => {
   const policy = securityHeaders({ publicUrl: 'http://dojo' }, false).get('Content-Security-Policy');
   expect(policy).toBe(contentSecurityPolicy('abc', false).replace(` 'nonce-abc'`, ''));
+});
+
+test('only Ruff’s worker may compile WebAssembly', () => {
+  expect(webAssemblyPolicy('/_next/static/editor/ruff.worker-AB12.js')).toContain(`'wasm-unsafe-eval'`);
+  for (const path of ['/', '/_next/static/editor/pyright.worker-AB12.js']) expect(webAssemblyPolicy(path)).toBeNull();
 });
 
 test('browsers are bound to HTTPS only if the site is reached that way', () => {

@@ -18,6 +18,12 @@ export const securityHeaders = (
     }),
   );
 
+/** The policy for Ruff's worker, the only script that may compile WebAssembly. Null for any other path. */
+export const webAssemblyPolicy = (path: string): string | null =>
+  /^\/_next\/static\/editor\/ruff\.worker-\w+\.js$/.test(path)
+    ? `default-src 'self'; script-src 'self' 'wasm-unsafe-eval'`
+    : null;
+
 /**
  * Allows nothing from other origins, and no inline script except Next's, which carry the nonce. Monaco needs inline
  * styles and blob workers. Development also needs `eval`, for React's stacks.
