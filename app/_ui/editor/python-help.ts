@@ -63,8 +63,8 @@ export function providePythonHelp(request: PythonDocument['ask'], importable: Im
       async provideCompletionItems(model, at) {
         const { startColumn } = model.getWordUntilPosition(at);
         const word = monaco.Range.fromPositions(at.with(undefined, startColumn), at);
-        const found = await ask<{ items: Completion[]; isIncomplete?: boolean }>('completion', at);
         const afterDot = model.getLineContent(at.lineNumber)[startColumn - 2] === '.';
+        const found = await ask<{ items: Completion[]; isIncomplete?: boolean }>('completion', at);
         const items = (found?.items ?? []).filter(
           (item) => isAllowed(item, importable) && !(afterDot && internal.test(item.label)),
         );
