@@ -60,7 +60,7 @@ export const ownParser = (): Record<string, string> => {
 
 /** The parsers that children currently load, so that a trial can check that they are readable. */
 export function parserCode(): string[] {
-  const names = ['@esbuild', 'prettier', 'libpg-query'];
+  const names = ['@esbuild', 'prettier', '@astral-sh/ruff-wasm-web', 'libpg-query'];
   const installed = packageFolders().flatMap((folder) => names.map((name) => join(folder, name)));
   return [...installed, ...Object.values(ownParser())].filter((path) => existsSync(path));
 }

@@ -128,6 +128,29 @@ export default mutants({
       ['await environment.store.insert(key, claim, ttl_ms=TTL_MS)', 'claims.setdefault(key, claim) is claim'],
     ],
   },
+  'thirty-lines-of-python': {
+    of: 'claim-or-refuse.py',
+    killedBy: 'handler-under-30-lines',
+    bug: 'Semicolons hide that the function is thirty lines long.',
+    edits: [
+      [
+        'store, now = environment.store, environment.now',
+        'store = environment.store; now = environment.now; a = 1; b = 2; c = 3; d = 4',
+      ],
+    ],
+  },
+  'schema-is-an-unfilled-template': {
+    of: 'context-manager.py',
+    killedBy: 'schema-is-a-valid-table',
+    bug: 'The string lacks its f, so the braces reach PostgreSQL.',
+    edits: [['char(64)', 'char({HASH_LENGTH})']],
+  },
+  'row-with-swapped-arguments': {
+    of: 'claim-or-refuse.py',
+    killedBy: 'failure-modes-hold',
+    bug: 'Two positional arguments of a row are swapped.',
+    edits: [['504, 201, 1,', '201, 504, 1,']],
+  },
   'answers-in-a-mutable-default': {
     of: 'waits-with-asyncio.py',
     killedBy: 'replay-repeats-the-answer',

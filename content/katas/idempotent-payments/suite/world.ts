@@ -44,7 +44,7 @@ export function* playAt(pace: Pace, schedule: Schedule, subject: Subject, log: L
   const { sights } = subject;
   const ask = (one: Asked): void => {
     asked.push(one);
-    sights?.set(one, new Error());
+    sights?.set(one, new subject.Error());
   };
   const ground = { now: () => epochMs + now, ask };
 

@@ -1,6 +1,7 @@
 """Runs one life's coroutines as asyncio's event loop would, but in virtual time. Knows no kata.
 
-A driver makes one `Loop` per life. In each event it settles a `Future` or starts a `Task`, then calls `run`.
+A driver makes one `Loop` per life. In each event it settles a `Future` or starts a `Task`, then calls `run`. To kill
+the life, it drops the loop: the guard has removed the finalisers that would run a coroutine's `finally`.
 """
 
 from collections import deque
@@ -20,14 +21,12 @@ class InvalidStateError(Exception):
 
 
 class Loop:
-    __slots__ = ("coroutines", "ready", "sleep")
+    __slots__ = ("ready", "sleep")
 
     def __init__(self, sleep: Callable[[float], Future]) -> None:
         self.sleep = sleep
         """Starts a wait of so many virtual milliseconds."""
         self.ready: deque[tuple[Callable[[Any], None], Any]] = deque()
-        self.coroutines: dict[Task, Coroutine[Any, Any, Any]] = {}
-        """Those of the unfinished tasks. The collector would otherwise close one that nothing can wake."""
 
     def run(self) -> None:
         """Returns once every task has finished or waits for the judge."""
@@ -40,17 +39,8 @@ class Loop:
         finally:
             _running = None
 
-    def kill(self) -> None:
-        """Stops every task for good, without running any more of its code."""
-        _killed.extend(self.coroutines.values())
-        self.coroutines.clear()
-        self.ready.clear()
-
 
 _running: Loop | None = None
-
-# Freeing a suspended coroutine runs its `except`, `finally` and `__aexit__`, so these stay until the interpreter ends.
-_killed: list[Coroutine[Any, Any, Any]] = []
 
 
 def running_loop() -> Loop:
@@ -123,7 +113,7 @@ class Future:
 class Task(Future):
     """A coroutine that runs beside the others."""
 
-    __slots__ = ("_awaited", "_must_cancel")
+    __slots__ = ("_awaited", "_coroutine", "_must_cancel")
 
     def __init__(self, coroutine: Coroutine[Any, Any, Any]) -> None:
         if type(coroutine) is not CoroutineType:
@@ -132,7 +122,7 @@ class Task(Future):
         super().__init__(loop)
         self._awaited: Future | None = None
         self._must_cancel = False
-        loop.coroutines[self] = coroutine
+        self._coroutine = coroutine
         loop.ready.append((self._step, None))
 
     def cancel(self) -> bool:
@@ -143,8 +133,7 @@ class Task(Future):
         return True
 
     def _step(self, cause: object) -> None:
-        coroutines = self._loop.coroutines
-        coroutine = coroutines[self]
+        coroutine = self._coroutine
         if self._must_cancel:
             cause, self._must_cancel = CancelledError(), False
         self._awaited = None
@@ -160,8 +149,6 @@ class Task(Future):
             self._settle(None, error)
         else:
             self._wait_for(awaited)
-            return
-        del coroutines[self]
 
     def _wait_for(self, awaited: object) -> None:
         if isinstance(awaited, Future) and awaited is not self:

@@ -2,10 +2,12 @@
  * Rules for the source itself: one function's length, and a table's definition. Runs outside the sandbox. Hidden from
  * learners.
  */
-import { countLines, type LineCount } from '../../../../source/line-count.ts';
+import type { LineCount } from '../../../../source/line-count.ts';
+import { ruffIsSound } from '../../../../source/python-line-count.ts';
 import type { StaticChecks, StaticFinding } from '../../../../../contract/static-checks.ts';
 import { handlerLimit } from '../../kata.ts';
 import { claimIn } from './claim.ts';
+import { handlerLength } from './handler-length.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 
@@ -13,8 +15,8 @@ const checks: StaticChecks = {
   invariants: [schemaIsAValidTable, handlerUnder30Lines],
 
   async warm() {
-    await countLines('export function handlePayment() {}', 'typescript', handlerLimit.function);
-    await countLines('export function handlePayment() {}', 'javascript', handlerLimit.function);
+    await handlerLength('export function handlePayment() {}', 'typescript');
+    await handlerLength('export function handlePayment() {}', 'javascript');
     await tableProblem('create table warm (up text)');
   },
 
@@ -25,10 +27,10 @@ const checks: StaticChecks = {
       problem === null
         ? []
         : [{ invariant: schemaIsAValidTable.id, message: problem, state: { schema: schema.slice(0, 2_000) } }];
-    return [...table, ...tooLong(await countLines(source, language, handlerLimit.function))];
+    return [...table, ...tooLong(await handlerLength(source, language))];
   },
 
-  sound: parserIsSound,
+  sound: () => parserIsSound() && ruffIsSound(),
 };
 
 function tooLong(count: LineCount): StaticFinding[] {

@@ -1,0 +1,64 @@
+"""Finds calls that lack `await`.
+
+CPython would warn when it frees the coroutine, but the guard has removed that finaliser. So this reads the source, and
+reports only calls whose coroutine can never run.
+"""
+
+import ast
+from collections.abc import Collection, Iterator
+
+_REMARKS_MAX = 3
+_BUILT_IN_METHODS = frozenset(name for kind in (dict, list, set, str) for name in vars(kind))
+
+
+def unawaited_calls(source: str, coroutines: Collection[str]) -> list[tuple[str, int]]:
+    """Sentences with their lines. `coroutines` names the contract's own by their last two parts: "store.get"."""
+    tree = ast.parse(source)
+    functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
+    # A decorator can make anything of a function, and a namesake may be the one that is called.
+    unsure = {one.name for one in functions if isinstance(one, ast.FunctionDef) or one.decorator_list or _yields(one)}
+    own = {one.name for one in functions} - unsure
+
+    def is_coroutine(callee: ast.expr) -> bool:
+        match callee:
+            case ast.Name(name):
+                return name in own
+            case ast.Attribute(ast.Name(holder) | ast.Attribute(attr=holder), name):
+                return f"{holder}.{name}" in coroutines or (name in own and name not in _BUILT_IN_METHODS)
+        return False
+
+    calls = [call for function in functions for call in _wasted_calls(function) if is_coroutine(call.func)]
+    found = sorted({(call.lineno, ast.unparse(call.func)[-60:]) for call in calls})[:_REMARKS_MAX]
+    return [(f"{name}() is never awaited, so it does nothing. Put await before it.", line) for line, name in found]
+
+
+def _yields(function: ast.AST) -> bool:
+    return any(isinstance(node, ast.Yield) for node in ast.walk(function))
+
+
+def _wasted_calls(function: ast.FunctionDef | ast.AsyncFunctionDef) -> Iterator[ast.Call]:
+    """The calls whose result is only dropped, tested or read, directly or through a variable."""
+    nodes = list(ast.walk(function))
+    wasted = {value for node in nodes for value in _inspected_by(node)}
+    used = {node.id for node in nodes if isinstance(node, ast.Name) and _is_read(node) and node not in wasted}
+    for node in nodes:
+        match node:
+            case ast.Call() if node in wasted:
+                yield node
+            case ast.Assign([ast.Name(name)], ast.Call() as call) | ast.AnnAssign(
+                ast.Name(name), _, ast.Call() as call
+            ):
+                if name not in used:
+                    yield call
+
+
+def _is_read(name: ast.Name) -> bool:
+    return isinstance(name.ctx, ast.Load)
+
+
+def _inspected_by(node: ast.AST) -> Iterator[ast.expr]:
+    match node:
+        case ast.Expr(value) | ast.If(value) | ast.While(value) | ast.IfExp(value) | ast.UnaryOp(_, value):
+            yield from value.values if isinstance(value, ast.BoolOp) else [value]
+        case ast.Compare(value) | ast.Attribute(value) | ast.Match(value):
+            yield value
