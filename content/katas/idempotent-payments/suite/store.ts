@@ -2,6 +2,7 @@
  * The judge's idempotency store. It is atomic, runs in virtual time, and holds only text, so it never shares an object
  * with a handler.
  */
+import { descriptionInJson } from '../../../../contract/foreign-in-json.ts';
 import { described } from '../../../../grader/kit/reading.ts';
 import { canonicalText } from './canonical-json.ts';
 
@@ -47,7 +48,9 @@ export class Unreadable {
 
 /** Builds an `Unreadable` that contrasts the value found with the one that the contract requires. */
 export const unfit = (what: string, value: unknown, wanted: string): Unreadable =>
-  new Unreadable(`${what} is ${Array.isArray(value) ? 'an array' : described(value)}, not ${wanted}`);
+  new Unreadable(
+    `${what} is ${Array.isArray(value) ? (descriptionInJson(value) ?? 'an array') : described(value)}, not ${wanted}`,
+  );
 
 /** Starts an empty store for one execution. It has no clock, so callers pass the virtual time. */
 export function createStore(): Store {

@@ -1,0 +1,111 @@
+/**
+ * Payments as frames, for every language but JavaScript. Each request is a life, and sleeps by setting a timer.
+ *
+ * Events: `request` (headers, body), `resolved` (call, value), `rejected` (call, code, message) and `describe`.
+ * Calls: those of calls.ts, each with a number that the life chooses; `hash` (JSON), which is answered at once;
+ * `respond` (response); `unwritten`, before the `failed` of a starter's placeholder; and `described` (schema, rows).
+ * Headers and body list names and values in turn. A row lists its fields in the contract's order.
+ */
+import type { Frame, Value } from '../../../../contract/guest-protocol.ts';
+import { defineFacade } from '../../../../grader/guest/facade.ts';
+import { type Host, type Life, unknownCall } from '../../../../grader/guest/life.ts';
+import type { Environment, Request } from '../api.d.ts';
+import { carryOut, jsonIn, responseIn } from './calls.ts';
+
+type Launch = (host: Host) => Life;
+
+export default defineFacade((launch) => {
+  const handlePayment = (request: Request, environment: Environment): Promise<unknown> =>
+    new Promise((respond, fail) => handle(launch, request, environment, respond, fail));
+  let exports: Record<string, unknown> | undefined;
+  return { instantiate: () => (exports ??= { handlePayment, ...describe(launch) }) };
+});
+
+/** A killed handler's calls never settle, so its life gets no further event. */
+function handle(
+  launch: Launch,
+  { headers, body }: Request,
+  environment: Environment,
+  respond: (response: unknown) => void,
+  fail: (reason: unknown) => void,
+): void {
+  const epochMs = environment.now();
+  const now = (): number => environment.now() - epochMs;
+  let hasCalled = false;
+  let hasFailed = false;
+
+  /** A program that has failed is never entered again. */
+  const resume = (enter: () => void): void => {
+    try {
+      if (!hasFailed) enter();
+    } catch (thrown) {
+      hasFailed = true;
+      fail(thrown);
+    }
+  };
+  const send = (event: Frame): void => resume(() => life.turn(event));
+
+  const life = launch({
+    now,
+    epochMs,
+    random: Math.random,
+    setTimer(milliseconds, fire) {
+      const timer = { live: true };
+      hasCalled = true;
+      void environment.sleep(milliseconds as number).then(() => timer.live && resume(fire));
+      return timer;
+    },
+    clearTimer: (timer) => void ((timer as { live: boolean }).live = false),
+    hear(call) {
+      if (call[0] === 'hash') return environment.hash(jsonIn(call[1]));
+      if (call[0] === 'respond') respond(responseIn(call[1]));
+      else if (call[0] === 'unwritten') {
+        // The suite knows a handler that is not started by this answer. A placeholder in one branch is an error.
+        if (!hasCalled && headers['idempotency-key']) respond({ status: 503, body: null });
+      } else {
+        const number = call[1];
+        if (typeof number !== 'number') throw unknownCall();
+        hasCalled = true;
+        carryOut(
+          environment,
+          call,
+          (value) => send(['resolved', now(), number, value]),
+          ({ code, message }) => send(['rejected', now(), number, code ?? null, message]),
+        );
+      }
+      return undefined;
+    },
+  });
+  send(['request', 0, inTurn(headers), inTurn(body)]);
+}
+
+function inTurn(members: object): Value[] {
+  const list: Value[] = [];
+  for (const [name, value] of Object.entries(members)) list.push(name, value as Value);
+  return list;
+}
+
+/** Reads the table and the failure modes, in a life of their own. */
+function describe(launch: Launch): { schema: unknown; failureModes: unknown } {
+  let described: Frame = [];
+  const life = launch({
+    now: () => 0,
+    epochMs: 0,
+    random: Math.random,
+    hear(call) {
+      if (call[0] !== 'described') throw unknownCall();
+      described = call;
+      return undefined;
+    },
+  });
+  life.turn(['describe', 0]);
+  life.end();
+  const [, schema, rows] = described;
+  return { schema, failureModes: Array.isArray(rows) ? rows.map(rowIn) : rows };
+}
+
+function rowIn(row: Value): unknown {
+  if (!Array.isArray(row)) return row;
+  const [fault, response, retryResponse, charges, because] = row as Frame;
+  return { fault, response, retryResponse, charges, because };
+}

@@ -1,0 +1,208 @@
+"""The payments kata's frames (facade/index.ts) as a call of the learner's `handle_payment`."""
+
+from collections.abc import Awaitable, Callable, Coroutine
+from functools import partial
+from json import JSONEncoder, loads
+from typing import Any, NoReturn
+
+import idempotent_payments as contract
+import small_asyncio
+import tasks
+import wire
+from failure import failed
+from idempotent_payments import Charge, FailureMode, IdempotencyRecord, Request, Response
+from life import Life
+from tasks import Future, Loop, Task
+from values import foreign, real
+from wire import Frame, call
+
+type Call[Result] = Coroutine[Any, Any, Result]
+
+OFFERED = {"asyncio": small_asyncio}
+COROUTINES = (
+    *("store.insert", "store.get", "store.update", "store.delete", "charges.create"),
+    *("environment.sleep", "env.sleep", "asyncio.sleep", "asyncio.wait_for"),
+)
+"""The calls that do nothing without `await`."""
+
+ERRORS: dict[str | None, type[Exception]] = {
+    "STORE_UNAVAILABLE": contract.StoreUnavailable,
+    "CARD_DECLINED": contract.CardDeclined,
+    "CHARGE_UNAVAILABLE": contract.ChargeUnavailable,
+    "CHARGE_TIMEOUT": contract.ChargeTimeout,
+    "KEY_REUSED": contract.KeyReused,
+    None: TypeError,
+}
+FIELDS = {"request_hash": "requestHash", "status": "status", "created_at": "createdAt", "response": "response"}
+FOR_EVER_MS = 10**12
+"""Stands for an infinite wait, which JSON cannot hold."""
+
+
+def refuse(value: object) -> NoReturn:
+    advice = " Convert it with dataclasses.asdict." if hasattr(type(value), "__dataclass_fields__") else ""
+    raise TypeError(f"A response’s body and a value to hash must be JSON, not {foreign(value).description}.{advice}")
+
+
+json_of = JSONEncoder(allow_nan=False, separators=(",", ":"), default=refuse).encode
+
+
+def listed_response(response: object) -> object:
+    if isinstance(response, Response):
+        return (response.status, json_of(response.body))
+    return None if response is None else foreign(response)
+
+
+def listed_record(record: object) -> object:
+    if not isinstance(record, IdempotencyRecord):
+        return foreign(record)
+    return (record.request_hash, record.status, real(record.created_at), listed_response(record.response))
+
+
+def listed_row(row: object) -> object:
+    if not isinstance(row, FailureMode):
+        return foreign(row)
+    return (row.fault, row.response, row.retry_response, row.charges, row.because)
+
+
+def record_in(record: list[Any]) -> IdempotencyRecord:
+    request_hash, status, created_at, response = record
+    return IdempotencyRecord(
+        request_hash, status, float(created_at), response and Response(response[0], loads(response[1]))
+    )
+
+
+def charge_in(charge: list[Any]) -> Charge:
+    return Charge(*charge)
+
+
+def later(name: str, arguments: Frame, read: Callable[[Any], Any] | None = None) -> Call[Any]:
+    """Notes the line now, because a task makes the call without any of the learner's frames."""
+    return outcome(name, arguments, read, wire._line() if wire.watched else None)
+
+
+async def outcome(name: str, arguments: Frame, read: Callable[[Any], Any] | None, line: int | None) -> Any:
+    life: Driver = wire.life
+    life.last_call = number = life.last_call + 1
+    life.pending[number] = future = Future(life.loop)
+    if line is not None:
+        wire.calls.append(("line", line))
+    wire.calls.append((name, number, *arguments))
+    value = await future
+    return value if read is None or value is None else read(value)
+
+
+class IdempotencyStore(contract.IdempotencyStore):
+    __slots__ = ()
+
+    def insert(self, key: str, record: IdempotencyRecord, *, ttl_ms: float) -> Call[bool]:
+        return later("insert", (key, listed_record(record), real(ttl_ms)))
+
+    def get(self, key: str) -> Call[IdempotencyRecord | None]:
+        return later("get", (key,), record_in)
+
+    def update(self, key: str, *, expected_created_at: float | None = None, **changes: Any) -> Call[bool]:
+        listed: list[object] = []
+        for name, value in changes.items():
+            if name not in FIELDS:
+                raise TypeError(f"update() cannot change {name}. A record has only {', '.join(FIELDS)}")
+            listed += (FIELDS[name], listed_response(value) if name == "response" else real(value))
+        return later("update", (key, listed, real(expected_created_at)))
+
+    def delete(self, key: str) -> Call[None]:
+        return later("delete", (key,))
+
+
+class ChargeApi(contract.ChargeApi):
+    __slots__ = ()
+
+    def create(
+        self, *, amount: int, currency: str, card_token: str, idempotency_key: str | None = None
+    ) -> Call[Charge]:
+        return later("create", (real(amount), currency, card_token, idempotency_key), charge_in)
+
+
+class Environment(contract.Environment):
+    """Acts for whichever request is running, so a copy of it gives no power over another."""
+
+    __slots__ = ()
+
+    @property
+    def store(self) -> IdempotencyStore:
+        return wire.life.store
+
+    @property
+    def charges(self) -> ChargeApi:
+        return wire.life.charges
+
+    def hash(self, value: object) -> str:
+        return wire.ask(("hash", json_of(value)))
+
+    def now(self) -> float:
+        return float(wire.life.epoch_ms + wire.life.now)
+
+    async def sleep(self, milliseconds: float) -> None:
+        await sleep(milliseconds)
+
+
+def sleep(milliseconds: float) -> Future:
+    if not isinstance(milliseconds, int | float):
+        raise TypeError(f"sleep takes a number, not {foreign(milliseconds).description}")
+    life: Driver = wire.life
+    future = Future(life.loop)
+    life.set_timer(min(float(milliseconds), FOR_EVER_MS), partial(future._settle, None))
+    return future
+
+
+async def answer(handler: Callable[[Request, Environment], object], request: Request) -> None:
+    response = handler(request, Environment())
+    # As in JavaScript, a plain function may return the response itself.
+    if isinstance(response, Awaitable):
+        response = await response
+    call(("respond", listed_response(response)))
+
+
+class Driver(Life):
+    __slots__ = ("charges", "epoch_ms", "handler", "last_call", "loop", "pending", "store")
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.loop = Loop(sleep)
+        self.pending: dict[int, Future] = {}
+        self.last_call = 0
+
+    def on_start(self, seed: int, epoch_ms: float, watched: bool) -> Frame:
+        self.epoch_ms = epoch_ms
+        return super().on_start(seed, epoch_ms, watched)
+
+    def on_describe(self) -> Frame:
+        rows = self.namespace["failure_modes"]
+        call(("described", self.namespace["schema"], [listed_row(row) for row in rows]))
+        return ("done",)
+
+    def on_request(self, headers: list[str], body: list[Any]) -> Frame:
+        self.store, self.charges = IdempotencyStore(), ChargeApi()
+        members: Any = dict(zip(body[::2], body[1::2], strict=True))
+        request = Request(dict(zip(headers[::2], headers[1::2], strict=True)), members)
+        self.handler: Task = tasks.start(self.loop, answer(self.namespace["handle_payment"], request))
+        return self.report()
+
+    def on_resolved(self, number: int, value: object) -> Frame:
+        self.pending.pop(number)._settle(value)
+        return self.report()
+
+    def on_rejected(self, number: int, code: str | None, message: str) -> Frame:
+        self.pending.pop(number)._settle(None, ERRORS[code](message))
+        return self.report()
+
+    def report(self) -> Frame:
+        self.loop.run()
+        error = self.handler._error
+        if error is None:
+            return ("done",)
+        if type(error) is NotImplementedError:
+            call(("unwritten",))
+        return failed(error)
+
+    def end(self) -> None:
+        super().end()
+        self.pending.clear()
