@@ -2,7 +2,7 @@
  * The guest protocol (docs/protocol.md): how the judge talks to a program that is not JavaScript. A kata's facade knows
  * no language, an engine's transport knows no kata, and these types are all that they share.
  */
-import type { ExportKind, Guest } from './judge-session.ts';
+import type { ExportKind, Guest, LocatedRemark } from './judge-session.ts';
 
 /** A symbol stands for a value that no frame can carry: see `foreignValue`. */
 export type Value = number | string | boolean | null | symbol | readonly Value[];
@@ -35,6 +35,8 @@ export type Collapse = { kind: 'exhausted'; resource: 'memory'; limit: number } 
 export interface Transport {
   /** Compiles the program and checks that it defines `exports`. Called once, first. */
   load(exports: Readonly<Record<string, ExportKind>>): Refusal | undefined;
+  /** What `load` noticed in the source that may explain a failure. */
+  remarks?(): LocatedRemark[];
   open(listener: Listener): Channel;
   /** Ends every life, because another execution begins. */
   restart(seed: number): void;

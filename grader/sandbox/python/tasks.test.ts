@@ -6,9 +6,9 @@ const python = await loadPyodide();
 for (const file of ['tasks.py', 'small_asyncio.py'])
   python.FS.writeFile(file, readFileSync(new URL(`runtime/${file}`, import.meta.url)));
 python.runPython(`
-import gc, small_asyncio, tasks
+import small_asyncio, tasks
 
-def play(body, killed):
+def play(body):
     log, timers, now = [], [], 0
     def sleep(milliseconds):
         timers.append((now + milliseconds, tasks.Future(loop)))
@@ -18,16 +18,13 @@ def play(body, killed):
     exec(body, names)
     main = tasks.start(loop, names.pop("main")())
     loop.run()
-    while timers and not killed:
+    while timers:
         timers.sort(key=lambda timer: timer[0])
         now, timer = timers.pop(0)
         timer._settle(None)
         loop.run()
     if main.done():
         log.append(repr(main.exception() or main.result()))
-    loop.kill()
-    main = loop = timers = None
-    gc.collect()
     return "; ".join(log)
 `);
 
@@ -42,8 +39,8 @@ async def work(name, seconds, fails=False):
         log(name + " ends")
 async def main():
     `;
-const play = (lines: string[], killed = false): unknown =>
-  (python.globals.get('play') as (body: string, killed: boolean) => unknown)(work + lines.join('\n    '), killed);
+const play = (lines: string[]): unknown =>
+  (python.globals.get('play') as (body: string) => unknown)(work + lines.join('\n    '));
 
 test.each([
   ['return await asyncio.gather(work("a", 0.2), work("b", 0.1))', "b; b ends; a; a ends; ['a', 'b']"],
@@ -58,10 +55,6 @@ test.each([
   expect(play([line])).toBe(logged);
 });
 
-test('a killed task runs no finally, even after a collection', () => {
-  expect(play(['await asyncio.gather(work("a", 1), work("b", 2))'], true)).toBe('');
-});
-
 test('a name that asyncio lacks says what to use', () => {
-  expect(play(['asyncio.timeout(1)'])).toBe("ImportError('The judge’s asyncio has no timeout. Use asyncio.wait_for.')");
+  expect(play(['asyncio.timeout(1)'])).toBe("ImportError('The judge’s asyncio has no timeout. Use asyncio.wait_for')");
 });

@@ -40,6 +40,7 @@ export function openRealm(
 
   const remarks = (): LocatedRemark[] => [
     ...platform.remarks(),
+    ...(transport?.remarks?.() ?? []),
     ...(guest?.promising && suite.promises ? [{ message: suite.promises }] : []),
   ];
 
@@ -127,7 +128,7 @@ export function openRealm(
       if (!step.done && !allocation.failed() && !transport?.collapse()) return waiting;
       reply = step.done ? step.value : outOfMemory();
     } catch (thrown) {
-      reply = { kind: 'crashed', ...errors.describe(thrown) };
+      reply = { kind: 'crashed', ...(transport && guest ? guest : errors).describe(thrown) };
     }
     if (reply.kind !== 'printed') reply = transport?.collapse() ?? (allocation.failed() ? outOfMemory() : reply);
     // A session may overlook a crash, as it does after a broken rule. A warm isolate must not.

@@ -13,6 +13,7 @@ from failure import failed
 from idempotent_payments import Charge, FailureMode, IdempotencyRecord, Request, Response
 from life import Life
 from tasks import Future, Loop, Task
+from unawaited import unawaited_calls
 from values import foreign, real
 from wire import Frame, call
 
@@ -39,8 +40,8 @@ FOR_EVER_MS = 10**12
 
 
 def refuse(value: object) -> NoReturn:
-    advice = " Convert it with dataclasses.asdict." if hasattr(type(value), "__dataclass_fields__") else ""
-    raise TypeError(f"A response’s body and a value to hash must be JSON, not {foreign(value).description}.{advice}")
+    advice = ". Convert it with dataclasses.asdict" if hasattr(type(value), "__dataclass_fields__") else ""
+    raise TypeError(f"JSON cannot hold {foreign(value).description}{advice}")
 
 
 json_of = JSONEncoder(allow_nan=False, separators=(",", ":"), default=refuse).encode
@@ -100,7 +101,9 @@ class IdempotencyStore(contract.IdempotencyStore):
     def get(self, key: str) -> Call[IdempotencyRecord | None]:
         return later("get", (key,), record_in)
 
-    def update(self, key: str, *, expected_created_at: float | None = None, **changes: Any) -> Call[bool]:
+    def update(self, key: str, *others: object, expected_created_at: float | None = None, **changes: Any) -> Call[bool]:
+        if others:
+            raise TypeError("update() takes its changes as keywords: update(key, status=…, response=…)")
         listed: list[object] = []
         for name, value in changes.items():
             if name not in FIELDS:
@@ -193,6 +196,9 @@ class Driver(Life):
     def on_rejected(self, number: int, code: str | None, message: str) -> Frame:
         self.pending.pop(number)._settle(None, ERRORS[code](message))
         return self.report()
+
+    def remarks(self, source: str) -> list[tuple[str, int]]:
+        return unawaited_calls(source, COROUTINES)
 
     def report(self) -> Frame:
         self.loop.run()

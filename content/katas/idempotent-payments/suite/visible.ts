@@ -7,7 +7,7 @@ import { silent } from '../../../../grader/kit/log.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { after, at0, duringCharge, request, type Schedule } from './schedule.ts';
 import { traceOf } from './trace.ts';
-import { clock, Name } from './words.ts';
+import { clock, errorText, Name } from './words.ts';
 import { playSchedule } from './world.ts';
 
 const shown: Schedule = {
@@ -24,7 +24,8 @@ export function* visible(subject: Subject): Steps<RunResult> {
   const history = yield* playSchedule(shown, subject, silent);
   const complaints = history.runs.flatMap((run): string[] => {
     const { end } = run;
-    if (end.kind === 'rejected') return [`${Name(run)} got no response: its handler rejected with ${end.error}.`];
+    if (end.kind === 'rejected')
+      return [`${Name(run)} got no response: its handler rejected with ${errorText(end.error, String)}.`];
     if (end.kind === 'misanswered') return [`${Name(run)}’s response cannot be read: the ${end.words}.`];
     if (end.kind === 'unanswered')
       return [`${Name(run)} got no response within ${clock(run.endedAt - run.arrivedAt)}.`];

@@ -35,6 +35,10 @@ class Life:
             synchronous(returned, "A timer callback")
         return self.report()
 
+    def remarks(self, source: str) -> list[tuple[str, int]]:
+        """Sentences that may explain a failure, with their lines."""
+        return []
+
     def report(self) -> Frame:
         """The call that ends an event."""
         return ("done",)

@@ -94,4 +94,7 @@ def _load(source: str, wanted: list[list[str]]) -> Frame | None:
         return failed(error)
     complaint = exports.complaint(life.namespace, wanted)
     life.end()
+    if complaint is None:
+        calls.extend(("remark", *remark) for remark in life.remarks(source))
+        wire.flush()
     return None if complaint is None else ("refused", "missing-export", complaint)

@@ -7,13 +7,12 @@ reports only calls whose coroutine can never run.
 import ast
 from collections.abc import Collection, Iterator
 
-_REMARKS_MAX = 3
 _BUILT_IN_METHODS = frozenset(name for kind in (dict, list, set, str) for name in vars(kind))
 
 
 def unawaited_calls(source: str, coroutines: Collection[str]) -> list[tuple[str, int]]:
     """Sentences with their lines. `coroutines` names the contract's own by their last two parts: "store.get"."""
-    tree = ast.parse(source)
+    tree = ast.parse(source.removeprefix("\ufeff"))
     functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
     # A decorator can make anything of a function, and a namesake may be the one that is called.
     unsure = {one.name for one in functions if isinstance(one, ast.FunctionDef) or one.decorator_list or _yields(one)}
@@ -28,8 +27,12 @@ def unawaited_calls(source: str, coroutines: Collection[str]) -> list[tuple[str,
         return False
 
     calls = [call for function in functions for call in _wasted_calls(function) if is_coroutine(call.func)]
-    found = sorted({(call.lineno, ast.unparse(call.func)[-60:]) for call in calls})[:_REMARKS_MAX]
+    found = sorted({(call.lineno, _name_of(call.func)) for call in calls})
     return [(f"{name}() is never awaited, so it does nothing. Put await before it.", line) for line, name in found]
+
+
+def _name_of(callee: ast.expr) -> str:
+    return (callee.attr if isinstance(callee, ast.Attribute) else ast.unparse(callee))[:60]
 
 
 def _yields(function: ast.AST) -> bool:
@@ -37,9 +40,11 @@ def _yields(function: ast.AST) -> bool:
 
 
 def _wasted_calls(function: ast.FunctionDef | ast.AsyncFunctionDef) -> Iterator[ast.Call]:
-    """The calls whose result is only dropped, tested or read, directly or through a variable."""
+    """The calls whose result, or its variable, is only dropped, tested, read or returned by a coroutine."""
     nodes = list(ast.walk(function))
     wasted = {value for node in nodes for value in _inspected_by(node)}
+    if not any(isinstance(node, ast.FunctionDef) for node in nodes):
+        wasted.update(node.value for node in nodes if isinstance(node, ast.Return) and node.value)
     used = {node.id for node in nodes if isinstance(node, ast.Name) and _is_read(node) and node not in wasted}
     for node in nodes:
         match node:

@@ -1,5 +1,6 @@
 /** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
 import type { Frame, Listener, Refusal, Transport, Value } from '../../../../contract/guest-protocol.ts';
+import type { LocatedRemark } from '../../../../contract/judge-session.ts';
 import type { OpenTransport } from '../../program.ts';
 import { readImage } from './image.ts';
 import { runtime, startInterpreter } from './interpreter.ts';
@@ -8,6 +9,8 @@ import { createReplays } from './replays.ts';
 const sharing =
   'Your code keeps state outside its own module, where another node or an earlier schedule can reach it: run alone, a node answered the same events differently. Keep all state in your own objects.';
 
+const remarksMax = 3;
+
 const ignore: Listener = () => undefined;
 
 const openTransport: OpenTransport = ({ module, image, source, limits }): Transport => {
@@ -15,6 +18,7 @@ const openTransport: OpenTransport = ({ module, image, source, limits }): Transp
   const interpreter = startInterpreter(module, readImage(image), limits.memoryMib / 2);
   const replays = createReplays(limits.isolatedReplays);
   let restore: (() => void) | undefined;
+  const remarks: LocatedRemark[] = [];
   let lives = 0;
   const alive = new Set<number>();
   const end = (numbers: readonly number[]): void => {
@@ -26,11 +30,13 @@ const openTransport: OpenTransport = ({ module, image, source, limits }): Transp
       interpreter.enter(runtime, ['load', 0, source, Object.entries(exports)], (call) => {
         // A module that raises will do so again in its first life, which reports it.
         if (call[0] === 'refused') refusal ??= refusalOf(call);
+        if (call[0] === 'remark' && remarks.length < remarksMax) remarks.push(remarkOf(call));
         return undefined;
       });
       if (!refusal && limits.isolatedReplays > 0) restore = interpreter.remember();
       return refusal;
     },
+    remarks: () => remarks,
     open(listener) {
       const life = lives++;
       alive.add(life);
@@ -55,6 +61,11 @@ export default openTransport;
 
 const reasons = ['syntax', 'import', 'missing-export'] as const;
 const isPosition = (value: Value | undefined): value is number => Number.isSafeInteger(value) && (value as number) > 0;
+
+const remarkOf = ([, message, line]: Frame): LocatedRemark => ({
+  message: typeof message === 'string' ? message.slice(0, 200) : '',
+  ...(isPosition(line) && { line, column: 1 }),
+});
 
 const refusalOf = ([, reason, message, line, column]: Frame): Refusal => ({
   kind: 'refused',

@@ -26,7 +26,7 @@ import type { Call, History } from '../history.ts';
 import { answerMsMax, staleMs } from '../schedule.ts';
 import { answered, claimFound, repeated, retried } from '../situations.ts';
 import { sameResponse } from '../store.ts';
-import { answerText, arrived, clip, done, ended, made, Name, name, when } from '../words.ts';
+import { answerText, arrived, done, ended, errorText, made, Name, name, when } from '../words.ts';
 
 const isServerError = (status: number): boolean => status === 502 || status === 503 || status === 504;
 
@@ -109,10 +109,10 @@ export const neverRejects = invariant<History>({
     if (run.end.kind !== 'rejected') return null;
     const last = run.calls.findLast(({ settledIn }) => settledIn >= 0 && settledIn < run.endedIn);
     if (!last)
-      return finding`${Name(run)} got no response: its handler rejected ${ended(run)} with ${clip(run.end.error)}.`;
+      return finding`${Name(run)} got no response: its handler rejected ${ended(run)} with ${errorText(run.end.error)}.`;
     // If the handler let a call's error escape, blame that call: it is the one to catch.
     const by = last.outcome?.kind === 'failed' ? last : run;
-    return finding`${Name(run)} got no response: after ${last.name} ${last.outcome?.kind === 'failed' ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${clip(run.end.error)}.`;
+    return finding`${Name(run)} got no response: after ${last.name} ${last.outcome?.kind === 'failed' ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${errorText(run.end.error)}.`;
   }),
 });
 

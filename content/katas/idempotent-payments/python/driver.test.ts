@@ -1,0 +1,81 @@
+/** What a learner who writes Python is told. The content test judges the solutions and the mutants. */
+import { readFileSync } from 'node:fs';
+import { afterAll, describe, expect, test } from 'vitest';
+import { isFull } from '../../../../contract/testing/depth.ts';
+import { violationsOf } from '../../../../contract/verdict.ts';
+import { createJudge } from '../../../../grader/judge.ts';
+import { suiteFiles } from '../../../kata-files/suite-files.ts';
+import { applied, type Edit } from '../../../testing/mutants.ts';
+
+const kata = 'idempotent-payments';
+const judge = createJudge({ katas: suiteFiles(), children: 1 });
+afterAll(() => judge.close());
+const timeout = { timeout: 120_000 };
+
+const solution = readFileSync(new URL('../solutions/claim-or-refuse.py', import.meta.url), 'utf8');
+const withAsyncio: Edit = ['DAY_MS = 86_400_000', ['import asyncio', 'DAY_MS = 86_400_000']];
+const requestOf = (...edits: Edit[]) => ({ kata, language: 'python', source: applied(edits, solution) }) as const;
+const lineOf = (source: string, part: string): number => source.slice(0, source.indexOf(part)).split('\n').length;
+
+describe('a run', timeout, () => {
+  test.each<[string, Edit, string]>([
+    ['a dict as the response', ['return found.response', 'return {"status": 201}'], 'the response is a dict, not'],
+    ['a dataclass as the body', ['{"id": paid.id,', '{"id": paid,'], 'JSON cannot hold a Charge. Convert it with'],
+    ['changes in a dict', ['status="completed",', '{"status": "completed"},'], 'takes its changes as keywords'],
+    ['an unknown field', ['status="completed",', 'state="completed",'], 'update() cannot change state'],
+    ['an exception', ['paid.id', 'paid.number'], `'number' (line ${lineOf(solution, 'paid.id')}, in charge).`],
+  ])('complains of %s', async (_, edit, words) => {
+    const report = await judge.run(requestOf(edit));
+    expect(report.kind === 'ran' && report.complaints[0]).toContain(words);
+  });
+
+  test.each<Edit>([
+    ['await settle(', 'settle('],
+    ['await store.insert(', 'store.insert('],
+    ['await store.get(', 'store.get('],
+    ['response = await charge(', 'return charge('],
+  ])('remarks on the line that lacks await: %s', async (part, without) => {
+    const message = expect.stringContaining('() is never awaited') as unknown;
+    const remarks = [{ message, line: lineOf(solution, part as string) }];
+    expect(await judge.run(requestOf([part, without]))).toMatchObject({ remarks });
+  });
+
+  test('makes no remark on a coroutine that is awaited later', async () => {
+    const later: Edit = ['found = await store.get(key)', ['reading = store.get(key)', 'found = await reading']];
+    const report = await judge.run(requestOf(later));
+    expect(report).toMatchObject({ kind: 'ran', complaints: [] });
+    expect(report).not.toHaveProperty('remarks');
+  });
+
+  test('shows the line at which the module raises', async () => {
+    const report = await judge.run(requestOf(['86_400_000', '1 / 0']));
+    expect(report).toMatchObject({ kind: 'crashed', line: lineOf(solution, '86_400_000') });
+  });
+});
+
+test('a violation has the line of its call, even if a task makes the call', timeout, async () => {
+  const inTask = 'asyncio.create_task(store.insert(key, {}, ttl_ms=DAY_MS))';
+  const request = requestOf(withAsyncio, ['store.insert(key, record, ttl_ms=DAY_MS)', inTask]);
+  expect(violationsOf(await judge.grade(request))[0]).toMatchObject({
+    invariant: 'calls-as-agreed',
+    message: expect.stringContaining('its record is a dict') as unknown,
+    line: lineOf(request.source, inTask),
+  });
+});
+
+test('a killed handler runs no except, not even when it is freed', timeout, async () => {
+  const endless = ['except GeneratorExit:', '    while True:', '        pass', 'except CardDeclined:'];
+  expect((await judge.grade(requestOf(['except CardDeclined:', endless]))).kind).toBe('passed');
+});
+
+test.runIf(isFull).each(['pass', 'await asyncio.sleep(0.01)'])('a handler may poll with %s', timeout, async (pause) => {
+  const polling = [
+    'found = await store.get(key)',
+    'while found and not found.response and found.request_hash == record.request_hash:',
+    '    if now() - record.created_at > 5_000:',
+    '        break',
+    `    ${pause}`,
+    '    found = await store.get(key)',
+  ];
+  expect((await judge.grade(requestOf(withAsyncio, ['found = await store.get(key)', polling]))).kind).toBe('passed');
+});
