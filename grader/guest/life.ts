@@ -90,7 +90,7 @@ export class Life {
     switch (call[0]) {
       case 'done':
         this.#done = true;
-        // The first event only evaluates the module, so there is no state to report.
+        // Without values, it says that there is nothing new to report.
         return call.length > 1 ? host.hear(call) : undefined;
       case 'random':
         if (!host.random) throw unknownCall();

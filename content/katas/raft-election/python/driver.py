@@ -8,7 +8,7 @@ import wire
 from life import Life, synchronous
 from raft_election import AppendEntries, AppendEntriesReply, LogEntry, Persistent, RequestVote, RequestVoteReply
 from values import attribute, foreign, plain
-from wire import Frame, call
+from wire import DONE, Frame, call
 
 type Saved = tuple[Any, Any, Any]
 
@@ -84,10 +84,12 @@ class Environment(contract.Environment):
 
 
 class Driver(Life):
-    __slots__ = ("disk", "id", "node", "peers", "saved")
+    __slots__ = ("disk", "id", "node", "peers", "saved", "state", "term", "vote")
 
     def on_boot(self, own_id: int, peers: list[int], saved: Saved | None) -> Frame:
         self.id, self.peers, self.disk, self.saved = own_id, tuple(peers), Disk(), saved
+        # What the judge was told last. No attribute can be this object.
+        self.term = self.vote = self.state = DONE
         self.node = node = self.namespace["Node"](Environment())
         for name in ("start", "receive"):
             if not callable(getattr(node, name, None)):
@@ -118,7 +120,11 @@ class Driver(Life):
         except AttributeError:
             pass
         else:
+            if term is self.term and vote is self.vote and state is self.state:
+                return DONE
+            self.term, self.vote, self.state = term, vote, state
             return ("done", term, vote, state if type(state) is str else plain(state))
+        self.state = DONE
         return ("done", attribute(node, "current_term"), attribute(node, "voted_for"), attribute(node, "state"))
 
     def end(self) -> None:

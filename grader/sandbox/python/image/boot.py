@@ -39,4 +39,4 @@ def load_kata(name: str, stub: str, driver: str) -> None:
     # Nothing can be imported from here on, and a look for files would only fail.
     sys.meta_path.clear()
     found = {"turn": id(turns.turn), "command": id(turns.command), "inbox": id(wire.inbox), "classes": classes}
-    os.write(1, json.dumps(found).encode())
+    os.write(1, json.dumps({**found, "done": id(True)}).encode())

@@ -62,7 +62,7 @@ function write(file: string, bytes: Uint8Array): void {
   renameSync(draft, file);
 }
 
-function imageOf(addresses: { turn: number; command: number; inbox: number; classes: number[] }): Buffer {
+function imageOf(addresses: Record<'turn' | 'command' | 'done' | 'inbox', number> & { classes: number[] }): Buffer {
   for (const kind of addresses.classes)
     memory().writeUInt32LE((memory().readUInt32LE(kind + flagsOffset) | immutableFlag) >>> 0, kind + flagsOffset);
   const inbox = { at: python.PyByteArray_AsString(addresses.inbox), length: python.PyByteArray_Size(addresses.inbox) };
@@ -71,8 +71,8 @@ function imageOf(addresses: { turn: number; command: number; inbox: number; clas
     [python.__stack_high.value as number, inbox.at],
     [inbox.at + inbox.length, python.sbrk(0)],
   ].map(([at, end]) => ({ at: at!, length: end! - at! }));
-  const { turn, command } = addresses;
-  const head: ImageHead = { turn, command, inbox, regions, trampoline: [...trampoline] };
+  const { turn, command, done } = addresses;
+  const head: ImageHead = { turn, command, done, inbox, regions, trampoline: [...trampoline] };
   const parts = regions.map(({ at, length }) => memory().subarray(at, at + length));
   return Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), ...parts]);
 }

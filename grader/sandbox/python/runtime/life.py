@@ -8,7 +8,7 @@ from typing import Any
 import namespaces
 import wire
 from values import real
-from wire import Frame, call
+from wire import DONE, Frame, call
 
 
 class Life:
@@ -27,7 +27,7 @@ class Life:
         self.watched = wire.watched = watched
         self.lent = namespaces.borrow(lambda: self.printed or self.generator is not None)
         self.namespace: dict[str, Any] = self.lent.namespace
-        return ("done",)
+        return DONE
 
     def on_timer(self, timer: int) -> Frame:
         returned = self.timers.pop(timer)()
@@ -41,7 +41,7 @@ class Life:
 
     def report(self) -> Frame:
         """The call that ends an event."""
-        return ("done",)
+        return DONE
 
     def set_timer(self, milliseconds: object, callback: Callable[[], object]) -> int:
         if not callable(callback):
@@ -51,7 +51,7 @@ class Life:
         if self.watched:
             call(("setTimer", timer, real(milliseconds), _name_of(callback)))
         else:
-            call(("setTimer", timer, real(milliseconds)))
+            call(("setTimer", timer, milliseconds if type(milliseconds) is int else real(milliseconds)))
         return timer
 
     def clear_timer(self, timer: object) -> None:

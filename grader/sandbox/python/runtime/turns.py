@@ -15,7 +15,7 @@ import seeded_random
 import wire
 from failure import failed
 from life import Life
-from wire import Frame, calls, inbox
+from wire import DONE, Frame, calls, inbox
 
 _lives: dict[int, Life] = {}
 _handlers: dict[str, Callable[..., Frame]] = {}
@@ -47,7 +47,8 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
     gc.set_threshold(10_000)
 
 
-def turn() -> None:
+def turn() -> bool:
+    """Returns True in place of writing `DONE`."""
     number, name, now, arguments = loads(inbox)
     if number not in _lives:
         _lives[number] = _new_life()
@@ -61,11 +62,14 @@ def turn() -> None:
         last = failed(error)
     if life.watched:
         output.finish_line()
-    calls.append(last)
-    try:
-        wire.flush()
-    except wire.Stopped:
-        pass
+    if last is not DONE:
+        calls.append(last)
+    if calls:
+        try:
+            wire.flush()
+        except wire.Stopped:
+            return False
+    return last is DONE
 
 
 def command() -> None:

@@ -10,6 +10,8 @@ from values import marshallable
 type Frame = tuple[Any, ...]
 
 SOLUTION = "solution.py"
+DONE: Frame = ("done",)
+"""Ends an event after which there is nothing new to report. It costs less than any other frame."""
 
 # These agree with transport/interpreter.ts.
 _JUDGE = 3

@@ -4,6 +4,8 @@ export interface ImageHead {
   /** The addresses of the two entry points in runtime/turns.py. */
   turn: number;
   command: number;
+  /** What `turn` returns in place of a bare `done`. */
+  done: number;
   inbox: { at: number; length: number };
   /** The parts of the memory that follow the head. The stack and the inbox need no copy. */
   regions: { at: number; length: number }[];

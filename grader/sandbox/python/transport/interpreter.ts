@@ -20,6 +20,8 @@ export const runtime = -1;
 const judgeFile = 3;
 const status = { heard: 0, unreadable: 1, stopped: 2 };
 
+const done: Frame = ['done'];
+
 /** More than any honest event writes. */
 const writtenBytesMax = 8 * 2 ** 20;
 
@@ -85,13 +87,16 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
       if (!collapse) fitted(writeFrame(current(), image.inbox.at, life, frame));
       listener = hearing;
       stop = undefined;
+      let returned = 0;
       try {
-        if (!collapse && call(life === runtime ? image.command : image.turn) === 0) throw new Error('No answer');
+        if (!collapse) returned = call(life === runtime ? image.command : image.turn);
+        if (returned === 0) throw new Error('No answer');
       } catch (thrown) {
         collapse ??= { kind: 'crashed', error: thrown instanceof RangeError ? tooDeep : broken };
       }
       if (collapse) throw new Error('The interpreter has stopped');
       if (stop) throw (stop as { thrown: unknown }).thrown;
+      if (returned === image.done) hearing(done);
     },
     collapse: () => collapse,
     remember() {
