@@ -34,6 +34,8 @@ export interface SandboxProcess {
 
 /** More MiB than a new warm isolate takes, nursery included. */
 const swellingMibMax = 96;
+/** A process keeps a hosted program's image and machine code, which the next such job then need not make again. */
+const hostingMib = 64;
 
 /** Starts a process. Rejects if that fails. */
 export async function openSandboxProcess(): Promise<SandboxProcess> {
@@ -73,7 +75,8 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       return exchanged;
     }
     const after = await readUsage(pid);
-    return before && after && after.residentMib - before.residentMib > swellingMibMax
+    const hosts = 'program' in request && request.program.kind === 'hosted';
+    return before && after && after.residentMib - before.residentMib > swellingMibMax + (hosts ? hostingMib : 0)
       ? { ...exchanged, swollen: true }
       : exchanged;
   };
