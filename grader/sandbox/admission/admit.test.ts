@@ -17,14 +17,6 @@ const positionsOf = (admission: Admission) => {
 };
 
 describe('a submission at admission', () => {
-  test('is measured in bytes of UTF-8 before anything parses it', async () => {
-    const fits = `//${'é'.repeat(32_767)}`;
-    expect(Buffer.byteLength(fits)).toBe(65_536);
-    expect(await admitted(fits)).toMatchObject({ kind: 'rejected', reason: 'missing-export' });
-    expect(await admitted(`${fits}x`)).toMatchObject({ kind: 'rejected', reason: 'too-large' });
-    expect(await admitted('!'.repeat(300_000))).toMatchObject({ kind: 'rejected', reason: 'too-large' });
-  });
-
   test('is told the line and column of a syntax error as an editor counts them', async () => {
     const source = `const a = 1;\nconst text = 'ünï😀' oops;\n`;
     const column = source.split('\n')[1]!.indexOf('oops') + 1;

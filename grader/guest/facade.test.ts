@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { foreignValue, type Frame, type Listener, type Transport } from '../../contract/guest-protocol.ts';
+import { inProcessGuest } from '../kit/testing/in-process-guest.ts';
+import { described } from '../sim/described.ts';
+import { defineFacade } from './facade.ts';
+import { type Host, unknownCall } from './life.ts';
+
+/** A program that starts quietly, and answers every other event with `reply`. */
+function programOf(reply: (event: Frame, call: Listener) => void, host: Partial<Host> = {}) {
+  const events: Frame[] = [];
+  const transport: Transport = {
+    load: () => undefined,
+    open: (listener) => ({
+      turn(event) {
+        events.push(event);
+        if (event[0] === 'start') listener(['done']);
+        else reply(event, listener);
+      },
+      close: () => undefined,
+    }),
+    restart: () => undefined,
+    collapse: () => undefined,
+    findSharing: () => undefined,
+  };
+  const hear = () => {
+    throw unknownCall();
+  };
+  const facade = defineFacade((launch) => ({
+    instantiate: () => ({ poke: () => launch({ now: () => 7, epochMs: 1, hear, ...host }).turn(['poke', 7]) }),
+  }));
+  const guest = facade.guestOf(transport, inProcessGuest(''), false);
+  const poke = guest.instantiate()['poke'] as () => void;
+  const crash = () => {
+    try {
+      return poke();
+    } catch (thrown) {
+      return guest.describe(thrown);
+    }
+  };
+  return { guest, events, poke, crash };
+}
+
+test('a program’s error keeps its text and line', () => {
+  const { crash } = programOf((_, call) => call(['failed', 'KeyError: 3', 12]));
+  expect(crash()).toEqual({ error: 'KeyError: 3', line: 12, column: 1 });
+});
+
+test.each([[0], [-1], [1.5], ['3'], [null], [[3]]])('the judge ignores %j as a line', (line) => {
+  expect(programOf((_, call) => call(['failed', 'Error', line])).crash()).toEqual({ error: 'Error' });
+});
+
+test.each<[string, Frame[]]>([
+  ['makes an unknown call', [['launch']]],
+  ['draws in a kata without randomness', [['random']]],
+  ['sets a timer in a kata without timers', [['setTimer', 1, 5]]],
+  ['calls after its event has ended', [['done'], ['done']]],
+])('a program crashes if it %s', (_, calls) => {
+  const { crash } = programOf((_, call) => calls.forEach((one) => call(one)));
+  expect(crash()).toEqual({ error: 'Your program made a call that this kata does not have.' });
+});
+
+test('a program crashes if it does not end its event', () => {
+  expect(programOf(() => undefined).crash()).toEqual({ error: 'Your program did not finish an event.' });
+});
+
+test('a line belongs to the next call only', () => {
+  const seen: object[] = [];
+  const calls: Frame[] = [['line', 4], ['send'], ['send'], ['done']];
+  const { guest, poke } = programOf((_, call) => calls.forEach((one) => call(one)), {
+    hear: () => void seen.push(new guest.Error()),
+  });
+  poke();
+  expect(seen.map((error) => guest.locate(error)?.line)).toEqual([4, undefined]);
+});
+
+test('a timer comes back under the id that the program chose, and names its function', () => {
+  const timers: (() => void)[] = [];
+  const { guest, events, poke } = programOf(
+    ([name], call) => [name === 'poke' && call(['setTimer', 9, 50, 'beat']), call(['done'])],
+    { setTimer: (_, fire) => timers.push(fire) },
+  );
+  poke();
+  timers[0]!();
+  expect(events.at(-1)).toEqual(['timer', 7, 9]);
+  expect(guest.locate(timers[0])?.within).toBe('beat');
+});
+
+test('a life is watched only if it starts while the judge listens', () => {
+  const { guest, events, poke } = programOf((_, call) => call(['done']));
+  for (const on of [false, true, false]) {
+    guest.listen(on);
+    poke();
+  }
+  expect(events.filter(([name]) => name === 'start').map((event) => event[4])).toEqual([false, true, false]);
+});
+
+test('a suite describes a foreign value in its language’s words', () => {
+  expect([foreignValue('a dict'), Symbol('a dict')].map(described)).toEqual(['a dict', 'a symbol']);
+});

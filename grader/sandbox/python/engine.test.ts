@@ -1,0 +1,75 @@
+import { afterAll, expect, test } from 'vitest';
+import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import { sample } from '../../../contract/testing/depth.ts';
+import { createJudge } from '../../judge.ts';
+
+const judge = createJudge({ children: 1, katas: suiteFiles() });
+afterAll(() => judge.close());
+
+const nodeOf = (top: string, start: string): string => `${top}
+class Node:
+    def __init__(self, environment):
+        self.env, self.id, self.current_term, self.voted_for = environment, environment.id, 0, None
+        self.state, self.log = "Follower", []
+        saved = environment.disk.load()
+        if saved:
+            self.current_term, self.voted_for, self.log = saved.current_term, saved.voted_for, saved.log
+    def receive(self, sender, message):
+        pass
+    def start(self):
+        ${start.replaceAll('\n', '\n        ')}
+`;
+const request = (source: string) => ({ kata: 'raft-election', language: 'python', source, seed: 1 }) as const;
+
+/** Each changes its module in a way that lending an instance again could miss, and raises if it finds the change. */
+const changes = {
+  'a global': ['seen = 0', 'global seen\nassert not seen\nseen = 1'],
+  'a move between lists': ['free, used = [1], []', 'used.append(free.pop())'],
+  'a dict’s key': ['table = {"a": 1}', 'table["b"] = table.pop("a")'],
+  'a mutable default': ['def note(seen=[]):\n    assert not seen\n    seen.append(1)', 'note()'],
+  'a class attribute': ['class A:\n    n = 0', 'assert not A.n\nA.n = 1'],
+  'a class’s name': ['class A: pass', 'assert A.__name__ == "A"\nsetattr(A, "__name__", "B")'],
+  'an attribute’s name': ['class A: pass\na = A()\na.x = 1', 'a.y = a.x\ndel a.x'],
+  'a slot': ['class A:\n    __slots__ = ("x", "y")\na = A()\na.x = 1', 'a.y = a.x\ndel a.x'],
+  'an enum member': ['from enum import Enum\nclass E(Enum):\n    A = 1', 'assert not hasattr(E.A, "x")\nE.A.x = 1'],
+  'a closure': [
+    'def make():\n    n = 1\n    def f():\n        nonlocal n\n        n -= 1\n        return n\n    return f\nf = make()',
+    'assert f() == 0',
+  ],
+  'an iterator': ['from itertools import count\nids = count()', 'assert next(ids) == 0'],
+  'a bytearray': ['raw = bytearray(1)', 'assert not raw[0]\nraw[0] = 1'],
+  'a generator of its own': ['from random import Random\nown = Random(1)', 'assert own.random() == Random(1).random()'],
+} as const;
+
+test.each(sample(Object.keys(changes), ['a move between lists', 'an attribute’s name', 'an iterator']))(
+  'no node finds what another did to %s',
+  async (name) => {
+    const [top, start] = changes[name as keyof typeof changes];
+    const report = await judge.run(request(nodeOf(top, start)));
+    expect(report).toMatchObject({ kind: 'ran' });
+  },
+);
+
+test('each node prints and draws for itself, even at the top of its module', async () => {
+  const top = 'import random\nshared, own = random.random(), random.Random().random()\nprint("top", end=" ")';
+  const { console } = await judge.run(request(nodeOf(top, 'print(shared, own, sep="\\n")')));
+  const lines = console.trim().split('\n');
+  expect(lines.filter((line) => line.startsWith('top'))).toHaveLength(3);
+  expect(new Set(lines.filter((line) => line.startsWith('0.'))).size).toBe(6);
+});
+
+test('an exception shows the learner’s own frames, innermost first', async () => {
+  const verdict = await judge.grade(request(nodeOf('def vote(node):\n    return node.voted_fro', 'vote(self)')));
+  expect(verdict).toMatchObject({
+    kind: 'crashed',
+    line: 2,
+    error:
+      "AttributeError: 'Node' object has no attribute 'voted_fro'. Did you mean voted_for?\n  line 2, in vote\n  line 13, in start",
+  });
+});
+
+test('a misused call has its line, although the node catches every error', async () => {
+  const start = 'try:\n    self.env.send(self.id, None)\n    self.env.random()\nexcept BaseException:\n    pass';
+  const verdict = await judge.grade(request(nodeOf('', start)));
+  expect(verdict).toMatchObject({ kind: 'crashed', line: 13, error: expect.stringContaining('the node’s own id') });
+});
