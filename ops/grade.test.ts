@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { mutantOf } from '../content/testing/mutants.ts';
+import { mutantOf, mutantsOf } from '../content/testing/mutants.ts';
 import { sample } from '../contract/testing/depth.ts';
 import { exitCodeOf } from './grade/exit-code.ts';
 import { verdictSchema } from '../contract/verdict.ts';
@@ -117,6 +117,17 @@ describe('the grade command', () => {
       expect(mended.stdout).toMatch(/^● Replayed: this schedule breaks no required rule\..*\n\n1 schedule, /);
     },
   );
+
+  test('judges a .py file with every flag, and replays its verdict', { timeout: 180_000 }, async () => {
+    const [mutant] = await mutantsOf('logical-clocks', 'python');
+    const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
+    const { code, stdout } = await grade('logical-clocks', await file(mutant!.file, mutant!.source), ...flags);
+    expect([code, JSON.parse(stdout)]).toMatchObject([1, { kind: 'failed', part: 'process', seed: 7 }]);
+
+    const right = join(import.meta.dirname, '../content/katas/logical-clocks/solutions/counters.py');
+    const mended = await grade(right, '--replay', await file('python.json', stdout));
+    expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
+  });
 
   test('exits 2 for a counterexample that was damaged, and blames no solution', async () => {
     const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };

@@ -9,6 +9,7 @@ import { prismaClient, ruleWords, site } from '../products.ts';
 const require = createRequire(import.meta.url);
 const { commands, readCommand } = require('./commands.cjs');
 const { removeOldCopies } = require('./copies.cjs');
+const { sourcesOf } = require('./fill-copy.cjs');
 const { judgeLock } = require('./judge-lock.cjs');
 const json = (file: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../..', file), 'utf8'));
 const manifest = json('package.json');
@@ -70,6 +71,15 @@ describe('the package', () => {
     // npm packs a lockfile only if a field such as `browser` names it.
     const packed = [...manifest.files, manifest.browser, 'node_modules'];
     expect(inputs.filter((input) => !packed.includes(input.split('/')[0]))).toEqual([]);
+  });
+
+  it('copies what Python is built from, but no memory image', () => {
+    const files: string[] = sourcesOf(join(import.meta.dirname, '../..'));
+    const kata = ['api.pyi', 'python/driver.py', 'words/python.json'].map(
+      (file) => `content/katas/raft-election/${file}`,
+    );
+    expect(files).toEqual(expect.arrayContaining([...kata, 'grader/sandbox/python/image/boot.py']));
+    expect(files.filter((file) => /\.(image|wasm)$/.test(file))).toEqual([]);
   });
 
   it('gives the judge its libraries’ own libraries, and nothing of the site', () => {
