@@ -12,6 +12,7 @@ import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { commandLine } from '../contract/command/command-line.ts';
 import { createJudge, type Wall } from '../grader/judge.ts';
 import { chooseStep } from '../grader/sandbox/confine/choose-step.ts';
+import { tryPython } from '../grader/sandbox/trials/try-python.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
 import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
@@ -44,9 +45,10 @@ function readFlags(): { json?: boolean; help?: boolean } {
 }
 
 async function tryWalls(folder: string | undefined): Promise<Wall[]> {
-  const judge = createJudge({ katas: suiteFiles(), children: 1 });
+  const katas = suiteFiles();
+  const judge = createJudge({ katas, children: 1 });
   try {
-    return await judge.walls(folder);
+    return [...(await judge.walls(folder)), ...(await tryPython(katas, (request) => judge.run(request)))];
   } catch (error) {
     throw new OperatorError(`the walls could not be tried: ${String(error).split('\n')[0]}`);
   } finally {

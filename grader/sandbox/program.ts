@@ -17,4 +17,13 @@ export type OpenTransport = (parts: {
   image: SharedArrayBuffer;
   source: string;
   limits: Limits;
-}) => Transport;
+}) => Transport & Sampled;
+
+/** For a job that is played again after a timeout. */
+interface Sampled {
+  /**
+   * Starts to sample the program's stack. Call the result once a step was stopped: it returns the innermost function
+   * that stayed there, as JSON with a `name` and a `line`, or as `null`. That text is hostile.
+   */
+  sampleStack(): () => string;
+}

@@ -26,12 +26,16 @@ function withoutNamespaces(): { PATH: string } {
 }
 
 test(
-  'without namespaces the doctor names the open walls, and leaves the data directory as it was',
+  'without namespaces the doctor names the open walls, finds Python’s whole, and leaves the data directory as it was',
   { timeout: 120_000 },
   () => {
     const DATA_DIR = temporaryFolder();
     const { status, stdout } = run('ops/doctor.ts', ['--json'], { ...withoutNamespaces(), DATA_DIR });
-    const open = (JSON.parse(stdout) as Diagnosis).walls.filter(({ holds }) => !holds);
+    const { walls } = JSON.parse(stdout) as Diagnosis;
+    const open = walls.filter(({ holds }) => !holds);
+    expect(walls.filter(({ name }) => name.startsWith('Python'))).toMatchObject(
+      ['Python runs', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
+    );
     expect(open.map(({ name }) => name)).toEqual(expect.arrayContaining(['Network namespace', 'Parser cut off']));
     expect(open.filter(({ remedy }) => !remedy)).toEqual([]);
     expect(status).toBe(2);

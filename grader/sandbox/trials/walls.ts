@@ -101,7 +101,7 @@ function systemWalls({ privileges, signalled, read, wrote, parser }: Findings): 
 }
 
 /** A wall that could not be tried does not count as holding. */
-function wall(name: string, breached: boolean | undefined, notes: { holds: string; fails: string }): Wall {
+export function wall(name: string, breached: boolean | undefined, notes: { holds: string; fails: string }): Wall {
   if (breached === undefined) return { name, holds: false, note: `“${name}” could not be tried on this system.` };
   return { name, holds: !breached, note: breached ? notes.fails : notes.holds };
 }

@@ -7,11 +7,13 @@ from marshal import loads
 from types import ModuleType
 from typing import Any
 
+import endless
 import exports
 import guard
 import namespaces
 import output
 import seeded_random
+import trials
 import wire
 from failure import failed
 from life import Life
@@ -78,6 +80,9 @@ def command() -> None:
         for number in arguments:
             if number in _lives:
                 _lives.pop(number).end()
+    elif name in ("sampler", "try"):
+        calls.append(("done", id(endless.sample) if name == "sampler" else trials.succeeds(*arguments)))
+        wire.flush()
     elif refusal := _load(*arguments):
         calls.append(refusal)
         wire.flush()

@@ -1,5 +1,5 @@
 /** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
-import type { Frame, Listener, Refusal, Transport, Value } from '../../../../contract/guest-protocol.ts';
+import type { Frame, Listener, Refusal, Value } from '../../../../contract/guest-protocol.ts';
 import type { LocatedRemark } from '../../../../contract/judge-session.ts';
 import type { OpenTransport } from '../../program.ts';
 import { readImage } from './image.ts';
@@ -13,7 +13,7 @@ const remarksMax = 3;
 
 const ignore: Listener = () => undefined;
 
-const openTransport: OpenTransport = ({ module, image, source, limits }): Transport => {
+const openTransport: OpenTransport = ({ module, image, source, limits }) => {
   // The other half is for the judge, the image and the engine's compilers.
   const interpreter = startInterpreter(module, readImage(image), limits.memoryMib / 2);
   const replays = createReplays(limits.isolatedReplays);
@@ -53,6 +53,7 @@ const openTransport: OpenTransport = ({ module, image, source, limits }): Transp
       alive.clear();
       replays.begin(seed);
     },
+    sampleStack: () => interpreter.sampleStack(),
     collapse: () => interpreter.collapse(),
     findSharing: () => (restore && replays.differ(interpreter, restore) ? sharing : undefined),
   };

@@ -4,13 +4,24 @@
  */
 
 /** The exports that the engine uses. image/slim-module.ts removes all others. */
-export const keptExports = ['memory', '__indirect_function_table', 'PyObject_CallNoArgs', 'sbrk'] as const;
+export const keptExports = [
+  'memory',
+  '__indirect_function_table',
+  'PyObject_CallNoArgs',
+  'sbrk',
+  'PyErr_Clear',
+  'PyUnicode_AsUTF8',
+  'Py_EMSCRIPTEN_SIGNAL_HANDLING',
+] as const;
 
 export interface Exports {
   memory: WebAssembly.Memory;
   __indirect_function_table: WebAssembly.Table;
   PyObject_CallNoArgs(callable: number): number;
   sbrk(more: 0): number;
+  PyErr_Clear(): void;
+  PyUnicode_AsUTF8(text: number): number;
+  Py_EMSCRIPTEN_SIGNAL_HANDLING: WebAssembly.Global;
 }
 
 export type Imports = Record<string, (...parameters: never[]) => unknown>;

@@ -3,6 +3,7 @@ import type { Collapse, Frame, Listener } from '../../../../contract/guest-proto
 import type { Image } from './image.ts';
 import { instantiate } from './instance.ts';
 import { readFrames } from './read-frames.ts';
+import { createSampler } from './sampler.ts';
 import { type Memory, writeFrame, writeValue } from './write-frame.ts';
 
 export interface Interpreter {
@@ -11,6 +12,8 @@ export interface Interpreter {
   collapse(): Collapse | undefined;
   /** Returns a function that puts the memory back as it is now. */
   remember(): () => void;
+  /** See sampler.ts. */
+  sampleStack(): () => string;
 }
 
 /** In place of a life's number: `command` in runtime/turns.py. */
@@ -53,10 +56,12 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
     if (end > image.inbox.at + image.inbox.length) outOfMemory();
   };
 
+  const sampler = createSampler();
   const exports = instantiate(
     { python, trampoline: Uint8Array.from(image.trampoline) },
     { bytesMax: heapMib * 2 ** 20, outOfMemory },
     {
+      _Py_CheckEmscriptenSignals_Helper: sampler.tick,
       fd_write(file: number, parts: number, count: number, written: number) {
         const { view } = current();
         let length = 0;
@@ -99,6 +104,11 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
       if (returned === image.done) hearing(done);
     },
     collapse: () => collapse,
+    sampleStack() {
+      let sample = 0;
+      this.enter(runtime, ['sampler', 0], ([, address]) => void (sample = address as number));
+      return sampler.start(exports, sample);
+    },
     remember() {
       const regions = image.regions.with(-1, { at: last.at, length: exports.sbrk(0) - last.at });
       const copies = regions.map(({ at, length }) => ({ at, bytes: current().bytes.slice(at, at + length) }));

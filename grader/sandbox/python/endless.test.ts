@@ -1,0 +1,41 @@
+import { afterAll, expect, test } from 'vitest';
+import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import { sample } from '../../../contract/testing/depth.ts';
+import { createJudge } from '../../judge.ts';
+
+const judge = createJudge({ children: 1, katas: suiteFiles() });
+afterAll(() => judge.close());
+
+/** A Raft node. The body of `start` begins at line 6. */
+const node = (start: string, rest = ''): string => `class Node:
+    def __init__(self, environment):
+        self.id, self.state, self.current_term, self.voted_for, self.log = environment.id, "follower", 0, None, []
+    def receive(self, sender, message): pass
+    def start(self):
+        ${start}
+${rest}`;
+
+const swallowing = `def step(n):
+    return sum(1 for _ in range(n))
+def forever():
+    while True:
+        try:
+            step(500)
+        except BaseException:
+            pass`;
+
+const cases = [
+  ['the loop, not its caller or its helper', node('forever()', swallowing), 'forever', 9],
+  ['the caller of a built-in that never returns', node('sum(itertools.count())', 'import itertools'), 'start', 5],
+  ['the line of a loop outside any function', node('pass', 'while True: pass'), '', 7],
+] as const;
+
+// Each takes seven seconds of CPU time.
+test.each(sample(cases, ['the loop, not its caller or its helper'], ([title]) => title))(
+  'after a timeout, the verdict names %s',
+  { timeout: 180_000 },
+  async (_, source, name, line) => {
+    const verdict = await judge.grade({ kata: 'raft-election', language: 'python', source, seed: 1 });
+    expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name, line, schedule: 1 } });
+  },
+);
