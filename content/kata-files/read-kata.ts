@@ -11,8 +11,6 @@ export interface KataTexts {
   prompt: string;
   /** Markdown, vaguest first. Each starts with its `## ` heading. */
   hints: string[];
-  /** The contract, as TypeScript declarations. Empty for a prose kata. */
-  api: string;
   /** The text of api.d.ts or api.pyi. A prose kata has none. */
   contracts: Partial<Record<Language, string>>;
   starters: Partial<Record<Language, string>>;
@@ -30,15 +28,14 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
     Object.fromEntries(
       await Promise.all(kata.languages.map(async (language) => [language, await read(fileOf(language))] as const)),
     );
-  const [prompt, hints, api, contracts, starters, signatures] = await Promise.all([
+  const [prompt, hints, contracts, starters, signatures] = await Promise.all([
     read('prompt.md'),
     read('hints.md'),
-    read('api.d.ts'),
     inEveryLanguage((language) => languageRecords[language].contract),
     inEveryLanguage((language) => fileNameIn(language, 'starter')),
     inEveryLanguage((language) => fileNameIn(language, 'memory')),
   ]);
-  return { prompt, hints: hintsOf(hints), api, contracts, starters, signatures };
+  return { prompt, hints: hintsOf(hints), contracts, starters, signatures };
 }
 
 /** A kata's prompt and hints in one language's words. `slug` must be in the catalogue. */

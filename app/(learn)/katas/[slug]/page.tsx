@@ -21,6 +21,7 @@ import { selectOnward } from './select-onward.ts';
 import { selectShown } from './select-shown.ts';
 import { pageAttemptOf, workOf } from './page-attempt-of.ts';
 import { hasFreshVerdict } from './start-defaults.ts';
+import { textsCookie } from './texts-cookie.ts';
 import { Workbench } from './workbench.tsx';
 
 interface WorkbenchPageProps {
@@ -60,6 +61,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft ? null : (asked.language ?? (await selectLastLanguage(actor, kata)));
   const shown = texts.kind === 'shown' ? texts : null;
+  const opening = workOf(kata, { ...work, language: language ?? work.language });
+  const wanted = [opening.language, cookieStore.get(textsCookie)?.value];
   return (
     <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
       <Workbench
@@ -67,10 +70,10 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}
         kata={kata}
         attempt={attempt && pageAttemptOf(kata, attempt)}
-        work={workOf(kata, { ...work, language: language ?? work.language })}
+        work={opening}
         starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
         contracts={shown?.contracts ?? {}}
-        texts={shown ? renderTexts(kata, shown) : {}}
+        texts={shown ? renderTexts(kata, shown, wanted) : {}}
         attempts={attempts}
         onward={await selectOnward(actor, attempts[0])}
         extraMinutes={extraMinutes}

@@ -1,11 +1,12 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../../../content/catalogue.ts';
+import { catalogue, findKata } from '../../../../content/catalogue.ts';
 import { guidedRules } from '../../../../content/kata-files/markers.ts';
 import { readKataTexts } from '../../../../content/kata-files/read-kata.ts';
 import { ProseText } from '../../../_ui/prose/prose-text.tsx';
 import { Markdown } from './markdown.tsx';
 import { Prompt } from './prompt.tsx';
+import { renderTexts } from './render-texts.tsx';
 
 const prompt = `# Title
 
@@ -55,6 +56,14 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
   const anchored = [...shown.matchAll(/id="rule-(.+?)"/g)].map(([, rule]) => rule!);
   const linked = guidedRules(texts).map(({ rule }) => rule);
   expect(anchored.sort()).toEqual(linked.sort());
+});
+
+test('a page carries the texts of only the families that it wants', async () => {
+  const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
+  const carried = (...wanted: unknown[]) => Object.keys(renderTexts(kata, texts, wanted));
+  expect(carried('javascript', 'no language')).toEqual(['typescript', 'javascript']);
+  expect(carried('python', undefined)).toEqual(['python']);
+  expect(carried('typescript', 'python')).toEqual(kata.languages);
 });
 
 test('code keeps its colours, and a browser’s translator leaves it and quotations alone', () => {

@@ -1,4 +1,4 @@
-/** Renders a kata's prompt, contract and hints for each of its languages, so that a page can switch at once. */
+/** Renders a kata's prompt, contract and hints in the words of the languages that a page needs. */
 import { textsIn, type KataTexts } from '../../../../content/kata-files/read-kata.ts';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageRecords, type Language } from '../../../../contract/languages.ts';
@@ -6,11 +6,12 @@ import { Markdown } from './markdown.tsx';
 import { promptParts } from './prompt.tsx';
 import type { RenderedTexts, WorkbenchProps } from './workbench-props.ts';
 
-/** The languages of one family share one object, which React sends once. */
-export function renderTexts(kata: Kata, texts: KataTexts): WorkbenchProps['texts'] {
+/** Covers the family of each `wanted` language. A family shares one object, which React sends once. */
+export function renderTexts(kata: Kata, texts: KataTexts, wanted: readonly unknown[]): WorkbenchProps['texts'] {
   const families = Map.groupBy(kata.languages, (language) => languageRecords[language].family);
   return Object.fromEntries(
     [...families.values()].flatMap((family) => {
+      if (!family.some((language) => wanted.includes(language))) return [];
       const rendered = render({ ...texts, ...textsIn(family[0]!, kata.slug, texts) }, family[0]!);
       return family.map((language) => [language, rendered]);
     }),

@@ -1,6 +1,6 @@
 'use client';
 /** A kata's page while no attempt is open: the prompt to read, how the last attempt ended, and the form to start. */
-import { useRef, useState, type ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import type { Language } from '../../../../contract/languages.ts';
 import { HiddenPrompt } from '../../../_ui/attempt/hidden-prompt.tsx';
 import { Hints, type HintsHandle } from '../../../_ui/attempt/hints.tsx';
@@ -15,21 +15,22 @@ import { usePlaces } from '../../../_ui/prompt/use-places.ts';
 import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
 import { endSentence, passedSentence } from './result.ts';
-import { firstLanguage, StartPanel } from './start-panel.tsx';
+import { StartPanel } from './start-panel.tsx';
 import type { BenchState } from './use-bench.ts';
 import type { RenderedTexts, WorkbenchProps } from './workbench-props.ts';
 
 interface StartPageProps {
   page: WorkbenchProps;
   bench: BenchState;
+  /** Null while they are hidden. */
+  texts: RenderedTexts | null;
   /** The verdict pane. */
   verdict: ReactNode;
+  onLanguage(language: Language): void;
 }
 
-export function StartPage({ page, bench, verdict }: StartPageProps) {
+export function StartPage({ page, bench, texts, verdict, onLanguage }: StartPageProps) {
   const { kata, attempts, onward, asked } = page;
-  const [chosen, choose] = useState<Language | null>(null);
-  const texts = page.texts[chosen ?? firstLanguage(page)];
   const start = useStart(page.account, attempts, bench.controls, page.actions);
   // A link that asks for a mode has already chosen the next step.
   const step = asked.mode === null ? onward?.step : null;
@@ -47,9 +48,7 @@ export function StartPage({ page, bench, verdict }: StartPageProps) {
         </>
       }
       attempt={nextAttemptName(attempts[0])}
-      form={
-        <StartPanel page={page} start={start} starting={bench.controls.starting} plain={leadsOn} onLanguage={choose} />
-      }
+      form={<StartPanel {...{ page, start, onLanguage }} starting={bench.controls.starting} plain={leadsOn} />}
     >
       {bench.jobs.submission.followed && (
         <Fold title="Verdict" inside="and your other submissions" className="start-verdict" open={page.verdictFirst}>

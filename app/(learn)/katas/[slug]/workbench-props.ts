@@ -34,7 +34,7 @@ export interface WorkbenchProps {
   starters: Partial<Record<Language, string>>;
   /** Each language's contract, for the editor. Empty while they are hidden. */
   contracts: Partial<Record<Language, string>>;
-  /** Empty while they are hidden. */
+  /** Only for the languages in use: see `useTexts`. Empty while they are hidden. */
   texts: Partial<Record<Language, RenderedTexts>>;
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];

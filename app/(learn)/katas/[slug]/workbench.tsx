@@ -2,6 +2,7 @@
 /** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
 import { useRef, useState, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
+import type { Language } from '../../../../contract/languages.ts';
 import { shownOutcome } from '../../../../contract/shown-outcome.ts';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
@@ -19,10 +20,12 @@ import { Panes, useSidePane, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
 import { ResultLine } from './result-line.tsx';
 import { StartPage } from './start-page.tsx';
+import { firstLanguage } from './start-panel.tsx';
 import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
 import { useBench, type BenchState } from './use-bench.ts';
 import { useEnding } from './use-ending.ts';
 import { argumentOf } from './use-solution.ts';
+import { useTexts } from './use-texts.tsx';
 import { VerdictPane } from './verdict-pane.tsx';
 import type { WorkbenchProps } from './workbench-props.ts';
 
@@ -96,9 +99,11 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
   const { kata, attempts, onward } = page;
   const { solution, controls, jobs, row } = bench;
   const [dock, setDock] = useState(page.layout.dock);
+  const [chosen, choose] = useState<Language | null>(null);
+  const texts = useTexts(page, bench.active ? solution.language : (chosen ?? firstLanguage(page)));
   const prompt = (
     <PromptPane
-      shown={page.texts[solution.language] ?? null}
+      shown={texts}
       contentChanged={controls.attempt?.contentChanged ?? false}
       note={bench.hintNotes}
       kata={kata}
@@ -138,6 +143,6 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       bodyRef={commands.verdictBody}
     />
   );
-  if (!bench.active) return <StartPage page={page} bench={bench} verdict={verdict} />;
+  if (!bench.active) return <StartPage {...{ page, bench, texts, verdict }} onLanguage={choose} />;
   return <Panes layout={page.layout} front={front.pane} {...{ dock, side, prompt, code, verdict }} />;
 }
