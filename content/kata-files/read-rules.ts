@@ -39,6 +39,8 @@ export function ruleIn(language: Language, kata: string, rule: RuleWords): RuleW
   return { ...rule, title: say(rule.title), explanation: say(rule.explanation), source: say(rule.source) };
 }
 
-/** Undefined if the kata has no such rule. */
-export const findRule = async (kata: string, rule: string): Promise<RuleWords | undefined> =>
-  new Map(Object.entries(await readRules())).get(kata)?.find(({ id }) => id === rule);
+/** Undefined if the kata has no such rule. Without a `language`, the rule keeps the suite's own words. */
+export async function findRule(kata: string, rule: string, language?: Language): Promise<RuleWords | undefined> {
+  const found = new Map(Object.entries(await readRules())).get(kata)?.find(({ id }) => id === rule);
+  return found && language ? ruleIn(language, kata, found) : found;
+}

@@ -3,6 +3,7 @@ import type { SubmissionName } from '../../_server/submission/name.ts';
 import { comparisonTitle, executionTitle, submissionTitle } from './titles.ts';
 
 const third: SubmissionName = {
+  language: 'typescript',
   kata: 'raft-election',
   attempt: 2,
   number: 3,

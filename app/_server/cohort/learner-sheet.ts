@@ -11,7 +11,7 @@ import { listHidings } from '../attempt/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
 import { now } from '../../../records/clock.ts';
 import { listRecords } from '../standing/records.ts';
-import { quoted, readRuleTitles } from '../submission/rule-titles.ts';
+import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from './learner.ts';
 import { readAround, readResults } from './learner-around.ts';
 import type { Around } from './learner-around.ts';
@@ -84,7 +84,9 @@ const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
 });
 
 async function selectStuck(id: string, tries: readonly SheetSubmission[]): Promise<Pick<Work, 'stuck' | 'trouble'>> {
-  const [facts, titleOf] = await Promise.all([listLearnerFacts([id]), readRuleTitles()]);
+  const [facts, titleIn] = await Promise.all([listLearnerFacts([id]), readRuleTitles()]);
+  const titleOf: TitleOfRule = (kata, rule) =>
+    titleIn(kata, rule, tries.findLast((one) => one.kata === kata)?.language);
   const stuck = stuckOn(facts.get(id)!, now());
   const failed = failedTryOf(stuck, tries);
   return {

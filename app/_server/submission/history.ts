@@ -63,15 +63,15 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     previous: earlier?.id ?? null,
     hintsBefore,
     limitMs: deadlineAt && deadlineAt.getTime() - startedAt.getTime(),
-    regraded: regraded ? await regradedOf(kata, regraded) : null,
+    regraded: regraded ? await regradedOf(submission, regraded) : null,
   };
 }
 
 async function regradedOf(
-  kata: string,
+  { kata, language }: SubmissionDetail,
   { at, kind, unfinished, stages, rules, ending }: EarlierRow,
 ): Promise<Regraded> {
   if (unfinished) return { at, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
   const nameRule = quoted(await readRuleTitles());
-  return { at, outcome: kind, said: rules.map((rule) => nameRule(kata, rule)).join(', ') || ending };
+  return { at, outcome: kind, said: rules.map((rule) => nameRule(kata, rule, language)).join(', ') || ending };
 }

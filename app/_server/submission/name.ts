@@ -1,4 +1,5 @@
 /** The details that identify a submission in a page's title. */
+import type { Language } from '../../../contract/languages.ts';
 import { type ShownOutcome, shownOutcome } from '../../../contract/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
 import { sightOfSubmission } from '../attempt/history-sight.ts';
@@ -8,6 +9,7 @@ import type { Gist } from './summary.ts';
 
 export interface SubmissionName {
   kata: string;
+  language: Language;
   /** The attempt's number, and the submission's within it, from 1. */
   attempt: number;
   number: number;
@@ -24,7 +26,7 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
   if (sight.kind !== 'shown') return null;
   const [[row], learner] = await Promise.all([
     database().$queryRaw<(Omit<SubmissionName, 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
-      select s.kata, a.number as attempt, s.outcome, v.part, v.unfinished, v.stages,
+      select s.kata, s.language, a.number as attempt, s.outcome, v.part, v.unfinished, v.stages,
         (select count(*)::int from "Submission" as other
          where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"

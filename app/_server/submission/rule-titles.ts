@@ -1,18 +1,23 @@
 /** Names rules for people. Addresses and exports use their ids instead. */
-import { readRules } from '../../../content/kata-files/read-rules.ts';
+import { readRules, ruleIn } from '../../../content/kata-files/read-rules.ts';
 import { titleFromId } from '../../../content/words/rule-title.ts';
+import type { Language } from '../../../contract/languages.ts';
 
-/** Code is in backticks. */
-export type TitleOfRule = (kata: string, rule: string) => string;
+/** Code is in backticks. Give a `language` if the title is about one learner's code. */
+export type TitleOfRule = (kata: string, rule: string, language?: Language) => string;
 
 /** A rule that today's suite lacks gets a title from its id. */
 export async function readRuleTitles(): Promise<TitleOfRule> {
   const rules = new Map(Object.entries(await readRules()));
-  return (kata, rule) => rules.get(kata)?.find(({ id }) => id === rule)?.title ?? titleFromId(rule);
+  return (kata, rule, language) => {
+    const found = rules.get(kata)?.find(({ id }) => id === rule);
+    if (found === undefined) return titleFromId(rule);
+    return (language ? ruleIn(language, kata, found) : found).title;
+  };
 }
 
 /** For the middle of a sentence of plain text. */
 export const quoted =
   (titleOf: TitleOfRule): TitleOfRule =>
-  (kata, rule) =>
-    `“${titleOf(kata, rule).replaceAll('`', '')}”`;
+  (kata, rule, language) =>
+    `“${titleOf(kata, rule, language).replaceAll('`', '')}”`;

@@ -106,7 +106,8 @@ it('numbers a submission within its attempt, for its owner alone', async () => {
   const actor = await someActor();
   const attempt = await someAttempt(database(), actor.id);
   const [, id] = [await judged(attempt, allHeld), await judged(attempt, allHeld), await judged(attempt, allHeld)];
-  const name = { kata: attempt.kata, attempt: 1, number: 2, outcome: 'passed', part: null, learner: null };
+  const place = { attempt: 1, number: 2 };
+  const name = { kata: attempt.kata, language: 'typescript', ...place, outcome: 'passed', part: null, learner: null };
   expect(await selectOptionalSubmissionName(actor, id)).toEqual(name);
   expect(await selectOptionalSubmissionName(await someActor(), id)).toBeNull();
 });

@@ -29,10 +29,10 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
         <p className="text-ink-2">
           {summarisePassed(verdict)}{' '}
           {verdict.bonus.map((rule) => (
-            <Bonus key={rule} kata={kata.slug} rule={rule} word="held" />
+            <Bonus key={rule} pass={pass} rule={rule} word="held" />
           ))}
           {verdict.bonusViolations.map(({ invariant }) => (
-            <Bonus key={invariant} kata={kata.slug} rule={invariant} word="missed" />
+            <Bonus key={invariant} pass={pass} rule={invariant} word="missed" />
           ))}
         </p>
         <p className="mt-1 flex flex-wrap gap-x-4 max-wide:leading-8">
@@ -53,8 +53,8 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   );
 }
 
-async function Bonus({ kata, rule, word }: { kata: string; rule: string; word: 'held' | 'missed' }) {
-  const title = (await findRule(kata, rule))?.title ?? rule;
+async function Bonus({ pass, rule, word }: { pass: Passed['pass']; rule: string; word: 'held' | 'missed' }) {
+  const title = (await findRule(pass.kata, rule, pass.language))?.title ?? rule;
   return (
     <>
       Bonus {word}: “<WithCode>{title}</WithCode>”.{' '}

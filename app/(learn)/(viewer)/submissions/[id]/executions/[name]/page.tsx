@@ -1,7 +1,7 @@
 /** One execution of a submission to step through. `?at=` names the event, as an index into its trace. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findRule, ruleIn } from '../../../../../../../content/kata-files/read-rules.ts';
+import { findRule } from '../../../../../../../content/kata-files/read-rules.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';
@@ -25,7 +25,7 @@ const executionWords = new Map([
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
   const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
   const submission = await selectOptionalSubmissionName(actor, id);
-  const rule = submission && (await findRule(submission.kata, decodeURIComponent(name)));
+  const rule = submission && (await findRule(submission.kata, decodeURIComponent(name), submission.language));
   const execution = executionWords.get(name) ?? rule?.title.replaceAll('`', '') ?? decodeURIComponent(name);
   return { title: executionTitle(execution, submission) };
 }
@@ -45,18 +45,19 @@ export default async function ExecutionPage({ params }: { params: Params }) {
   const execution = verdict && executionOf(verdict, decodeURIComponent(name));
   if (!submission || !verdict || !execution) notFound();
   const [rule, learner, running] = await Promise.all([
-    execution.kind === 'violation' ? findRule(submission.kata, execution.violation.invariant) : undefined,
+    execution.kind === 'violation'
+      ? findRule(submission.kata, execution.violation.invariant, submission.language)
+      : undefined,
     selectWorkOwner(actor, submission.owner),
     selectRunning(actor, submission),
   ]);
-  const worded = rule && ruleIn(submission.language, submission.kata, rule);
   return (
     <OpenedViewer
       json={JSON.stringify(execution)}
       kata={submission.kata}
       part={verdict.part}
       suite={verdict.suite}
-      rule={worded ? { title: worded.title, source: worded.source } : null}
+      rule={rule ? { title: rule.title, source: rule.source } : null}
       crumbs={crumbsOf(submission, learner)}
       running={running}
     />

@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { findRule } from '../../../content/kata-files/read-rules.ts';
+import { quoted, readRuleTitles } from './rule-titles.ts';
+
+const [kata, rule] = ['idempotent-payments', 'handler-under-30-lines'];
+
+test('a rule’s title uses the names of the learner’s language', async () => {
+  const nameRule = quoted(await readRuleTitles());
+  expect(nameRule(kata, rule)).toBe('“handlePayment is under 30 lines long”');
+  expect(nameRule(kata, rule, 'python')).toBe('“handle_payment is under 30 lines long”');
+  expect(await findRule(kata, rule, 'python')).toMatchObject({ title: '`handle_payment` is under 30 lines long' });
+});
