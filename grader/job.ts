@@ -136,7 +136,8 @@ async function decide(
   { script, description, statics, seed }: PreparedJob,
   { pool, engineOf, limits }: JobContext,
 ): Promise<Ending | Broken> {
-  const admission = await engineOf(language).admit({ kata, language, source, exports: description.exports });
+  const engine = engineOf(language);
+  const admission = await engine.admit({ kata, language, source, exports: description.exports });
   if (admission.kind === 'rejected') return admission;
 
   const job = isStaticReplay(asked, statics) ? { kind: 'grade' as const, schedules: 1 } : asked;
@@ -148,6 +149,7 @@ async function decide(
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
     throw new CannotReplay(printable(outcome.message, refusalUnitsMax));
   const ending = endingOf(outcome, admission.positions, limits);
+  if (ending.kind === 'rejected' && engine.explain) return engine.explain(ending, source);
   if (!statics) return ending;
 
   const texts = 'texts' in outcome ? outcome.texts : undefined;

@@ -15,6 +15,8 @@ export interface Engine {
   versionFor(kata: JudgedKata): Promise<string | undefined>;
   /** Runs none of the learner's code. Rejects only if the engine itself fails. */
   admit(submitted: Submitted): Promise<Admission>;
+  /** Adds advice to a rejection that came only from the sandbox process. */
+  explain?(rejection: Rejection, source: string): Rejection;
 }
 
 interface Submitted {

@@ -13,6 +13,7 @@ import type { Rejection } from '../engine.ts';
 import { guestFile, wrapGuest } from '../guest-module.ts';
 import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake } from './paste-mistakes.ts';
+import { looksLike, wrongLanguage } from './wrong-language.ts';
 
 export type Admission = { kind: 'admitted'; code: string; positions: SourcePositions } | Rejection;
 
@@ -29,18 +30,14 @@ export async function admit(
   // Only a rejected source is searched for these mistakes, so a wrong guess can never fail a correct solution.
   const mistake = pasteMistake(source);
   if (mistake) return { kind: 'rejected', reason: admission.reason, ...mistake };
+  const mismatch = wrongLanguage(source, language);
+  if (mismatch) return { ...admission, message: mismatch };
   const { superset } = engine;
   if (superset === undefined || admission.reason !== 'syntax' || admission.line === undefined) return admission;
   const retried = await admitModule(source, choiceOf(superset).loader, exports, parser);
   const getsFurther =
     retried.kind === 'admitted' || retried.reason !== 'syntax' || (retried.line ?? 0) > admission.line + 1;
   return getsFurther ? { ...admission, message: `${admission.message} ${looksLike(superset, language)}` } : admission;
-}
-
-function looksLike(likely: Language, chosen: Language): string {
-  const { name, endings } = languageRecords[likely];
-  const mismatch = `This looks like ${name}, but it was submitted as ${languageRecords[chosen].name}.`;
-  return `${mismatch} Choose ${name} in the editor and paste it there, or name the file ${endings[0]}.`;
 }
 
 function choiceOf(language: Language): EngineChoice & { kind: 'javascript' } {

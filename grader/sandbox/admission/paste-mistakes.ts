@@ -28,12 +28,13 @@ const otherFormats: readonly (readonly [signature: RegExp, message: string])[] =
   [/^[^]{0,8}(?:[^\0]\0){4}/, 'This is UTF-16 text that was read as UTF-8. Save the file as UTF-8 and copy it again.'],
 ];
 
-/** Undefined if the source looks like plain code. */
-export function pasteMistake(source: string): Mistake | undefined {
+const blockComments = /\/\*[^]*?(?:\*\/|$)/g;
+
+/** Undefined if the source looks like plain code. `prose` matches the parts that may show an example in a fence. */
+export function pasteMistake(source: string, prose = blockComments): Mistake | undefined {
   const format = otherFormats.find(([signature]) => signature.test(source));
   if (format) return { message: format[1] };
-  // A block comment may show an example in a fence.
-  const code = source.replaceAll(/\/\*[^]*?(?:\*\/|$)/g, (comment) => comment.replaceAll(/[`~]/g, ' '));
+  const code = source.replaceAll(prose, (comment) => comment.replaceAll(/[`~]/g, ' '));
   const line = code.split(/\r\n|[\n\r]/).findIndex((text) => /^\s*(?:```|~~~+ ?\w*\s*$)|[;}]```\s*$/.test(text)) + 1;
   if (line === 0) return undefined;
   return {

@@ -4,6 +4,7 @@ import type { JudgedKata } from '../../../contract/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
 import type { Engine } from '../engine.ts';
 import { memoise } from '../memoise.ts';
+import { explainRefusal } from './explain-refusal.ts';
 import { ensureImages, imageFilesOf } from './image/images.ts';
 import { ownPositions } from './own-positions.ts';
 
@@ -20,6 +21,7 @@ export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
   });
   return {
     versionFor: async ({ slug }) => (await prepared(slug)).version,
+    explain: explainRefusal,
     async admit({ kata, source }) {
       const { transport, module, image } = await prepared(kata.slug);
       const program = { kind: 'hosted', transport, module, image, source } as const;

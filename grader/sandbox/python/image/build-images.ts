@@ -16,6 +16,8 @@ interface BootExports extends Exports {
   PyRun_SimpleString(text: number): number;
   PyByteArray_AsString(object: number): number;
   PyByteArray_Size(object: number): number;
+  PyThreadState_Get(): number;
+  PyUnstable_ThreadState_SetStackProtection(thread: number, start: number, bytes: number): number;
   __stack_low: WebAssembly.Global;
   __stack_high: WebAssembly.Global;
   _PyRuntime: WebAssembly.Global;
@@ -25,6 +27,12 @@ interface BootExports extends Exports {
 /** Where `tp_flags` lies in a type object, and Py_TPFLAGS_IMMUTABLETYPE. */
 const flagsOffset = 84;
 const immutableFlag = 1 << 8;
+
+/**
+ * The C stack that the judged interpreter may use. V8's own stack must outlast it, or the depth of a RecursionError
+ * would depend on which functions V8 has optimised. It allows about 500 calls that pass through C.
+ */
+const stackBytes = 256 * 1_024;
 
 const order = JSON.parse(process.argv[2]!) as Order;
 const moduleBytes = readFileSync(pyodideFile('pyodide.asm.wasm'));
@@ -65,6 +73,9 @@ function write(file: string, bytes: Uint8Array): void {
 function imageOf(addresses: Record<'turn' | 'command' | 'done' | 'inbox', number> & { classes: number[] }): Buffer {
   for (const kind of addresses.classes)
     memory().writeUInt32LE((memory().readUInt32LE(kind + flagsOffset) | immutableFlag) >>> 0, kind + flagsOffset);
+  const stackStart = (python.__stack_high.value as number) - stackBytes;
+  if (python.PyUnstable_ThreadState_SetStackProtection(python.PyThreadState_Get(), stackStart, stackBytes) !== 0)
+    throw new Error('Python did not accept the limit for its stack.');
   const inbox = { at: python.PyByteArray_AsString(addresses.inbox), length: python.PyByteArray_Size(addresses.inbox) };
   const regions = [
     [0, python.__stack_low.value as number],

@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+from guard_shared import SHARED
 from values import foreign
 
 _KINDS: dict[str, tuple[str, type | tuple[type, ...] | None]] = {
@@ -18,13 +19,25 @@ def python_name(name: str) -> str:
 
 
 def complaint(namespace: dict[str, Any], exports: list[list[str]]) -> str | None:
-    for contract_name, kind in exports:
-        name = python_name(contract_name)
-        wanted, base = _KINDS[kind]
-        if name not in namespace:
-            advice = f"Rename {contract_name}." if contract_name in namespace else "Define it at the top level."
-            return f"Your code must define {name}, {wanted}. {advice}"
+    kinds = {python_name(name): _KINDS[kind] for name, kind in exports}
+    missing = [name for name in kinds if name not in namespace]
+    if missing:
+        *others, last = (f"{kinds[name][0]} named {name}" for name in missing)
+        listed = f"{', '.join(others)} and {last}" if others else last
+        defined = [name for name in namespace if name not in kinds and name.isidentifier()]
+        return f"Your code must define {listed}. {_advice(missing, defined, namespace)}"
+    for name, (wanted, base) in kinds.items():
         value = namespace[name]
         if not (callable(value) if base is None else issubclass(type(value), base)):
             return f"{name} must be {wanted}, but it is {foreign(value).description}."
     return None
+
+
+def _advice(missing: list[str], defined: list[str], namespace: dict[str, Any]) -> str:
+    """`handlePayment` is akin to `handle_payment`, and `RaftNode` to `Node`. An imported name is akin to nothing."""
+    for name in missing:
+        for other in defined:
+            wanted, found = (each.replace("_", "").lower() for each in (name, other))
+            if wanted in found and id(namespace[other]) not in SHARED:
+                return f"Rename {other[:60]} to {name}."
+    return f"Define {'it' if len(missing) == 1 else 'them'} at the top level, without indentation."

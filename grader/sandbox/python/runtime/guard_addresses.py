@@ -10,7 +10,7 @@ from collections.abc import Callable
 from types import AsyncGeneratorType, BuiltinFunctionType, CoroutineType, FunctionType, GeneratorType, MethodType
 from types import MethodWrapperType as MethodWrapper
 
-from guard_shared import SHARED, patch
+from guard_shared import SHARED, disable_slot, patch
 
 _ADDRESS = re.compile(r" (?:at|@) 0x[0-9a-f]+")
 _SUSPENDED = (GeneratorType, CoroutineType, AsyncGeneratorType)
@@ -33,7 +33,9 @@ def hide() -> None:
         if "__repr__" in vars(kind):
             patch(kind, "__repr__", _without_address(kind.__repr__))
 
-    # The collector would run a dropped generator's `finally` block during some other node's event.
+    # The collector would run a dropped generator's `finally` block during some other node's event. The same goes for a
+    # `__del__` that was given to `type()`, where admission cannot see it.
+    disable_slot(vars(GeneratorType)["__del__"])
     for kind in _SUSPENDED:
         patch(kind, "__del__", None)
 

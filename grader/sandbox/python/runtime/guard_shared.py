@@ -27,6 +27,7 @@ dict_of: Callable[[type], Any] = type.__dict__["__dict__"].__get__
 _subclasses_of = type.__subclasses__
 _IMMUTABLE = 1 << 8
 _FLAGS_OFFSET = 84
+_SLOT_ROW_OFFSET = 20
 _PLAIN = frozenset(map(id, (bytes, dict, float, frozenset, int, list, set, str, tuple, CellType, CodeType)))
 _kept: list[object] = []
 """Keeps the shared objects alive, so that no learner's object gets one of their addresses."""
@@ -42,6 +43,15 @@ def flags_of(cls: type) -> Any:
     if flags.value != cls.__flags__:
         raise RuntimeError("This build of CPython keeps a type's flags elsewhere.")
     return flags
+
+
+def disable_slot(wrapper: Any) -> None:
+    """Stops CPython from calling the special method that this slot wrapper stands for, in classes made from now on."""
+    # The wrapper points to its row in CPython's table of slots: the name, an offset, and the C function that calls it.
+    row = _Word.from_address(id(wrapper) + _SLOT_ROW_OFFSET).value
+    if _Word.from_address(_Word.from_address(row).value).value.to_bytes(4, "little") != wrapper.__name__[:4].encode():
+        raise RuntimeError("This build of CPython keeps its table of slots elsewhere.")
+    _Word.from_address(row + 8).value = 0
 
 
 def change_class(thing: object, new: type) -> None:

@@ -1,6 +1,7 @@
 """Refuses what a source may not name, and compiles its doubtful attributes into checks."""
 
 import ast
+import sys
 from collections.abc import Collection
 from types import CodeType, SimpleNamespace
 from typing import Any, Literal
@@ -37,11 +38,20 @@ def compile_solution(source: str, offered: Collection[str]) -> CodeType:
     for number, line in enumerate(text.split("\n"), 1):
         if "\0" in line or not line.isascii():
             _check_characters(line, number)
+    usual_depth = sys.getrecursionlimit()
+    # Each `elif` nests the tree one level deeper, and each level costs the visitor four calls.
+    sys.setrecursionlimit(5 * usual_depth)
     try:
         return compile_checked(text, FILE, "exec", offered)
+    except SyntaxError as error:
+        if error.text and error.offset:
+            error.offset += sum(character > "\uffff" for character in error.text[: error.offset - 1])
+        raise
     except RecursionError, MemoryError:
         # The parser reports its own full stack as a MemoryError.
         raise Refused("syntax", "Your code is nested too deeply or is too complex to parse.", 1, 1) from None
+    finally:
+        sys.setrecursionlimit(usual_depth)
 
 
 def _check_characters(line: str, number: int) -> None:
