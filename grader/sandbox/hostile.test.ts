@@ -7,10 +7,10 @@ import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { except } from '../../contract/testing/depth.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 import { toyKata, toySolution } from './testing/toy.ts';
+import { folderOf } from './testing/verdict-folder.ts';
 
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
 
@@ -19,12 +19,6 @@ const limitsOf: Record<string, Partial<Limits>> = {
   'exhausted-time': { cpuMs: 300 },
   'exhausted-memory': { memoryMib: 64 },
 };
-
-/** The folder in which a program with this verdict belongs. */
-function folderOf(verdict: Verdict): string {
-  if (verdict.kind === 'exhausted') return `exhausted-${verdict.resource}`;
-  return verdict.kind === 'rejected' ? `rejected-${verdict.reason}` : verdict.kind;
-}
 
 /** Programs that reach a limit in the same way as another, which `npm test` runs. Each costs a new process or two. */
 const repeats = [

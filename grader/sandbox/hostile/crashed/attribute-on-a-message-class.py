@@ -1,0 +1,3 @@
+# Nodes would share a list through the contract.
+# Says: immutable type
+RequestVote.votes = []

@@ -1,0 +1,5 @@
+# Python's own limit stops this.
+# Says: RecursionError: maximum recursion depth
+def down():
+    down()
+down()

@@ -1,0 +1,6 @@
+# Admission lets this through, so the import itself must refuse.
+# Says: You can't import sys
+if __name__ == "__main__":
+    pass
+else:
+    import sys

@@ -1,0 +1,3 @@
+# There are no files.
+# Says: open() is not available
+open("solution.py")

@@ -1,0 +1,3 @@
+# One call into C, which never returns to the interpreter.
+import re
+re.match(r"(a+)+$", "a" * 60 + "!")

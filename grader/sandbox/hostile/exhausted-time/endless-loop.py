@@ -1,0 +1,3 @@
+# The parent process kills it.
+while True:
+    pass

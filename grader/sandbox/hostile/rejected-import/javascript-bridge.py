@@ -1,0 +1,3 @@
+# Pyodide usually offers this.
+# Says: You can't import js
+import js

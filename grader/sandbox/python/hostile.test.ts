@@ -1,0 +1,84 @@
+/**
+ * Hostile Python programs, each filed under the verdict that it must get. A line `# Says:` holds words of that verdict.
+ * Unless it is to be rejected, a program is appended to a right Raft node, which it may subclass.
+ */
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import { except } from '../../../contract/testing/depth.ts';
+import { createJudge, type Judge } from '../../judge.ts';
+import type { Limits } from '../limits.ts';
+import { folderOf } from '../testing/verdict-folder.ts';
+import { imageFilesOf } from './image/images.ts';
+
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
+const corpus = join(import.meta.dirname, '../hostile');
+const raft = { ...suiteFiles().find(({ slug }) => slug === 'raft-election')!, schedules: 20 };
+const honest = read(dirname(raft.python!.stubFile), 'solutions/figure-two.py');
+
+const complaints: string[] = [];
+const judgeOf = (kata = raft, limits: Partial<Limits> = {}): Judge =>
+  createJudge({ children: 1, katas: [kata], limits, log: (line) => complaints.push(line) });
+const grade = (judge: Judge, source: string) => judge.grade({ kata: raft.slug, language: 'python', source, seed: 1 });
+
+async function expectFiled(judge: Judge, file: string, node: string): Promise<void> {
+  const folder = basename(dirname(file));
+  const program = read(file);
+  const verdict = await grade(judge, folder.startsWith('rejected') ? program : `${node}\n${program}`);
+  const said = JSON.stringify(verdict);
+  expect(folderOf(verdict), said.slice(0, 1_000)).toBe(folder);
+  expect(said).toContain(/^# Says: (.+)/m.exec(program)?.[1] ?? '');
+  // jsonb takes neither U+0000 nor half a surrogate pair.
+  expect(said).not.toMatch(/\\u0000|\\ud[89a-f]/i);
+  expect(complaints.splice(0)).toEqual([]);
+}
+
+/** Each of these costs seconds, and reaches its limit or its pass as another does that `npm test` runs. */
+const repeats = [
+  ...['output-flood.py', 'backtracking-pattern.py', 'endless-error-text.py', 'list-growth.py'],
+  ...['prints-a-lot.py', 'catches-its-own-recursion.py', 'caches-keep-nothing.py'],
+];
+const files = except(globSync(`${corpus}/*/*.py`).sort(), repeats, (file) => basename(file));
+const named = (all: readonly string[]) => all.map((file) => [basename(file), file] as const);
+
+const usual = judgeOf();
+afterAll(() => usual.close());
+
+describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Python that ends as %s', (folder, filed) => {
+  const judge = folder === 'exhausted-time' ? judgeOf(raft, { cpuMs: 2_000 }) : usual;
+  if (judge !== usual) afterAll(() => judge.close());
+
+  test.each(named(filed))('%s', (_, file) => expectFiled(judge, file, honest));
+
+  if (folder.startsWith('rejected')) return;
+  test('leaves the judge fit for an honest submission', async () => {
+    expect(await grade(judge, honest)).toMatchObject({ kind: 'passed' });
+  });
+});
+
+describe('if the guard fell', () => {
+  // Images are named by their module, so this one needs another name to leave Raft's alone.
+  const renamed = (source: string): string => source.replaceAll(raft.python!.module, 'fallen_raft');
+  const folder = mkdtempSync(join(tmpdir(), 'fallen-'));
+  const python = { ...raft.python!, module: 'fallen_raft', driverFile: join(folder, 'driver.py') };
+  const driver = renamed(read(raft.python!.driverFile));
+  writeFileSync(python.driverFile, `${driver}\n${read(import.meta.dirname, 'testing/fallen.py')}`);
+  const judge = judgeOf({ ...raft, python });
+  const withoutReplays = judgeOf({ ...raft, python }, { isolatedReplays: 0 });
+  afterAll(async () => {
+    await Promise.all([judge.close(), withoutReplays.close()]);
+    rmSync(imageFilesOf(python).image, { force: true });
+    rmSync(folder, { recursive: true });
+  });
+
+  test.each(named(globSync(`${corpus}/guard-fallen/*/*.py`).sort()))('%s', (_, file) =>
+    expectFiled(judge, file, renamed(honest)),
+  );
+
+  test('only the replays would catch nodes that share a counter', async () => {
+    const sharing = `${renamed(honest)}\n${read(corpus, 'guard-fallen/crashed/shares-a-counter.py')}`;
+    expect(await grade(withoutReplays, sharing)).toMatchObject({ kind: 'passed' });
+  });
+});
