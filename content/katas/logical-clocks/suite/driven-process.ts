@@ -66,7 +66,7 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
     receive({ from, to, lamport, vector }) {
       const message = subject.handOver({ from, to, lamport, vector: [...vector] });
       const answered = subject.call('receive()', () => acting.receive(message));
-      return { ...answer(answered, 'its answer'), message: keepMessage(subject, message, processes) };
+      return { ...answer(answered, 'its answer'), message: keepMessage(subject, message, { from, to }, processes) };
     },
   };
 }
@@ -81,8 +81,7 @@ function rereadStamp(subject: Subject, value: unknown, processes: number): Stamp
 }
 
 /** Keeps a message that the guest received. It rereads as null if its sender or receiver has changed. */
-function keepMessage(subject: Subject, message: { from: number; to: number }, processes: number): Keepsake {
-  const { from, to } = message;
+function keepMessage(subject: Subject, message: unknown, { from, to }: Sent['addressed'], processes: number): Keepsake {
   return {
     again() {
       const ends = readParts(subject, 'it', message, ['from', 'to']);

@@ -60,6 +60,11 @@ test.each(['concurrentPairs', 'verify'])(
   },
 );
 
+test.each(['from', 'to'])('a receive that overwrites the message’s `%s` has modified it', (end) => {
+  const receive = 'return this.tick(message.lamport);';
+  expect(violated(altered(receive, `message.${end} = 0; ${receive}`))).toEqual(['message-left-as-received']);
+});
+
 describe('a hostile guest is told what it did, and the suite itself never throws', () => {
   const stampReturn = 'return { lamport: this.lamport, vector: this.vector.slice() };';
   const replacing = (name: string, value: string) => withExport(name, `export const ${name} = ${value};`);
