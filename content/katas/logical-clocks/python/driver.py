@@ -1,5 +1,6 @@
 """The frames of logical clocks (facade/index.ts) as calls on the learner's module."""
 
+import copy
 from collections.abc import Callable
 from operator import attrgetter
 from types import CoroutineType
@@ -7,7 +8,7 @@ from typing import Any
 
 import wire
 from life import Life
-from logical_clocks import Message, TraceEvent
+from logical_clocks import Message, Stamp, TraceEvent
 from values import attribute, foreign
 from wire import Frame
 
@@ -35,6 +36,25 @@ def reader(*fields: str) -> Reader:
 read_stamp = reader("lamport", "vector")
 read_message = reader("lamport", "vector", "sender", "receiver")
 read_event = reader("process", "kind", "lamport", "vector", "message")
+
+
+def copy_record(original: Any, memo: dict[int, object]) -> object:
+    memo[id(original)] = twin = object.__new__(type(original))
+    for name in original.__slots__:
+        value = getattr(original, name)
+        setattr(twin, name, value if type(value) is int else copy.deepcopy(value, memo))
+    return twin
+
+
+def copy_list(original: list[object], memo: dict[int, object]) -> object:
+    memo[id(original)] = twin = []
+    for item in original:
+        twin.append(item if type(item) is int else copy.deepcopy(item, memo))
+    return twin
+
+
+# This kata is about copying, so many learners call deepcopy on every event. Its general way would use up their time.
+vars(copy)["_deepcopy_dispatch"].update(dict.fromkeys((Stamp, Message, TraceEvent), copy_record) | {list: copy_list})
 
 
 def result_of(name: str, function: Callable[..., object], *arguments: object) -> object:
