@@ -31,7 +31,10 @@ export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModul
         error: thrown instanceof Fault ? thrown.message : realm.describe(thrown).error,
         ...positionOf(thrown),
       }),
-      locate: (seen) => (typeof seen === 'function' ? { line: 1, column: 1, within: seen.name } : positionOf(seen)),
+      locate: (seen) =>
+        typeof seen === 'function' && seen.name !== ''
+          ? { line: 1, column: 1, ...positionOf(seen), within: seen.name }
+          : positionOf(seen),
       listen(on) {
         watch.on = on || watchAll;
         realm.listen(on);

@@ -33,7 +33,7 @@ export interface Watch {
   on: boolean;
   /** The line of the call that is being handled, if the program named it. */
   line: number | undefined;
-  /** The line of the call within which the judge created an error. */
+  /** The line of the call within which the judge created an error, or set a timer. */
   readonly lines: WeakMap<object, number>;
 }
 
@@ -116,14 +116,21 @@ export class Life {
     const id = call[1];
     const name = call[3];
     if (!host.setTimer || typeof id !== 'number') throw unknownCall();
-    const fire = (): void => {
+    const fire = this.#firing(host, id);
+    // A verdict names the function that broke a rule.
+    if (typeof name === 'string') Object.defineProperty(fire, 'name', { value: name.slice(0, nameUnitsMax) });
+    // A flood of events is blamed on the line that set the last timer.
+    if (this.#watch.line !== undefined) this.#watch.lines.set(fire, this.#watch.line);
+    this.#timers.set(id, host.setTimer(call[2], fire));
+    return undefined;
+  }
+
+  /** The function has no name, and so no position, until the life is watched. */
+  #firing(host: Host, id: number): () => void {
+    return (): void => {
       this.#timers.delete(id);
       this.turn(['timer', host.now(), id]);
     };
-    // A verdict names the function that broke a rule.
-    if (typeof name === 'string') Object.defineProperty(fire, 'name', { value: name.slice(0, nameUnitsMax) });
-    this.#timers.set(id, host.setTimer(call[2], fire));
-    return undefined;
   }
 }
 
