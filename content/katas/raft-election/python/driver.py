@@ -21,6 +21,13 @@ def terms_of(log: object) -> object:
     return [entry.term if isinstance(entry, LogEntry) else foreign(entry) for entry in log]
 
 
+def refuse_namesake(value: object) -> None:
+    """Otherwise a learner who copied a class from the contract would read that a Persistent is not a Persistent."""
+    name = type(value).__name__
+    if any(name == kind.__name__ for kind in (*KINDS, Persistent)):
+        raise TypeError(f"This {name} is your own class. Delete it, and import {name} from raft_election.")
+
+
 class Disk(contract.Disk):
     __slots__ = ()
 
@@ -30,6 +37,7 @@ class Disk(contract.Disk):
 
     def save(self, state: Persistent) -> None:
         if not isinstance(state, Persistent):
+            refuse_namesake(state)
             raise TypeError(f"disk.save takes a Persistent, not {type(state).__name__}")
         wire.life.saved = saved = (state.current_term, state.voted_for, terms_of(state.log))
         call(("save", saved))
@@ -68,6 +76,7 @@ class Environment(contract.Environment):
         elif kind is RequestVoteReply:
             call(("send", to, "RequestVoteReply", message.term, message.vote_granted))
         else:
+            refuse_namesake(message)
             call(("send", to, foreign(message)))
 
     def set_timer(self, milliseconds: float, callback: Callable[[], object]) -> int:
