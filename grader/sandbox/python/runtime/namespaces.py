@@ -7,11 +7,12 @@ lives. So an instance is lent again, but only if everything that it reaches is e
 import gc
 import marshal
 import re
+import reprlib
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable
 from itertools import chain
 from operator import attrgetter, is_
-from types import CellType, CodeType, MemberDescriptorType
+from types import CellType, CodeType, FunctionType, MemberDescriptorType
 from typing import Any
 
 import guard
@@ -30,6 +31,7 @@ _TRANSPARENT = frozenset(
 )
 """Built-in kinds whose whole state the collector sees. An iterator or a bytearray, say, has more."""
 _MISSES_MAX = 20
+_GUARDED_REPR = reprlib.recursive_repr()(repr).__code__
 
 _name_of = attrgetter("__name__", "__qualname__")
 _code = b""
@@ -96,6 +98,9 @@ def _find_holders(lent: Lent) -> bool:
         if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent):
             continue
         seen.add(id(one))
+        if kind is FunctionType and one.__code__ is _GUARDED_REPR:
+            # Every dataclass has one. No learner can reach its set of running calls, which is empty between events.
+            seen.add(id(one.__closure__[_GUARDED_REPR.co_freevars.index("repr_running")].cell_contents))
         base = next(each for each in kind.__mro__ if not _is_written_in_python(each)).__name__
         if base in ("_abc_data", "NoDefaultType"):
             continue
