@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
 import { sample } from '../../../contract/testing/depth.ts';
@@ -72,4 +73,41 @@ test('a misused call has its line, although the node catches every error', async
   const start = 'try:\n    self.env.send(self.id, None)\n    self.env.random()\nexcept BaseException:\n    pass';
   const verdict = await judge.grade(request(nodeOf('', start)));
   expect(verdict).toMatchObject({ kind: 'crashed', line: 13, error: expect.stringContaining('the node’s own id') });
+});
+
+test('a module with the usual kinds of class is executed a few times, not once per node', async () => {
+  // Executed for each of hundreds of nodes, the first line would exceed the time limit many times over.
+  const top = `WORK = sum(range(2_000_000))
+import re
+from abc import ABC, abstractmethod
+from dataclasses import dataclass, field
+from enum import Enum, IntEnum, StrEnum, auto
+from typing import ClassVar, Final, Literal, NamedTuple, Optional, Protocol, TypedDict
+LIMITS: Final = {"low": 150, "kinds": {"a", "b"}, "pattern": re.compile("a")}
+type Vote = int | None
+Role, MaybeRole = Literal["Leader"], Optional[str]
+class Colour(StrEnum):
+    RED = auto()
+class Rank(IntEnum):
+    ONE = 1
+class Plain(Enum):
+    A = auto()
+@dataclass(frozen=True, slots=True, order=True)
+class Config:
+    LOW: ClassVar[int] = 1
+    votes: tuple[int, ...] = field(default_factory=tuple)
+CONFIG = Config()
+class Pair(NamedTuple):
+    term: int
+class Row(TypedDict):
+    term: int
+class Sends(Protocol):
+    def send(self) -> None: ...
+class Base[T](ABC):
+    @abstractmethod
+    def act(self) -> T: ...
+`;
+  const solution = new URL('../../../content/katas/raft-election/solutions/figure-two.py', import.meta.url);
+  const verdict = await judge.grade({ ...request(top + readFileSync(solution, 'utf8')), schedules: 200 });
+  expect(verdict).toMatchObject({ kind: 'passed' });
 });
