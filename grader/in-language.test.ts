@@ -38,6 +38,8 @@ test.each([
   ['localEvent() threw: votedFor is null', 'local_event() raised: votedFor is null'],
   ['the later call threw “null”', 'the later call raised “null”'],
   ['votedFor failed with Oops: null', 'voted_for failed with Oops: null'],
+  ['Error: votedFor is null', 'Error: voted_for is None'],
+  ['TypeError: The votedFor is null\n  line 3, in array', 'TypeError: The voted_for is None\n  line 3, in array'],
   ['201 with the body {"a b":null}, not null', '201 with the body {"a b":null}, not None'],
 ])('the judge rewords only its own part of %s', (error, expected) => {
   const report: RunReport = { ...common, kind: 'crashed', error, console: 'votedFor null' };

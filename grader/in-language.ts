@@ -6,13 +6,17 @@ import type { RunReport } from '../contract/run-report.ts';
 import type { Counterexample, Verdict, Violation } from '../contract/verdict.ts';
 import { reworded, rewordingsOf, translate, type Vocabulary, type Wording } from '../contract/vocabulary.ts';
 
-/** How a sentence quotes the learner. An exception's message has no closing mark, so it takes the rest. */
-const quoted = new RegExp(
+/**
+ * How a sentence quotes the learner. An exception's message has no closing mark, so it takes the rest. The judge's own
+ * exceptions are no quotations: a plain `Error`, and the `TypeError` that refuses an argument.
+ */
+export const quoted = new RegExp(
   [
     /"(?:[^"\\]|\\.)*"?/, // a key, a name or a value
     /(?<=threw )“.*/,
     /(?<=threw: ).*/,
-    /(?<=^|with )[A-Z]\w*: .*/, // an exception, after its class
+    /(?<=^|with )(?!Error: |TypeError: The [\w.]+ is )[A-Z]\w*: .*/, // an exception, after its class
+    /\n {2}line \d.*/, // a traceback
     /(?<=with the body )(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON
   ]
     .map(({ source }) => source)

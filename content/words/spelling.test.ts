@@ -1,24 +1,12 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { stateReaderOf } from '../../app/_ui/story/state.ts';
-import { tellingOf } from '../../app/_ui/story/telling.ts';
-import type { Trace } from '../../contract/trace.ts';
 import { readWording } from '../kata-files/read-vocabulary.ts';
 import { paidTwice } from '../katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders } from '../katas/raft-election/words/testing/two-leaders.ts';
-import { wordsOf } from './lookup.ts';
+import { viewerWords } from '../testing/javascript-words.ts';
 import { spelt, valueInLine } from './spelling.ts';
 
 const wordingOf = (slug: string) => readWording(join(import.meta.dirname, '../katas', slug), 'python')!;
-
-const textsIn = (value: unknown): string[] =>
-  typeof value === 'string' ? [value] : value && typeof value === 'object' ? Object.values(value).flatMap(textsIn) : [];
-
-function viewerWords(trace: Trace): string {
-  const [telling, stateAfter] = [tellingOf(trace), stateReaderOf(trace)];
-  const events = trace.events.map((_, index) => [telling.event(index), stateAfter(index)]);
-  return textsIn([events, wordsOf(trace).calls?.rows(trace)]).join('\n');
-}
 
 test.each([
   ['raft-election', twoLeaders, 'voted_for'],

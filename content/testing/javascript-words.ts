@@ -1,0 +1,41 @@
+/**
+ * Finds JavaScript's words in what a Python learner would read. JavaScript's verdicts serve too, reworded as if they
+ * were Python's: their mutants reach far more sentences, and are judged anyway.
+ */
+import type { Cited } from '../../app/_ui/story/scene.ts';
+import { stateReaderOf } from '../../app/_ui/story/state.ts';
+import { tellingOf } from '../../app/_ui/story/telling.ts';
+import type { Trace } from '../../contract/trace.ts';
+import { type Verdict, violationsOf } from '../../contract/verdict.ts';
+import type { Wording } from '../../contract/vocabulary.ts';
+import { inLanguage, quoted } from '../../grader/in-language.ts';
+import { ofKata, wordsOf } from '../words/lookup.ts';
+
+/** Names in camelCase, error codes, JavaScript's own words, and what half a replaced phrase leaves behind. */
+const javaScript =
+  /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|arrays?|a promise|Math|threw|resolve[sd] to|returned to|handler reject\w+)\b/;
+
+const textsIn = (value: unknown): string[] =>
+  typeof value === 'string' ? [value] : value && typeof value === 'object' ? Object.values(value).flatMap(textsIn) : [];
+
+/** What the viewer says about each event, state and call, one text per line. */
+export function viewerWords(trace: Trace, cited?: Cited): string {
+  const [telling, stateAfter] = [tellingOf(trace, cited), stateReaderOf(trace)];
+  const events = trace.events.map(({ state }, index) => [
+    // The outcome of an answer quotes the learner's body.
+    { ...telling.event(index), ...('body' in state && { outcome: '' }) },
+    stateAfter(index),
+  ]);
+  return textsIn([events, wordsOf(trace).calls?.rows(trace)]).join('\n');
+}
+
+/** The texts of a verdict's violations that keep a word of JavaScript's. Empty if the kata has no such `wording`. */
+export function javaScriptIn(verdict: Verdict, wording: Wording | undefined): string[] {
+  if (!wording) return [];
+  return violationsOf(inLanguage(verdict, wording))
+    .flatMap(({ invariant: rule, message, counterexample }) => {
+      const { trace, violatedAt, causes } = ofKata(verdict.kata, counterexample);
+      return [message, ...viewerWords(trace, { rule, violatedAt, causes }).split('\n')];
+    })
+    .filter((text) => javaScript.test(text.replace(new RegExp(quoted, 'gs'), '')));
+}
