@@ -1,5 +1,6 @@
 /** Gets people ready to use a site: their accounts, their programs, and the requests of their browsers. */
 import { chromium } from '@playwright/test';
+import { languageOfFile } from '../../contract/languages.ts';
 import { randomOf } from '../../grader/sim/random.ts';
 import { approaches } from '../demo/approaches.ts';
 import { type Source, sourcesOf } from '../demo/programs.ts';
@@ -20,6 +21,8 @@ export interface Class extends Cohort {
   everybody: Learner[];
 }
 
+/** The published figures are for a class that writes TypeScript and JavaScript. */
+const measured = approaches.filter(({ solution }) => languageOfFile(solution) !== 'python');
 const katas = [...new Set(approaches.map(({ kata }) => kata))];
 
 /** Lets Chromium, if there is one, walk a learner's way to each kata. */
@@ -46,7 +49,7 @@ export const signIn = async ({ url, sessionOf }: RunningSite, account: string): 
 
 /** Signs a new cohort's learners in, and gives each a solution and its mutants. The katas alternate. */
 export async function gather(site: TouredSite, size: number, seed: number, ledger: Ledger): Promise<Class> {
-  const programs = Map.groupBy(await Promise.all(approaches.map(sourcesOf)), ([first]) => first!.kata);
+  const programs = Map.groupBy(await Promise.all(measured.map(sourcesOf)), ([first]) => first!.kata);
   const cohort = await enrol(site.database, size);
   const everybody = cohort.learners.map(async (id, index): Promise<Learner> => {
     const [kata, random] = [katas[index % katas.length]!, randomOf(seed).split(index)];

@@ -60,6 +60,16 @@ export const approaches: readonly ChosenApproach[] = [
     ],
   },
   {
+    kata: 'raft-election',
+    solution: 'figure-two.py',
+    mistakes: [
+      'vote-for-zero-is-falsy',
+      'majority-by-true-division',
+      'save-named-but-not-called',
+      'callback-never-calls',
+    ],
+  },
+  {
     kata: 'idempotent-payments',
     solution: 'refuses-and-releases.ts',
     mistakes: [

@@ -62,6 +62,11 @@ describe.each(moments)('a term that is told on %s', (now) => {
   });
 });
 
+it('has learners in every language', () => {
+  const languages = new Set(termAt(monday).submissions.map(({ program }) => program.language));
+  expect(languages).toEqual(new Set(['typescript', 'javascript', 'python']));
+});
+
 it('is the same all day, but for those who are at work', () => {
   const past = (now: Date): unknown => {
     const { attempts, submissions, reviews } = termAt(now);

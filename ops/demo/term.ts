@@ -95,12 +95,16 @@ function learnerOf(common: Common, character: Character, { approaches, contentHa
   const numbers = new Map<string, number>();
   // A stuck learner's mistakes come from the longer list.
   const plain = character.last === undefined && character.atWork === undefined;
-  const language: Language = plain && common.random.chance(0.2) ? 'javascript' : 'typescript';
+  const taste = plain ? common.random.fraction() : 1;
+  const liked: Language = taste < 0.15 ? 'javascript' : taste < 0.4 ? 'python' : 'typescript';
+  const approachIn = (language: Language, kata: string) =>
+    approaches.find((one) => one.kata === kata && one.language === language);
   return {
     ...common,
     tries: common.tries * (0.3 + 1.4 * common.random.fraction()),
     contentHashes,
-    approachTo: (kata) => approaches.find((one) => one.kata === kata && one.language === language)!,
+    // Python is slow to judge, so the demo has it for one kata only.
+    approachTo: (kata) => approachIn(liked, kata) ?? approachIn('typescript', kata)!,
     nextNumber(kata) {
       const number = (numbers.get(kata) ?? 0) + 1;
       numbers.set(kata, number);

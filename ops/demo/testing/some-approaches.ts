@@ -1,4 +1,5 @@
 /** Approaches that need no judge. Each mistake breaks one rule, and some also break a shared one. */
+import { languages } from '../../../contract/languages.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import type { Approach, Program } from '../programs.ts';
 
@@ -32,13 +33,15 @@ function program(kata: string, language: Program['language'], name: string, rule
 
 export const someApproaches: readonly Approach[] = ['logical-clocks', 'raft-election', 'idempotent-payments'].flatMap(
   (kata) =>
-    (['typescript', 'javascript'] as const).map((language) => ({
-      kata,
-      language,
-      solution: program(kata, language, 'solution', null),
-      unfinished: program(kata, language, 'unfinished', []),
-      mistakes: [1, 2, 3, 4, 5, 6].map((number) =>
-        program(kata, language, `mistake ${number}`, [`rule-${number}`, ...(number > 4 ? ['shared-rule'] : [])]),
-      ),
-    })),
+    languages
+      .filter((language) => language !== 'python' || kata === 'raft-election')
+      .map((language) => ({
+        kata,
+        language,
+        solution: program(kata, language, 'solution', null),
+        unfinished: program(kata, language, 'unfinished', []),
+        mistakes: [1, 2, 3, 4, 5, 6].map((number) =>
+          program(kata, language, `mistake ${number}`, [`rule-${number}`, ...(number > 4 ? ['shared-rule'] : [])]),
+        ),
+      })),
 );
