@@ -12,6 +12,8 @@ const judge = [
   'content/katas/*/**/*.test.ts',
   'content/examples/recipe.test.ts',
 ];
+/** The judge tests that take minutes. Their files are tiny, so vitest, which goes by size, would start them last. */
+const content = 'content/katas/*/content.test.ts';
 /** An example's test runs once the example is copied into content/katas. */
 const examples = 'content/examples/*/*.test.ts';
 const ignored = [examples, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
@@ -30,6 +32,7 @@ const shared = {
 const freshStart = 'contract/testing/fresh-start.ts';
 /** Node loads the suites itself. Vitest turns each use of an import into a call, which slows their inner loops. */
 const suites = /\/(grader\/(sim|check|kit)|content\/katas\/[^/]+\/suite)\/(?!.*\.test\.ts$).*\.ts$/;
+const judging = { ...shared, setupFiles: freshStart, server: { deps: { external: [suites] } } };
 
 export default defineConfig({
   test: {
@@ -37,6 +40,7 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     // Projects start in the order of their names. The short unit tests come last, so no core waits long for the other.
     projects: [
+      { test: { ...judging, name: 'content', include: [content], exclude: ignored } },
       {
         test: {
           ...shared,
@@ -47,16 +51,7 @@ export default defineConfig({
           setupFiles: freshStart,
         },
       },
-      {
-        test: {
-          ...shared,
-          name: 'judge',
-          include: judge,
-          exclude: [...ignored, database],
-          setupFiles: freshStart,
-          server: { deps: { external: [suites] } },
-        },
-      },
+      { test: { ...judging, name: 'judge', include: judge, exclude: [...ignored, database, content] } },
       {
         test: { ...shared, name: 'unit', include: ['**/*.test.{ts,tsx}'], exclude: [...ignored, database, ...judge] },
       },

@@ -14,11 +14,13 @@ import { openTerminal, type Terminal } from './harness/terminal.ts';
 import { expect, test } from './harness/test.ts';
 
 /** Several pages give the same command, such as `npm start`. Only the full tests repeat it. */
-async function follow(terminal: Terminal, ...followed: string[]): Promise<string> {
+async function follow(terminal: Terminal, followed: string[], elsewhere: string[] = []): Promise<string> {
   let output = '';
-  const commands = followed.flatMap(commandsToRun);
-  for (const command of commands)
-    if (isFull || command === commands.find(({ line }) => line === command.line)) output += await terminal.run(command);
+  const done = new Set(elsewhere.flatMap(commandsToRun).map(({ line }) => line));
+  for (const command of followed.flatMap(commandsToRun)) {
+    if (isFull || !done.has(command.line)) output += await terminal.run(command);
+    done.add(command.line);
+  }
   return output;
 }
 
@@ -39,7 +41,7 @@ const recipe = 'docs/adding-a-kata.md';
 
 test('the example counterexample is the one that grade prints', async () => {
   using terminal = openTerminal();
-  const output = await follow(terminal, judge);
+  const output = await follow(terminal, [judge]);
   for (const line of blocksOf(judge, 'text')[0]!.split('\n')) expect(output).toContain(line);
 });
 
@@ -54,10 +56,10 @@ test('an operator restores an account, imports a report and finds both again in 
     const account = await makeAccount(database, false);
     await breakVotes(database, account, 1);
     await database.account.update({ where: { id: account.id }, data: { email, removedAt: new Date() } });
-    expect(await follow(terminal, accounts, reviewing)).toContain('/password/');
+    expect(await follow(terminal, [accounts, reviewing])).toContain('/password/');
   });
 
-  expect(await follow(terminal, backups)).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
+  expect(await follow(terminal, [backups])).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
   expect(existsSync(join(terminal.dataDir, 'postgres-before-restore'))).toBe(true);
 
   await inDatabase(terminal, async (database) => {
@@ -73,6 +75,10 @@ test('an operator restores an account, imports a report and finds both again in 
 test('every other command in the manual ends as its page says', async () => {
   using terminal = openTerminal();
   const covered: string[] = [judge, accounts, reviewing, backups, recipe];
-  const output = await follow(terminal, ...pages.filter((page) => !covered.includes(page)));
+  const output = await follow(
+    terminal,
+    pages.filter((page) => !covered.includes(page)),
+    [backups],
+  );
   expect(output).toContain('https://dojo.example.org/set-up?token=');
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findRule } from '../content/kata-files/read-rules.ts';
-import { sample } from '../contract/testing/depth.ts';
+import { isFull, sample } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
@@ -64,14 +64,18 @@ test('whatever cannot be judged is not accepted, with the reason, and the next o
       const verdict = await workbench.judge(source, 'rejected');
       await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Not accepted');
       await expect(verdict).toContainText(says);
-      await expectNextPasses(workbench);
+      if (isFull || title === cases.at(-1)![0]) await expectNextPasses(workbench);
     });
 });
 
 test('what is larger than a solution may be is not handed in, stays in the editor, and a smaller one is judged as ever', async ({
   workbench,
 }) => {
-  for (const source of [`// ${'x'.repeat(64_997)}\n${correct}`, '// line after line\n'.repeat(16_000) + correct]) {
+  const sources = {
+    wide: `// ${'x'.repeat(64_997)}\n${correct}`,
+    long: '// line after line\n'.repeat(16_000) + correct,
+  };
+  for (const [, source] of sample(Object.entries(sources), ['wide'], ([shape]) => shape)) {
     await workbench.paste(source);
     await workbench.submit();
     await expect(workbench.verdict).toContainText(
@@ -163,7 +167,7 @@ test('what a solution throws is shown as text, with the line in its own source, 
 test('a promise in the place of a stamp is told to be none', async ({ workbench }) => {
   const source = correct.replace('localEvent(): Stamp {', 'localEvent(): any {\n    return new Promise(() => {});');
   await expect(await workbench.judge(source, 'crashed')).toContainText(/promise/i);
-  await expectNextPasses(workbench);
+  if (isFull) await expectNextPasses(workbench);
 });
 
 test('a syntax error is shown with its line, which follows the text as it is edited', async ({ workbench }) => {
@@ -175,7 +179,7 @@ test('a syntax error is shown with its line, which follows the text as it is edi
   await workbench.page.keyboard.press('Enter');
   await expect(verdict).toContainText(`On line ${line + 1}, column`);
   await expect(verdict).toContainText(`line ${line} when it was judged`);
-  await expectNextPasses(workbench);
+  if (isFull) await expectNextPasses(workbench);
 });
 
 async function expectNextPasses(workbench: Workbench): Promise<void> {

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { byDepth } from '../../../../contract/testing/depth.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { mutantOf, mutantsOf, sampleOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
@@ -55,7 +56,7 @@ test.each(['concurrentPairs', 'verify'])(
   'a %s that cannot handle a one-event trace crashes with every seed',
   (name) => {
     const code = `export const ${name} = (t: any) => (t.length > 0 && t[1].vector, original_${name}(t));`;
-    for (const seed of [1, 2, 3, 4, 5])
+    for (const seed of byDepth([1], [1, 2, 3, 4, 5]))
       expect(judge(withExport(name, code), { seed, schedules: 150 })).toMatchObject({ kind: 'crashed' });
   },
 );
