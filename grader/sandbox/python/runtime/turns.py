@@ -23,7 +23,7 @@ _lives: dict[int, Life] = {}
 _handlers: dict[str, Callable[..., Frame]] = {}
 _offered: list[str] = []
 _new_life: Callable[[], Life] = Life
-_shared = vars(wire)
+_shared: Any = vars(wire)
 """Setting a module's attribute through its dict is several times as fast."""
 
 
