@@ -95,12 +95,13 @@ export default {
     packages(suite, '@noble/hashes'),
     // A static check runs outside the isolate: it may parse, and counts lines as the editor does.
     packages(`${suite}static/`, 'libpg-query'),
+    core(`${suite}static/`),
     may(`${suite}static/`, '^content/source/', `${kata}kata[.]ts$`),
     may(publicContent, contract),
     may(keys, contract, publicContent),
     may(solutionFiles, contract, publicContent),
     packages(`${publicContent}|${keys}|${solutionFiles}`, 'zod'),
-    packages('^content/source/', 'prettier'),
+    packages('^content/source/', 'prettier', '@astral-sh/ruff-wasm-web'),
     packages('^content/kata-files/prompt-outline', 'mdast', 'unified', 'remark-parse', 'remark-gfm'),
     packages('^content/(standing|spotting)/', 'ts-fsrs'),
     core('^content/kata-files/', solutionFiles),
@@ -137,6 +138,7 @@ export default {
       'highlight[.]js',
     ),
     packages(`${ui}|${pages}`, 'react-resizable-panels', 'monaco-editor', 'monaco-vim'),
+    packages('^app/_ui/editor/', '@astral-sh/ruff-wasm-web'),
     packages('^app/api/auth/', 'next-auth'),
 
     // Commands start the site and the worker as processes, and import neither.
