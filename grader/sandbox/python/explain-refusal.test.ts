@@ -7,7 +7,8 @@ import type { Language } from '../../../contract/languages.ts';
 import { createJudge } from '../../judge.ts';
 
 const raft = { ...suiteFiles().find(({ slug }) => slug === 'raft-election')!, schedules: 2 };
-const judge = createJudge({ children: 1, katas: [raft], log: () => undefined });
+const payments = suiteFiles().find(({ slug }) => slug === 'idempotent-payments')!;
+const judge = createJudge({ children: 1, katas: [raft, payments], log: () => undefined });
 afterAll(() => judge.close());
 
 const grade = (source: string, language: Language = 'python') => judge.grade({ kata: raft.slug, language, source });
@@ -38,6 +39,15 @@ test.each([
 ])('Python with %s is rejected with advice', async (_, source, words, position) => {
   const message = expect.stringContaining(words) as string;
   expect(await grade(source)).toMatchObject({ kind: 'rejected', message, ...position });
+});
+
+test('JavaScript’s names for the exports are named as the mistake', async () => {
+  const source = 'async def handlePayment(request, environment): ...\nschema = ""\nfailureModes = []\n';
+  expect(await judge.grade({ kata: payments.slug, language: 'python', source })).toMatchObject({
+    reason: 'missing-export',
+    message:
+      'Your code must define a function named handle_payment and a list named failure_modes. Rename handlePayment to handle_payment.',
+  });
 });
 
 test('Python that is submitted as TypeScript is named', async () => {
