@@ -15,6 +15,10 @@ type Saved = tuple[Any, Any, Any]
 KINDS = (AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply)
 
 
+def base_of(message: object) -> type | None:
+    return next((base for base in KINDS if isinstance(message, base)), None)
+
+
 def terms_of(log: object) -> object:
     if not isinstance(log, list | tuple):
         return foreign(log)
@@ -63,7 +67,7 @@ class Environment(contract.Environment):
     def send(self, to: int, message: Any) -> None:
         kind: type | None = type(message)
         if kind not in KINDS:
-            kind = next((base for base in KINDS if isinstance(message, base)), None)
+            kind = base_of(message)
         if kind is AppendEntries:
             entries = message.entries
             terms = () if entries == [] else terms_of(entries)
@@ -99,7 +103,8 @@ class Driver(Life):
         self.id, self.peers, self.disk, self.saved = own_id, tuple(peers), Disk(), saved
         # What the judge was told last. No attribute can be this object.
         self.term = self.vote = self.state = DONE
-        self.node = node = self.namespace["Node"](Environment())
+        self.node: Any = self.namespace["Node"](Environment())
+        node = self.node
         for name in ("start", "receive"):
             if not callable(getattr(node, name, None)):
                 raise TypeError(f"Node has no {name}() method")

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from random import Random
-from types import AsyncGeneratorType, CoroutineType, GeneratorType
+from types import AsyncGeneratorType, CoroutineType, FunctionType, GeneratorType, MethodType
 from typing import Any
 
 import namespaces
@@ -85,6 +85,6 @@ def _no_callback(milliseconds: object, callback: object) -> str:
 
 def _name_of(callback: object) -> str:
     """Reads only built-in attributes, so that the learner's code cannot tell that it is watched."""
-    if type(callback) is type(_name_of.__get__(0)):
-        callback = callback.__func__  # pyright: ignore[reportAttributeAccessIssue]
-    return callback.__code__.co_name if type(callback) is type(_name_of) else ""
+    if type(callback) is MethodType:
+        callback = callback.__func__
+    return callback.__code__.co_name if type(callback) is FunctionType else ""

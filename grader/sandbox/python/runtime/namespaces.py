@@ -20,15 +20,17 @@ import guard
 _HEAP_TYPE = 1 << 9
 _UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))
 _SIZED = (dict, list, set, deque)
-_FIXED = frozenset(
-    "tuple frozenset method mappingproxy GenericAlias Union member_descriptor getset_descriptor _tuplegetter"
-    " builtin_function_or_method method_descriptor wrapper_descriptor".split()
-)
+_FIXED = {
+    *("tuple", "frozenset", "method", "mappingproxy", "GenericAlias", "Union"),
+    *("member_descriptor", "getset_descriptor", "_tuplegetter", "builtin_function_or_method", "method_descriptor", "wrapper_descriptor"),
+}
 """Built-in kinds that cannot change, although their parts may."""
-_TRANSPARENT = frozenset(
-    "object type function cell property classmethod staticmethod partial str int float dict list set deque defaultdict"
-    " SimpleNamespace TypeAliasType TypeVar Generic".split()
-)
+_TRANSPARENT = {
+    *("object", "type", "function", "cell", "property", "classmethod"),
+    *("staticmethod", "partial", "str", "int", "float", "dict"),
+    *("list", "set", "deque", "defaultdict", "SimpleNamespace", "TypeAliasType"),
+    *("TypeVar", "Generic"),
+}
 """Built-in kinds whose whole state the collector sees. An iterator or a bytearray, say, has more."""
 _MISSES_MAX = 20
 _GUARDED_REPR = reprlib.recursive_repr()(repr).__code__
@@ -82,7 +84,7 @@ def give_back(lent: Lent) -> None:
     if lent.state is None:
         return
     (held, shape), (held_before, shape_before) = lent.read(), lent.state
-    if len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before)):
+    if len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before, strict=True)):
         _idle.append(lent)
 
 

@@ -1,6 +1,7 @@
 """Turns a learner's values into those that a frame can carry, without running any of the learner's code."""
 
 from enum import Enum
+from typing import Any
 
 _DEPTH_MAX = 8
 _NAME_LENGTH_MAX = 30
@@ -46,7 +47,7 @@ def plain(value: object, depth: int = 0) -> object:
     return foreign(value)
 
 
-def marshallable(value: object) -> object:
+def marshallable(value: object) -> Any:
     """`plain`, with each description in the form that transport/read-frames.ts reads."""
 
     def spelt(part: object) -> object:
