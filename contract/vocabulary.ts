@@ -8,7 +8,7 @@ export type Vocabulary = Readonly<Record<string, string>>;
 /** What the judge needs to word a result in one language. */
 export interface Wording {
   sentences: Vocabulary;
-  /** Single words, which travel with each trace for the viewer. */
+  /** Names and a few words, which travel with each trace for the viewer. */
   spelling: Vocabulary;
 }
 
@@ -40,3 +40,24 @@ export const reworded = (text: string, rewordings: readonly Rewording[]): string
 /** For our own texts, which quote nothing that a learner wrote. */
 export const translate = (text: string, vocabulary: Vocabulary): string =>
   reworded(text, rewordingsOf(text, vocabulary));
+
+/**
+ * How a sentence quotes the learner. An exception's message has no closing mark, so it takes the rest. The judge's own
+ * exceptions are no quotations: a plain `Error`, and the `TypeError` that refuses an argument.
+ */
+export const quoted = new RegExp(
+  [
+    /"(?:[^"\\]|\\.)*"?/, // a key, a name or a value
+    /(?<=threw )“.*/,
+    /(?<=threw: ).*/,
+    /(?<=^|with )(?!Error: |TypeError: The [\w.]+ is )[A-Z]\w*: .*/, // an exception, after its class
+    /\n {2}line \d.*/, // a traceback
+    /(?<=with the body )(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+);
+
+/** For the judge's sentences. Leaves what they quote of the learner alone. */
+export const translateQuoting = (text: string, vocabulary: Vocabulary): string =>
+  reworded(text, rewordingsOf(text, vocabulary, quoted));

@@ -4,29 +4,20 @@
  */
 import type { RunReport } from '../contract/run-report.ts';
 import type { Counterexample, Verdict, Violation } from '../contract/verdict.ts';
-import { reworded, rewordingsOf, translate, type Vocabulary, type Wording } from '../contract/vocabulary.ts';
-
-/**
- * How a sentence quotes the learner. An exception's message has no closing mark, so it takes the rest. The judge's own
- * exceptions are no quotations: a plain `Error`, and the `TypeError` that refuses an argument.
- */
-export const quoted = new RegExp(
-  [
-    /"(?:[^"\\]|\\.)*"?/, // a key, a name or a value
-    /(?<=threw )“.*/,
-    /(?<=threw: ).*/,
-    /(?<=^|with )(?!Error: |TypeError: The [\w.]+ is )[A-Z]\w*: .*/, // an exception, after its class
-    /\n {2}line \d.*/, // a traceback
-    /(?<=with the body )(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-);
+import {
+  quoted,
+  reworded,
+  rewordingsOf,
+  translate,
+  translateQuoting,
+  type Vocabulary,
+  type Wording,
+} from '../contract/vocabulary.ts';
 
 export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
   if (!wording) return result;
   const { sentences: vocabulary, spelling } = wording;
-  const say = (text: string) => reworded(text, rewordingsOf(text, vocabulary, quoted));
+  const say = (text: string) => translateQuoting(text, vocabulary);
   const titled = (items: readonly { title: string }[]) =>
     items.map((item) => ({ ...item, title: translate(item.title, vocabulary) }));
   const violations = (list: readonly Violation[]) => list.map((violation) => violationIn(violation, wording));

@@ -14,7 +14,7 @@ const tableSchema = z.strictObject({
   texts: entries,
   /** The same, for the judge's sentences and the rules' texts. */
   verdicts: entries,
-  /** Single words that the viewer shows, other than names. */
+  /** Words that the viewer shows, other than names. */
   viewer: entries,
 });
 type Table = z.infer<typeof tableSchema>;

@@ -7,8 +7,8 @@ import { stateReaderOf } from '../../app/_ui/story/state.ts';
 import { tellingOf } from '../../app/_ui/story/telling.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { type Verdict, violationsOf } from '../../contract/verdict.ts';
-import type { Wording } from '../../contract/vocabulary.ts';
-import { inLanguage, quoted } from '../../grader/in-language.ts';
+import { quoted, type Wording } from '../../contract/vocabulary.ts';
+import { inLanguage } from '../../grader/in-language.ts';
 import { ofKata, wordsOf } from '../words/lookup.ts';
 
 /** Names in camelCase, error codes, JavaScript's own words, and what half a replaced phrase leaves behind. */
@@ -35,6 +35,8 @@ export function javaScriptIn(verdict: Verdict, wording: Wording | undefined): st
   return violationsOf(inLanguage(verdict, wording))
     .flatMap(({ invariant: rule, message, counterexample }) => {
       const { trace, violatedAt, causes } = ofKata(verdict.kata, counterexample);
+      // The one event of a static check shows the learner's own text, such as their SQL.
+      if (counterexample.schedule.length === 0) return [message];
       return [message, ...viewerWords(trace, { rule, violatedAt, causes }).split('\n')];
     })
     .filter((text) => javaScript.test(text.replace(new RegExp(quoted, 'gs'), '')));

@@ -4,7 +4,7 @@ import { readWording } from '../kata-files/read-vocabulary.ts';
 import { paidTwice } from '../katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders } from '../katas/raft-election/words/testing/two-leaders.ts';
 import { viewerWords } from '../testing/javascript-words.ts';
-import { spelt, valueInLine } from './spelling.ts';
+import { sentenceIn, spelt, valueInLine } from './spelling.ts';
 
 const wordingOf = (slug: string) => readWording(join(import.meta.dirname, '../katas', slug), 'python')!;
 
@@ -22,5 +22,7 @@ test.each([
 test('a learner’s text is never spelt, nor is a name that every object inherits', () => {
   const trace = { nodes: 1, events: [], spelling: { null: 'None' } };
   expect([null, 'null', 3].map((value) => valueInLine(trace, value, 9))).toEqual(['None', 'null', '3']);
+  expect(sentenceIn(trace, 'key is null, not "null"')).toBe('key is None, not "null"');
+  expect(sentenceIn(trace, 'ValueError: null')).toBe('ValueError: null');
   expect(spelt(trace, 'constructor')).toBe('constructor');
 });

@@ -2,7 +2,7 @@
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { capitalised, inLine, textIn } from '../../../words/reading.ts';
 import type { EventWords } from '../../../words/telling.ts';
-import { spelt, typeInLine } from '../../../words/spelling.ts';
+import { sentenceIn, spelt, typeInLine } from '../../../words/spelling.ts';
 import { answerInWords, askInWords, failureOf, isError } from './calls.ts';
 import { orderInWords } from './orders.ts';
 import type { PaymentsScene } from './scene.ts';
@@ -65,7 +65,7 @@ function callsInWords({ unclaimed, unrecognised }: PaymentsScene, { sent = [] }:
 function ends(trace: Trace, { state }: TraceEvent): EventWords {
   const { answer, body, lost } = state;
   if (answer === 'rejected') {
-    const error = textIn(state, 'error') ?? 'an error';
+    const error = sentenceIn(trace, textIn(state, 'error') ?? 'an error');
     const brief = spelt(trace, 'rejects');
     return { deed: capitalised(brief), outcome: inLine(error, 80), label: [`${brief}:`, inLine(error, 24)], brief };
   }
@@ -73,7 +73,7 @@ function ends(trace: Trace, { state }: TraceEvent): EventWords {
   if (typeof answer === 'string')
     return {
       deed: 'Answers',
-      outcome: inLine(answer, 120),
+      outcome: inLine(sentenceIn(trace, answer), 120),
       label: ['sends an unreadable', 'response'],
       brief: 'unreadable',
     };

@@ -4,7 +4,7 @@ import { duration } from '../../../words/moment.ts';
 import { eventsByLane, latestUpTo } from '../../../words/on-lane.ts';
 import { openSpans, type Span } from '../../../words/open-spans.ts';
 import { inLine } from '../../../words/reading.ts';
-import { spelt } from '../../../words/spelling.ts';
+import { sentenceIn, spelt } from '../../../words/spelling.ts';
 import type { StatePart } from '../../../words/state-view.ts';
 import { answerInWords, askInWords, isRequest } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';
@@ -53,7 +53,7 @@ function doing({ trace }: PaymentsScene, latest: number, waitsFor: readonly Aske
   if (kind === 'crash') return 'killed';
   if (state.answer === 'none') return 'never answered';
   if (state.answer === 'rejected') return spelt(trace, 'rejected');
-  if (typeof state.answer === 'string') return inLine(state.answer, 60);
+  if (typeof state.answer === 'string') return inLine(sentenceIn(trace, state.answer), 60);
   if ('answer' in state)
     return `answered ${answerInWords(state.answer, state.body)}${state.lost === true ? ', lost' : ''}`;
   if (waitsFor.length === 0) return 'running';
