@@ -4,7 +4,7 @@
  * Events: `request` (headers, body), `resolved` (call, value), `rejected` (call, code, message) and `describe`.
  * Calls: those of calls.ts, each with a number that the life chooses; `hash` (JSON), which is answered at once;
  * `respond` (response); `unwritten`, before the `failed` of a starter's placeholder; and `described` (schema, rows).
- * Headers and body list names and values in turn. A row lists its fields in the contract's order.
+ * Headers and body are lists of names with their values. A row lists its fields in the contract's order.
  */
 import type { Frame, Value } from '../../../../contract/guest-protocol.ts';
 import { defineFacade } from '../../../../grader/guest/facade.ts';
@@ -76,13 +76,7 @@ function handle(
       return undefined;
     },
   });
-  send(['request', 0, inTurn(headers), inTurn(body)]);
-}
-
-function inTurn(members: object): Value[] {
-  const list: Value[] = [];
-  for (const [name, value] of Object.entries(members)) list.push(name, value as Value);
-  return list;
+  send(['request', 0, Object.entries(headers) as Value, Object.entries(body)]);
 }
 
 /** Reads the table and the failure modes, in a life of their own. */

@@ -1,8 +1,10 @@
 """The payments kata's frames (facade/index.ts) as a call of the learner's `handle_payment`."""
 
+from _json import encode_basestring_ascii, make_encoder, make_scanner
 from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
-from json import JSONEncoder, loads
+from json import JSONDecoder
+from types import CoroutineType
 from typing import Any, NoReturn
 
 import idempotent_payments as contract
@@ -15,7 +17,7 @@ from life import Life
 from tasks import Future, Loop, Task
 from unawaited import unawaited_calls
 from values import foreign, real
-from wire import Frame, call
+from wire import DONE, Frame, call
 
 type Call[Result] = Coroutine[Any, Any, Result]
 
@@ -44,7 +46,12 @@ def refuse(value: object) -> NoReturn:
     raise TypeError(f"JSON cannot hold {foreign(value).description}{advice}")
 
 
-json_of = JSONEncoder(allow_nan=False, separators=(",", ":"), default=refuse).encode
+# `json.dumps` and `json.loads` spend most of their time on the way to these two.
+def json_of(value: object) -> str:
+    return "".join(make_encoder({}, refuse, encode_basestring_ascii, None, ":", ",", False, False, False)(value, 0))
+
+
+scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
 
 
 def listed_response(response: object) -> object:
@@ -68,7 +75,7 @@ def listed_row(row: object) -> object:
 def record_in(record: list[Any]) -> IdempotencyRecord:
     request_hash, status, created_at, response = record
     return IdempotencyRecord(
-        request_hash, status, float(created_at), response and Response(response[0], loads(response[1]))
+        request_hash, status, float(created_at), response and Response(response[0], scan(response[1], 0)[0])
     )
 
 
@@ -148,7 +155,7 @@ class Environment(contract.Environment):
 
 
 def sleep(milliseconds: float) -> Future:
-    if not isinstance(milliseconds, int | float):
+    if not isinstance(milliseconds, (int, float)):
         raise TypeError(f"sleep takes a number, not {foreign(milliseconds).description}")
     life: Driver = wire.life
     future = Future(life.loop)
@@ -159,7 +166,7 @@ def sleep(milliseconds: float) -> Future:
 async def answer(handler: Callable[[Request, Environment], object], request: Request) -> None:
     response = handler(request, Environment())
     # As in JavaScript, a plain function may return the response itself.
-    if isinstance(response, Awaitable):
+    if type(response) is CoroutineType or isinstance(response, Awaitable):
         response = await response
     call(("respond", listed_response(response)))
 
@@ -180,12 +187,12 @@ class Driver(Life):
     def on_describe(self) -> Frame:
         rows = self.namespace["failure_modes"]
         call(("described", self.namespace["schema"], [listed_row(row) for row in rows]))
-        return ("done",)
+        return DONE
 
-    def on_request(self, headers: list[str], body: list[Any]) -> Frame:
+    def on_request(self, headers: list[tuple[str, str]], body: list[tuple[str, Any]]) -> Frame:
         self.store, self.charges = IdempotencyStore(), ChargeApi()
-        members: Any = dict(zip(body[::2], body[1::2], strict=True))
-        request = Request(dict(zip(headers[::2], headers[1::2], strict=True)), members)
+        members: Any = dict(body)
+        request = Request(dict(headers), members)
         self.handler: Task = tasks.start(self.loop, answer(self.namespace["handle_payment"], request))
         return self.report()
 
@@ -204,7 +211,7 @@ class Driver(Life):
         self.loop.run()
         error = self.handler._error
         if error is None:
-            return ("done",)
+            return DONE
         if type(error) is NotImplementedError:
             call(("unwritten",))
         return failed(error)

@@ -70,7 +70,9 @@ class Future:
     def __await__(self) -> Generator[Future, None, Any]:
         if self._state == PENDING:
             yield self
-        return self.result()
+        if self._error is not None:
+            raise self._error
+        return self._value
 
     def done(self) -> bool:
         return self._state != PENDING
@@ -132,13 +134,14 @@ class Task(Future):
             self._must_cancel = True
         return True
 
-    def _step(self, cause: object) -> None:
+    def _step(self, cause: Any) -> None:
+        """`cause` is the future that it waited for, an exception to throw into it, or None."""
         coroutine = self._coroutine
         if self._must_cancel:
             cause, self._must_cancel = CancelledError(), False
-        self._awaited = None
+        awaited_before, self._awaited = self._awaited, None
         try:
-            awaited = coroutine.throw(cause) if isinstance(cause, BaseException) else coroutine.send(None)
+            awaited = coroutine.send(None) if cause is None or cause is awaited_before else coroutine.throw(cause)
         except StopIteration as end:
             if self._must_cancel:
                 super().cancel()
@@ -148,7 +151,12 @@ class Task(Future):
         except BaseException as error:
             self._settle(None, error)
         else:
-            self._wait_for(awaited)
+            if type(awaited) is Future and awaited._state == PENDING and not self._must_cancel:
+                # The usual case, without two calls.
+                self._awaited = awaited
+                awaited._callbacks.append(self._step)
+            else:
+                self._wait_for(awaited)
 
     def _wait_for(self, awaited: object) -> None:
         if isinstance(awaited, Future) and awaited is not self:
