@@ -22,7 +22,14 @@ _UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None
 _SIZED = (dict, list, set, deque)
 _FIXED = {
     *("tuple", "frozenset", "method", "mappingproxy", "GenericAlias", "Union"),
-    *("member_descriptor", "getset_descriptor", "_tuplegetter", "builtin_function_or_method", "method_descriptor", "wrapper_descriptor"),
+    *(
+        "member_descriptor",
+        "getset_descriptor",
+        "_tuplegetter",
+        "builtin_function_or_method",
+        "method_descriptor",
+        "wrapper_descriptor",
+    ),
 }
 """Built-in kinds that cannot change, although their parts may."""
 _TRANSPARENT = {
