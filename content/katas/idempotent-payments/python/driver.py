@@ -1,7 +1,7 @@
 """The payments kata's frames (facade/index.ts) as a call of the learner's `handle_payment`."""
 
 from _json import encode_basestring_ascii, make_encoder, make_scanner
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable
 from functools import partial
 from json import JSONDecoder
 from types import CoroutineType
@@ -19,7 +19,7 @@ from unawaited import unawaited_calls
 from values import foreign, real
 from wire import DONE, Frame, call
 
-type Call[Result] = Coroutine[Any, Any, Result]
+type Call[Result] = CoroutineType[Any, Any, Result]
 
 OFFERED = {"asyncio": small_asyncio}
 COROUTINES = (

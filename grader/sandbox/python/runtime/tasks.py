@@ -26,7 +26,7 @@ class Loop:
     def __init__(self, sleep: Callable[[float], Future]) -> None:
         self.sleep = sleep
         """Starts a wait of so many virtual milliseconds."""
-        self.ready: deque[tuple[Callable[[Any], None], Any]] = deque()
+        self.ready: deque[tuple[Callable[[Any], object], Any]] = deque()
 
     def run(self) -> None:
         """Returns once every task has finished or waits for the judge."""
@@ -59,7 +59,7 @@ class Future:
         self._state = PENDING
         self._value: Any = None
         self._error: BaseException | None = None
-        self._callbacks: list[Callable[[Any], None]] = []
+        self._callbacks: list[Callable[[Any], object]] = []
 
     def __class_getitem__(cls, _item: object) -> type:
         return cls
@@ -95,7 +95,7 @@ class Future:
     def cancel(self) -> bool:
         return self._settle(None, CancelledError(), CANCELLED)
 
-    def add_done_callback(self, callback: Callable[[Any], None]) -> None:
+    def add_done_callback(self, callback: Callable[[Any], object]) -> None:
         if self._state == PENDING:
             self._callbacks.append(callback)
         else:
