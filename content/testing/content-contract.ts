@@ -21,6 +21,7 @@ import { suiteFiles } from '../kata-files/suite-files.ts';
 import { type Kata, pythonModuleOf } from '../kata.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
+import { javaScriptIn } from './javascript-words.ts';
 import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { wrongMarks } from './marks.ts';
@@ -111,6 +112,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     if (compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
     for (const verdict of verdicts) expectTrueMarks(verdict);
+    expect(verdicts.flatMap((verdict) => javaScriptIn(verdict, judged.wordings?.python))).toEqual([]);
     return verdicts;
   };
 
