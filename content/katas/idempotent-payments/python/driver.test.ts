@@ -70,10 +70,9 @@ test('a killed handler runs no except, not even when it is freed', timeout, asyn
 
 test.runIf(isFull).each(['pass', 'await asyncio.sleep(0.01)'])('a handler may poll with %s', timeout, async (pause) => {
   const polling = [
+    'until = now() + 5_000',
     'found = await store.get(key)',
-    'while found and not found.response and found.request_hash == record.request_hash:',
-    '    if now() - record.created_at > 5_000:',
-    '        break',
+    'while found and not found.response and found.request_hash == record.request_hash and now() < until:',
     `    ${pause}`,
     '    found = await store.get(key)',
   ];
