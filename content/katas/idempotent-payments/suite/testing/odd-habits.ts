@@ -120,6 +120,10 @@ const keepsARefusal = (status: number, changes: string): string =>
 
 export const oddHabits: Record<string, string> = {
   'races each read against a timer, and answers 503 if the record has vanished': guardedWaiter,
+  'sleeps for a fraction of a millisecond before it reads the time': edited('plain.js', [
+    '  let response;',
+    ['  await environment.sleep(100.8235);', '  let response;'],
+  ]),
   'answers 422 after KEY_REUSED, and releases the key': edited(
     'refuses-and-releases.ts',
     [
