@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
+import { pasteMistake } from './paste-mistakes.ts';
 import { admit } from './admit.ts';
 import { sharedParser } from './parser.ts';
 
@@ -36,6 +37,10 @@ test.each([
   [plain.replaceAll(/^(?=.)/gm, (_, at) => ` ${plain.slice(0, at).split('\n').length}  `), 'line numbers'],
 ])('what a page adds to copied code is named: %j', async (source, words) => {
   expect(await admitted(source)).toMatchObject(saying(words));
+});
+
+test('Python’s `import copy` is not taken for a Copy button', () => {
+  expect(pasteMistake('import copy\nimport logging\n')).toBeUndefined();
 });
 
 test('a fence in a comment is not blamed for anything', async () => {

@@ -18,7 +18,7 @@ const otherFormats: readonly (readonly [signature: RegExp, message: string])[] =
   [/^PK\p{Cc}{2}[^]?\0/u, `This is a ZIP archive or a Word document, not code. ${saveAsText}`],
   [/^\s*<(?:!doctype|html|head|body|meta|script|pre|code)\b/i, `This is HTML, not code. ${saveAsText}`],
   [
-    /^\s*(?:\w+\s+)?Copy(?: code)?[ \t]*[\r\n]/i,
+    /^\s*(?:(?!import\b)\w+\s+)?Copy(?: code)?[ \t]*[\r\n]/i,
     'Your code begins with the label of a Copy button. Remove the lines above the code.',
   ],
   [
