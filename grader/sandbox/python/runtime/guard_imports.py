@@ -11,7 +11,7 @@ STANDARD = (
 
 _ADVICE = {
     "time datetime calendar zoneinfo sched timeit": (
-        "the judge's time is virtual. If this kata has an environment, use its now(), and its timers or sleep"
+        "the judge's time is virtual. Write durations as numbers, and use the environment's now(), if there is one"
     ),
     "uuid secrets": "runs must repeat. Use a counter, or the random module, which is seeded",
     "logging warnings traceback pprint pdb": "use print, whose output appears with the verdict",
