@@ -37,6 +37,7 @@ const changes = {
     'def make():\n    n = 1\n    def f():\n        nonlocal n\n        n -= 1\n        return n\n    return f\nf = make()',
     'assert f() == 0',
   ],
+  'an empty set': ['seen = set()', 'assert not seen\nseen.add(1)'],
   'an iterator': ['from itertools import count\nids = count()', 'assert next(ids) == 0'],
   'a bytearray': ['raw = bytearray(1)', 'assert not raw[0]\nraw[0] = 1'],
   'a generator of its own': ['from random import Random\nown = Random(1)', 'assert own.random() == Random(1).random()'],
@@ -76,8 +77,9 @@ test('a misused call has its line, although the node catches every error', async
 });
 
 test('a module with the usual kinds of class is executed a few times, not once per node', async () => {
-  // Executed for each of hundreds of nodes, the first line would exceed the time limit many times over.
-  const top = `WORK = sum(range(2_000_000))
+  // Executed for each of hundreds of nodes, the sum would exceed the time limit many times over.
+  const top = `from __future__ import annotations
+WORK = sum(range(2_000_000))
 import re
 from abc import ABC, abstractmethod
 from dataclasses import dataclass, field

@@ -107,6 +107,12 @@ export default mutants({
     bug: 'Uses the built-in hash, which returns an int.',
     edits: [['environment.hash(request.body)', 'hash(frozenset(request.body.items()))']],
   },
+  'built-in-hash-as-text': {
+    of: 'claim-or-refuse.py',
+    killedBy: 'same-body-is-the-same-request',
+    bug: 'Uses the built-in hash, which differs from one server to the next.',
+    edits: [['environment.hash(request.body)', 'str(hash(frozenset(request.body.items())))']],
+  },
   'hash-of-the-dict-keys': {
     of: 'waits-with-asyncio.py',
     killedBy: 'other-body-refused',

@@ -8,6 +8,7 @@ from types import CoroutineType
 from typing import Any, NoReturn
 
 import idempotent_payments as contract
+import salted_hash
 import small_asyncio
 import tasks
 import wire
@@ -22,6 +23,7 @@ from wire import DONE, Frame, call
 type Call[Result] = CoroutineType[Any, Any, Result]
 
 OFFERED = {"asyncio": small_asyncio}
+BUILTINS = {"hash": salted_hash.hash}
 COROUTINES = (
     *("store.insert", "store.get", "store.update", "store.delete", "charges.create"),
     *("environment.sleep", "env.sleep", "asyncio.sleep", "asyncio.wait_for"),

@@ -12,11 +12,11 @@ from wire import DONE, Frame, call
 
 
 class Life:
-    __slots__ = ("generator", "last_timer", "lent", "namespace", "now", "printed", "seed", "timers", "watched")
+    __slots__ = ("generator", "had_effects", "last_timer", "lent", "namespace", "now", "seed", "timers", "watched")
 
     def __init__(self) -> None:
         self.now: float = 0
-        self.watched = self.printed = False
+        self.watched = self.had_effects = False
         self.generator: Random | None = None
         self.lent: namespaces.Lent | None = None
         self.timers: dict[int, Callable[[], object]] = {}
@@ -25,7 +25,7 @@ class Life:
     def on_start(self, seed: int, _epoch_ms: float, watched: bool) -> Frame:
         self.seed = seed
         self.watched = wire.watched = watched
-        self.lent = namespaces.borrow(lambda: self.printed or self.generator is not None)
+        self.lent = namespaces.borrow(lambda: self.had_effects or self.generator is not None)
         self.namespace: dict[str, Any] = self.lent.namespace
         return DONE
 

@@ -7,12 +7,11 @@ lives. So an instance is lent again, but only if everything that it reaches is e
 import gc
 import marshal
 import re
-import reprlib
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable
 from itertools import chain
 from operator import attrgetter, is_
-from types import CellType, CodeType, FunctionType, MemberDescriptorType
+from types import CellType, CodeType, MemberDescriptorType
 from typing import Any
 
 import guard
@@ -21,15 +20,8 @@ _HEAP_TYPE = 1 << 9
 _UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))
 _SIZED = (dict, list, set, deque)
 _FIXED = {
-    *("tuple", "frozenset", "method", "mappingproxy", "GenericAlias", "Union"),
-    *(
-        "member_descriptor",
-        "getset_descriptor",
-        "_tuplegetter",
-        "builtin_function_or_method",
-        "method_descriptor",
-        "wrapper_descriptor",
-    ),
+    *("tuple", "frozenset", "method", "mappingproxy", "GenericAlias", "Union", "builtin_function_or_method"),
+    *("member_descriptor", "getset_descriptor", "method_descriptor", "wrapper_descriptor", "_tuplegetter"),
 }
 """Built-in kinds that cannot change, although their parts may."""
 _TRANSPARENT = {
@@ -40,7 +32,6 @@ _TRANSPARENT = {
 }
 """Built-in kinds whose whole state the collector sees. An iterator or a bytearray, say, has more."""
 _MISSES_MAX = 20
-_GUARDED_REPR = reprlib.recursive_repr()(repr).__code__
 
 _name_of = attrgetter("__name__", "__qualname__")
 _code = b""
@@ -92,6 +83,10 @@ def give_back(lent: Lent) -> None:
         return
     (held, shape), (held_before, shape_before) = lent.read(), lent.state
     if len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before, strict=True)):
+        for each in lent.sized:
+            # An emptied set remembers its past, which would show in the order of its next members.
+            if not each:
+                each.clear()
         _idle.append(lent)
 
 
@@ -107,9 +102,6 @@ def _find_holders(lent: Lent) -> bool:
         if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent):
             continue
         seen.add(id(one))
-        if kind is FunctionType and one.__code__ is _GUARDED_REPR:
-            # Every dataclass has one. No learner can reach its set of running calls, which is empty between events.
-            seen.add(id(one.__closure__[_GUARDED_REPR.co_freevars.index("repr_running")].cell_contents))
         base = next(each for each in kind.__mro__ if not _is_written_in_python(each)).__name__
         if base in ("_abc_data", "NoDefaultType"):
             continue
@@ -145,9 +137,9 @@ def _is_written_in_python(kind: type) -> bool:
 
 
 def _is_whole(one: Any) -> bool:
-    """False for an empty slot or cell, which the collector skips, and for an empty set, which remembers its past."""
+    """False for an empty slot or cell, which the collector skips."""
     kind = type(one)
-    if kind is set or kind is CellType:
+    if kind is CellType:
         return bool(gc.get_referents(one))
     try:
         for each in filter(_is_written_in_python, kind.__mro__):

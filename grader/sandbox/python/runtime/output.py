@@ -18,7 +18,7 @@ def print(
     if file is not None:
         file.write(text)
         return
-    wire.life.printed = True
+    wire.life.had_effects = True
     if wire.watched:
         lines, newline, rest = "".join((_unfinished, text)).rpartition("\n")
         _unfinished = rest[:_LENGTH_MAX]

@@ -43,7 +43,7 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
             _handlers[first + "".join(map(str.capitalize, others))] = getattr(driver.Driver, method)
     offered = {name: contract, "random": seeded_random.module(), **getattr(driver, "OFFERED", {})}
     _offered.extend(offered)
-    guard.seal(offered, {"print": output.print}, make_immutable)
+    guard.seal(offered, {"print": output.print, **getattr(driver, "BUILTINS", {})}, make_immutable)
     gc.collect()
     gc.freeze()
     gc.set_threshold(10_000)
