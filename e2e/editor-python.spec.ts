@@ -55,9 +55,10 @@ test('the editor checks, completes, indents, counts and formats Python, and find
   await expect(text).toContainText('from idempotent_payments import Environment, Request');
   await keyboard.press('Escape');
   await text.getByText('Request', { exact: true }).first().hover();
-  await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('class Request');
+  await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('(class) Request');
   for (const key of ['Escape', 'Control+/']) await keyboard.press(key);
   await expect(text).toContainText('# return await');
+  await keyboard.press('Control+/');
 
   await workbench.choose('typescript');
   await expect(editor.locator('[data-types]')).toHaveText(/^TypeScript/);
