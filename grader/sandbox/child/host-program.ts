@@ -1,6 +1,7 @@
 /** Opens a hosted program's transport inside an isolate. */
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import ivm from 'isolated-vm';
+import { isIntact } from '../checksum.ts';
 import type { Limits } from '../limits.ts';
 import type { Program } from '../program.ts';
 
@@ -14,8 +15,8 @@ export async function hostProgram(
   { transport, module, image, source }: Program & { kind: 'hosted' },
   limits: Limits,
 ): Promise<ivm.Reference> {
-  if (!modules.has(module)) modules.set(module, new ivm.ExternalCopy(new WebAssembly.Module(readFileSync(module))));
-  if (!images.has(image)) images.set(image, new ivm.ExternalCopy(readShared(image)));
+  if (!modules.has(module)) modules.set(module, new ivm.ExternalCopy(new WebAssembly.Module(readIntact(module))));
+  if (!images.has(image)) images.set(image, new ivm.ExternalCopy(shared(readIntact(image))));
   const context = await isolate.createContext();
   const script = await isolate.compileScript(
     `(module, image, rest) => (${transport})({ module, image, ...JSON.parse(rest) })`,
@@ -26,14 +27,15 @@ export async function hostProgram(
   return open.apply(undefined, parts, { result: { reference: true } });
 }
 
+function readIntact(file: string): Buffer<ArrayBuffer> {
+  const bytes = readFileSync(file);
+  if (!isIntact(bytes)) throw new Error(`${file} is damaged. Restart the judge, which builds it again.`);
+  return bytes;
+}
+
 /** Only the transport holds this memory, and it only reads it. */
-function readShared(file: string): SharedArrayBuffer {
-  const handle = openSync(file, 'r');
-  try {
-    const bytes = new Uint8Array(new SharedArrayBuffer(fstatSync(handle).size));
-    if (readSync(handle, bytes) < bytes.length) throw new Error(`${file} was not read whole`);
-    return bytes.buffer;
-  } finally {
-    closeSync(handle);
-  }
+function shared(bytes: Uint8Array): SharedArrayBuffer {
+  const buffer = new SharedArrayBuffer(bytes.length);
+  new Uint8Array(buffer).set(bytes);
+  return buffer;
 }

@@ -3,6 +3,7 @@
  * code ever runs here.
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { withChecksum } from '../../checksum.ts';
 import type { ImageHead } from '../transport/image.ts';
 import { type Exports, instantiate } from '../transport/instance.ts';
 import { bootSystem } from './boot-system.ts';
@@ -66,7 +67,7 @@ function run(code: string): string {
 /** Writes a whole file or none, because another process may be building the same one. */
 function write(file: string, bytes: Uint8Array): void {
   const draft = `${file}.${process.pid}.tmp`;
-  writeFileSync(draft, bytes);
+  writeFileSync(draft, withChecksum(bytes));
   renameSync(draft, file);
 }
 

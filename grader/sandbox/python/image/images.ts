@@ -1,11 +1,12 @@
 /** Finds each kata's memory image, and builds those that are missing. They are named by their inputs' hash. */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { access, chmod, constants, mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { PythonKata } from '../../../../contract/judged-kata.ts';
+import { isIntact } from '../../checksum.ts';
 import { commonInputs, type Order, readKata } from './inputs.ts';
 
 /** Inside the sandbox's own folder, which its processes may read. Git ignores it. */
@@ -33,7 +34,7 @@ export function imageFilesOf(kata: PythonKata): ImageFiles {
 }
 
 /**
- * Builds the missing images in one go, which takes a few seconds. Calls `building` first, if there are any. Otherwise
+ * Builds the missing and the damaged images in one go, which takes a few seconds. Calls `building` first, if there are any. Otherwise
  * it writes nothing, so the code may be read-only. An error's message is for the operator.
  */
 export async function ensureImages(
@@ -43,7 +44,7 @@ export async function ensureImages(
 ): Promise<void> {
   const missing = katas
     .map((kata) => ({ kata, ...imageFilesOf(kata) }))
-    .filter(({ module, image }) => !existsSync(module) || !existsSync(image));
+    .filter(({ module, image }) => ![module, image].every((file) => existsSync(file) && isIntact(readFileSync(file))));
   if (missing.length === 0) return;
   building?.();
   const order: Order = {
