@@ -80,6 +80,7 @@ test('a module with the usual kinds of class is executed a few times, not once p
   // Executed for each of hundreds of nodes, the sum would exceed the time limit many times over.
   const top = `from __future__ import annotations
 WORK = sum(range(2_000_000))
+print("loaded")
 import re
 from abc import ABC, abstractmethod
 from dataclasses import dataclass, field

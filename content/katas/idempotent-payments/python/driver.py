@@ -87,7 +87,7 @@ def charge_in(charge: list[Any]) -> Charge:
 
 def later(name: str, arguments: Frame, read: Callable[[Any], Any] | None = None) -> Call[Any]:
     """Notes the line now, because a task makes the call without any of the learner's frames."""
-    return outcome(name, arguments, read, wire._line() if wire.watched else None)
+    return outcome(name, arguments, read, wire.current_line() if wire.watched else None)
 
 
 async def outcome(name: str, arguments: Frame, read: Callable[[Any], Any] | None, line: int | None) -> Any:

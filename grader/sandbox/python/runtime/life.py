@@ -25,7 +25,7 @@ class Life:
     def on_start(self, seed: int, _epoch_ms: float, watched: bool) -> Frame:
         self.seed = seed
         self.watched = wire.watched = watched
-        self.lent = namespaces.borrow(lambda: self.had_effects or self.generator is not None)
+        self.lent = namespaces.borrow(watched, lambda: self.had_effects or self.generator is not None)
         self.namespace: dict[str, Any] = self.lent.namespace
         return DONE
 

@@ -63,10 +63,13 @@ def prepare(code: CodeType) -> None:
     _code = marshal.dumps(code)
 
 
-def borrow(had_effects: Callable[[], bool]) -> Lent:
-    """`had_effects` tells whether the module has just printed or drawn a number, which each life must do for itself."""
+def borrow(watched: bool, had_effects: Callable[[], bool]) -> Lent:
+    """A watched life executes the module, so that its output shows.
+
+    `had_effects` tells whether the module has just used the life's seed, which each life must then do for itself.
+    """
     global _hits, _misses
-    if _idle:
+    if _idle and not watched:
         _hits += 1
         return _idle.pop()
     _misses += 1

@@ -18,7 +18,6 @@ def print(
     if file is not None:
         file.write(text)
         return
-    wire.life.had_effects = True
     if wire.watched:
         lines, newline, rest = "".join((_unfinished, text)).rpartition("\n")
         _unfinished = rest[:_LENGTH_MAX]

@@ -36,7 +36,7 @@ class Stopped(BaseException):
 def call(frame: Frame) -> None:
     """Makes a call that has no answer. Put no list in it that the learner could still change."""
     if watched:
-        calls.append(("line", _line()))
+        calls.append(("line", current_line()))
     calls.append(frame)
     if len(calls) > _CALLS_MAX:
         flush()
@@ -45,7 +45,7 @@ def call(frame: Frame) -> None:
 def ask(frame: Frame) -> Any:
     """Makes a call, and returns its answer."""
     if watched:
-        calls.append(("line", _line()))
+        calls.append(("line", current_line()))
     calls.append(frame)
     flush()
     return loads(inbox)
@@ -63,7 +63,7 @@ def flush() -> None:
         raise Stopped
 
 
-def _line() -> int | None:
+def current_line() -> int | None:
     frame = sys._getframe()
     while frame and frame.f_code.co_filename != SOLUTION:
         frame = frame.f_back
