@@ -8,6 +8,8 @@ import type { SourcePositions } from './admission/source-positions.ts';
 import type { Program } from './program.ts';
 
 export interface Engine {
+  /** How many times the CPU time of one execution a whole job may take. Default: `patience`. */
+  patience?: number;
   /**
    * Makes the engine ready for a kata. Returns a hash of everything outside the judge's script that can change a
    * verdict, or undefined if there is nothing.

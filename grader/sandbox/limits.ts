@@ -8,6 +8,8 @@ export interface Limits {
    * times as much.
    */
   cpuMs: number;
+  /** Replaces `patience`, for an engine that needs longer for the same events. */
+  patience?: number | undefined;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission
    * never waits for anything. A busy machine only makes a job take longer.

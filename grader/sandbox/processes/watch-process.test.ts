@@ -22,20 +22,23 @@ test('the time limit is enforced even if some polls fail', async () => {
   expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
 });
 
-test('a process that keeps reporting progress is still stopped at the limit for the whole job', async () => {
-  let cpuMs = 0;
-  let getsOn = (): void => undefined;
-  onTestFinished(() => void vi.mocked(readUsage).mockReset());
-  vi.mocked(readUsage).mockImplementation(() => {
-    getsOn();
-    return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
-  });
-  const outcome = await within(0, { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 }, (report) => {
-    getsOn = report;
-    return new Promise(() => {});
-  });
-  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: patience * 100 });
-});
+test.each([undefined, 9])(
+  'a process that keeps reporting progress is still stopped at the limit for the whole job, with patience %s',
+  async (own) => {
+    let cpuMs = 0;
+    let getsOn = (): void => undefined;
+    onTestFinished(() => void vi.mocked(readUsage).mockReset());
+    vi.mocked(readUsage).mockImplementation(() => {
+      getsOn();
+      return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
+    });
+    const outcome = await within(0, { cpuMs: 100, patience: own, idleMs: 60_000, memoryMib: 1024 }, (report) => {
+      getsOn = report;
+      return new Promise(() => {});
+    });
+    expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: (own ?? patience) * 100 });
+  },
+);
 
 test.runIf(usageSource.name === '/proc').each([
   [{ cpuMs: 10_000, residentMib: 1024 }, 50],

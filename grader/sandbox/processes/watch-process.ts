@@ -7,6 +7,8 @@ import { readUsage, usageSource, type Usage } from './process-usage.ts';
 export interface Allowance {
   /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
   cpuMs: number;
+  /** Default: `patience`. */
+  patience?: number | undefined;
   /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
   idleMs: number;
   /** MiB of resident memory. */
@@ -82,6 +84,7 @@ interface Seen {
  */
 async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Excess | undefined> {
   seen.first = seen.last = await readUsage(pid);
+  const totalMs = (allowance.patience ?? patience) * allowance.cpuMs;
   let busyCpuMs = 0;
   let idleMs = 0;
   let lookedAt = performance.now();
@@ -98,9 +101,8 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     if (grownMib > allowance.memoryMib) return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
     if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };
-    if (cpuMs > patience * allowance.cpuMs)
-      return { kind: 'exhausted', resource: 'time', limit: patience * allowance.cpuMs };
-    const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, patience * allowance.cpuMs);
+    if (cpuMs > totalMs) return { kind: 'exhausted', resource: 'time', limit: totalMs };
+    const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, totalMs);
     left = { cpuMs: cpuMsMax - cpuMs, residentMib: allowance.memoryMib - grownMib };
 
     const now = performance.now();
