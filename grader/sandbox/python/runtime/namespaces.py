@@ -16,6 +16,9 @@ from typing import Any
 
 import guard
 
+type Slot = tuple[Any, object]
+"""A descriptor, and the object or cell that it reads."""
+
 _HEAP_TYPE = 1 << 9
 _UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))
 _SIZED = (dict, list, set, deque)
@@ -40,7 +43,7 @@ _hits = _misses = 0
 
 
 class Lent:
-    __slots__ = ("classes", "dicts", "holders", "namespace", "sized", "state")
+    __slots__ = ("classes", "dicts", "empty", "holders", "namespace", "sized", "state")
 
     def __init__(self, namespace: dict[str, Any]) -> None:
         self.namespace = namespace
@@ -48,14 +51,16 @@ class Lent:
         self.dicts: list[Any] = []
         self.sized: list[Any] = []
         self.classes: list[type] = []
+        self.empty: list[Slot] = []
+        """The collector skips these, so it would not show a value that has moved into one."""
         self.state: tuple[list[object], list[object]] | None = None
         """None if it cannot be lent again."""
 
     def read(self) -> tuple[list[object], list[object]]:
-        """The objects that it holds, and what else could differ: how they are divided among lists, and names."""
+        """The objects that it holds, and what else could differ: how they are divided among lists and slots, and names."""
         held = gc.get_referents(*self.holders)
         held.extend(chain.from_iterable(self.dicts))
-        return held, [*map(len, self.sized), *map(_name_of, self.classes)]
+        return held, [*map(len, self.sized), *map(_name_of, self.classes), *map(_is_empty, self.empty)]
 
 
 def prepare(code: CodeType) -> None:
@@ -108,8 +113,9 @@ def _find_holders(lent: Lent) -> bool:
         base = next(each for each in kind.__mro__ if not _is_written_in_python(each)).__name__
         if base in ("_abc_data", "NoDefaultType"):
             continue
-        if not (base in _FIXED or base in _TRANSPARENT) or not _is_whole(one):
+        if base not in _FIXED and base not in _TRANSPARENT:
             return False
+        lent.empty.extend(filter(_is_empty, _slots_of(one)))
         if base not in _FIXED or _is_written_in_python(kind):
             lent.holders.append(one)
         if issubclass(kind, _SIZED):
@@ -139,16 +145,16 @@ def _is_written_in_python(kind: type) -> bool:
     return bool(kind.__flags__ & _HEAP_TYPE) and ("__firstlineno__" in vars(kind) or "__slots__" in vars(kind))
 
 
-def _is_whole(one: Any) -> bool:
-    """False for an empty slot or cell, which the collector skips."""
-    kind = type(one)
-    if kind is CellType:
-        return bool(gc.get_referents(one))
+def _slots_of(one: object) -> list[Slot]:
+    if type(one) is CellType:
+        return [(vars(CellType)["cell_contents"], one)]
+    members = (member for each in filter(_is_written_in_python, type(one).__mro__) for member in vars(each).values())
+    return [(member, one) for member in members if type(member) is MemberDescriptorType]
+
+
+def _is_empty(slot: Slot) -> bool:
     try:
-        for each in filter(_is_written_in_python, kind.__mro__):
-            for slot in vars(each).values():
-                if type(slot) is MemberDescriptorType:
-                    slot.__get__(one)
-    except AttributeError:
-        return False
-    return True
+        slot[0].__get__(slot[1])
+    except AttributeError, ValueError:
+        return True
+    return False
