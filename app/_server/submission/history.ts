@@ -50,7 +50,7 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     database().$queryRaw<EarlierRow[]>`
       select "addedAt" as at, verdict->>'kind' as kind, verdict->'unfinished' as unfinished, verdict->'stages' as stages,
         jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
-        coalesce(verdict->>'error', verdict->>'message', verdict->>'resource', '') as ending
+        coalesce(split_part(verdict->>'error', chr(10), 1), verdict->>'message', verdict->>'resource', '') as ending
       from (select "addedAt", "earlierVerdict" as verdict from "Regrade" where "submissionId" = ${id}::uuid and "addedAt" is not null) as earlier`,
   ]);
   const others = rows.filter((row) => row.id !== id);
