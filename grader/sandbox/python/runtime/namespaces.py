@@ -57,7 +57,7 @@ class Lent:
         """None if it cannot be lent again."""
 
     def read(self) -> tuple[list[object], list[object]]:
-        """The objects that it holds, and what else could differ: how they are divided among lists and slots, and names."""
+        """The objects that it holds, how they are divided among lists and slots, and its classes' names."""
         held = gc.get_referents(*self.holders)
         held.extend(chain.from_iterable(self.dicts))
         return held, [*map(len, self.sized), *map(_name_of, self.classes), *map(_is_empty, self.empty)]

@@ -1,4 +1,4 @@
-"""The built-in `hash` as real servers have it: each process salts it differently, so it can't serve as a fingerprint."""
+"""The built-in `hash` as real servers have it: each process salts it differently, so it is no fingerprint."""
 
 import builtins
 import sys
