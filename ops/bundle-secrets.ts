@@ -37,7 +37,9 @@ export function canaries(root: string): string[] {
   const secrets = files.filter((file) => secretPath.test(file)).map((file) => readFileSync(join(root, file), 'utf8'));
   const candidates = [...new Set(secrets.flatMap(longStrings))];
   const known = new Set(searchFor(candidates)(told));
-  const found = candidates.filter((canary) => !known.has(canary));
+  // The editor's checker carries the signatures of Python's standard library, and a solution may share one by chance.
+  const stubs = readFileSync(new URL(import.meta.resolve('browser-basedpyright/dist/pyright.worker.js')), 'latin1');
+  const found = candidates.filter((canary) => !known.has(canary) && !(/\bdef /.test(canary) && stubs.includes(canary)));
   if (found.length < 20)
     throw new Error(`Only ${found.length} canaries in suites, solutions, mutants and keys: too few to detect a leak.`);
   return found;
