@@ -21,7 +21,7 @@ export function useTexts({ texts, contracts }: WorkbenchProps, language: Languag
   if (!lacking) return texts[language] ?? null;
   const contract = (
     <pre tabIndex={0} translate="no">
-      <code>{contracts[language]}</code>
+      <code translate="no">{contracts[language]}</code>
     </pre>
   );
   return { ...standIn, contract };
