@@ -147,7 +147,7 @@ describe('the grade command', () => {
     ['no arguments', [], 'Usage:'],
     ['an unknown kata', ['paxos', 'x.ts'], 'Cannot grade kata "paxos"'],
     ['a missing file', ['logical-clocks', 'nowhere.ts'], 'Cannot read nowhere.ts: no such file (ENOENT).'],
-    ['an unknown language', ['logical-clocks', 'solution.py'], 'Cannot detect the language of solution.py'],
+    ['an unknown language', ['logical-clocks', 'solution.rb'], 'Cannot detect the language of solution.rb'],
     ['a bad seed', ['logical-clocks', cli, '--seed', '-1'], '--seed'],
     [
       'a seed beyond 32 bits',

@@ -113,7 +113,11 @@ describe('the editor opens', () => {
     const memory = await started(actor, 'from-memory', after(startedAt, 4000));
     expect(memory.work.sources).toEqual(signatures);
     await withClock(after(startedAt, 4500), () => end(actor, { attempt: memory.id, as: 'abandoned' }));
-    const work = { language: 'typescript', sources: { typescript: 'in time', javascript: 'in practice' }, prose: null };
+    const work = {
+      language: 'typescript',
+      sources: { ...starters, typescript: 'in time', javascript: 'in practice' },
+      prose: null,
+    };
     expect(await selectPracticeWork(actor, kata)).toEqual(work);
     expect((await started(actor, 'practice', after(startedAt, 5000))).work).toEqual(work);
   });
@@ -128,7 +132,7 @@ describe('the editor opens', () => {
     expect(detail?.draft).toMatchObject({ revision: 2, source: 'js draft' });
     expect(detail?.work).toEqual({
       language: 'typescript',
-      sources: { typescript: 'handed in', javascript: 'js draft' },
+      sources: { ...(await readKataTexts(kata)).starters, typescript: 'handed in', javascript: 'js draft' },
       prose: { argument: 'because' },
     });
   });
