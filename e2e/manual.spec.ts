@@ -46,6 +46,7 @@ test('the example counterexample is the one that grade prints', async () => {
 });
 
 test('an operator restores an account, imports a report and finds both again in a restored backup', async () => {
+  test.skip(!isFull, 'Each of these commands has a database test of its own.');
   using terminal = openTerminal();
   const email = 'ada@example.org';
   writeFileSync(
