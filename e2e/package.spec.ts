@@ -7,7 +7,7 @@ import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { catalogue } from '../content/catalogue.ts';
-import { byDepth, isFull } from '../contract/testing/depth.ts';
+import { isFull } from '../contract/testing/depth.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { openOperatorFolder } from './harness/operator-folder.ts';
 import { correct } from './harness/sources.ts';
@@ -17,9 +17,9 @@ import { Workbench } from './harness/workbench.ts';
 const root = join(import.meta.dirname, '..');
 const started = 'Ctrl-C stops everything.';
 
-test(`an operator installs the package, ${byDepth('starts and grades', 'grades, starts, upgrades and finds the data again')}`, async ({
-  browser,
-}) => {
+test.skip(!isFull, 'It makes a second installation. The tests in ops/package check what the package holds.');
+
+test('an operator installs the package, grades, starts, upgrades and finds the data again', async ({ browser }) => {
   using operator = openOperatorFolder();
   const { folder, home } = operator;
   const succeed = async (line: string): Promise<string> => {
@@ -40,15 +40,14 @@ test(`an operator installs the package, ${byDepth('starts and grades', 'grades, 
     }
   };
 
-  if (isFull)
-    await test.step('grade judges every kata without the site', async () => {
-      await gradeEveryStarter();
-      copyFileSync(join(root, 'content/katas/raft-election/solutions/roles.ts'), join(folder, 'my-node.ts'));
-      expect(await succeed('npx quorum-dojo grade raft-election my-node.ts')).toContain('Passed');
-      const copies = readdirSync(join(home, 'programs'));
-      expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
-      expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
-    });
+  await test.step('grade judges every kata without the site', async () => {
+    await gradeEveryStarter();
+    copyFileSync(join(root, 'content/katas/raft-election/solutions/roles.ts'), join(folder, 'my-node.ts'));
+    expect(await succeed('npx quorum-dojo grade raft-election my-node.ts')).toContain('Passed');
+    const copies = readdirSync(join(home, 'programs'));
+    expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
+    expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
+  });
 
   const page = await browser.newPage({ baseURL: `http://localhost:${port}` });
   const workbench = new Workbench(page);
@@ -65,17 +64,11 @@ test(`an operator installs the package, ${byDepth('starts and grades', 'grades, 
     await page.getByRole('link', { name: 'Lamport and vector clocks', exact: true }).click();
     await workbench.begin('practice');
     await workbench.judge(correct, 'passed');
-    if (isFull) await succeed('npx quorum-dojo backup class.dojo.gz');
+    await succeed('npx quorum-dojo backup class.dojo.gz');
     await page.goto('about:blank');
     site.signal('SIGTERM');
     await expect.poll(() => site.processes(), { timeout: 60_000 }).toEqual([]);
   });
-
-  if (!isFull) {
-    await page.close();
-    await test.step('grade judges every kata with the site’s copy', gradeEveryStarter);
-    return;
-  }
 
   await test.step('a new release opens the same data', async () => {
     await succeed('tar -xzf quorum-dojo-*.tgz && cd package && npm pkg set version=9.9.9');
