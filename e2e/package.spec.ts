@@ -1,6 +1,6 @@
 /**
- * The package, from an empty folder to a verdict, with the checkout’s libraries. At full depth, the judge’s libraries
- * come from the registry, as they do for an operator, and a second release follows.
+ * The package, from an empty folder to a verdict and on to a second release. The judge’s libraries come from the
+ * registry, as they do for an operator.
  */
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
