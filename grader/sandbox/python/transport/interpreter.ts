@@ -66,7 +66,7 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
         const { view } = current();
         let length = 0;
         for (let part = 0; part < count; part++) length += view.getUint32(parts + 8 * part + 4, true);
-        // The status travels as the number of bytes written. Whatever CPython writes to other files is dropped.
+        // The status travels as the number of bytes written. Writes to other files are dropped.
         view.setUint32(written, file === judgeFile ? hear(view.getUint32(parts, true), length) : length, true);
         return 0;
       },
