@@ -4,7 +4,7 @@ import { runReportSchema } from '../contract/run-report.ts';
 import { verdictSchema } from '../contract/verdict.ts';
 import { billed, createJudge } from './judge.ts';
 import { chooseStep } from './sandbox/confine/choose-step.ts';
-import { createParser } from './sandbox/admission/parser.ts';
+import { createParser } from './sandbox/javascript/parser.ts';
 import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 import { troubledParsers } from './sandbox/testing/troubled.ts';
 

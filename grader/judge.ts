@@ -13,7 +13,7 @@ import { inLanguage } from './in-language.ts';
 import { createEngines } from './sandbox/engines.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { memoise } from './sandbox/memoise.ts';
-import { createParser, type Parser } from './sandbox/admission/parser.ts';
+import { createParser, type Parser } from './sandbox/javascript/parser.ts';
 import { createPool } from './sandbox/processes/pool.ts';
 import type { OnProgress, SandboxProcess } from './sandbox/processes/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checks/static-checker.ts';

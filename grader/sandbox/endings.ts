@@ -3,10 +3,10 @@ import type { Crash, LocatedRemark, LocatedViolation, Position, Staged, Tally } 
 import type { RunReport } from '../../contract/run-report.ts';
 import { printable } from '../../contract/text/sanitise.ts';
 import type { Counterexample, Remark, Verdict, Violation } from '../../contract/verdict.ts';
-import { tooDeep } from './admission/admit.ts';
+import { tooDeep } from './javascript/admit.ts';
 import type { Limits } from './limits.ts';
 import type { Outcome } from './outcome.ts';
-import type { SourcePositions } from './admission/source-positions.ts';
+import type { SourcePositions } from './engine.ts';
 
 /** The fields that a verdict has however its job ended. */
 export type Provenance = Pick<Verdict, 'kata' | 'part' | 'suite' | 'seed' | 'elapsedMs' | 'invariants'> & Tally;

@@ -4,7 +4,6 @@ import type { ExportKind } from '../../contract/judge-session.ts';
 import type { JudgedKata } from '../../contract/judged-kata.ts';
 import type { Language } from '../../contract/languages.ts';
 import type { rejectedSchema } from '../../contract/verdict.ts';
-import type { SourcePositions } from './admission/source-positions.ts';
 import type { Program } from './program.ts';
 
 export interface Engine {
@@ -27,6 +26,15 @@ interface Submitted {
   /** Within the size limit. */
   source: string;
   exports: Readonly<Record<string, ExportKind>>;
+}
+
+export interface SourcePositions {
+  /** Maps a position in the admitted program to the learner's source, if possible. Lines and columns count from 1. */
+  original(line: number, column: number): { line: number; column: number } | undefined;
+  /** Converts every `solution:LINE:COLUMN` in a text to the learner's numbering. */
+  rewrite(text: string): string;
+  /** The learner's name for the function that has this name and position in the admitted program, if they gave it one. */
+  nameOf(name: string, line: number, column: number): string | undefined;
 }
 
 export type Rejection = z.infer<typeof rejectedSchema>;

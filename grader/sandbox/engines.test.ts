@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { type Language, languages } from '../../contract/languages.ts';
-import { sharedParser } from './admission/parser.ts';
+import { sharedParser } from './javascript/parser.ts';
 import { createEngines } from './engines.ts';
 import { toyKata } from './testing/toy.ts';
 

@@ -15,7 +15,7 @@ import { budgetMs } from '../../contract/turns.ts';
 import { rejectionReasons, resources, verdictSchema } from '../../contract/verdict.ts';
 import { absentGlobals } from '../../grader/sandbox/absent-globals.ts';
 import { defaultLimits } from '../../grader/sandbox/limits.ts';
-import { parserAllowance } from '../../grader/sandbox/admission/parser-process.ts';
+import { parserAllowance } from '../../grader/sandbox/javascript/parser-process.ts';
 import { allowedGlobals } from '../../grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '../../grader/sandbox/static-checks/static-process.ts';
 import { patience } from '../../grader/sandbox/processes/watch-process.ts';

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { defaultLimits } from '../limits.ts';
-import { openParserProcess } from '../admission/parser-process.ts';
+import { openParserProcess } from '../javascript/parser-process.ts';
 import { readUsage } from '../processes/process-usage.ts';
 import { openSandboxProcess } from '../processes/sandbox-process.ts';
 import { openStaticProcess } from '../static-checks/static-process.ts';

@@ -1,6 +1,6 @@
 /** Adds what to do to a refusal of the interpreter's, if the cause lies in how the code was copied or saved. */
-import { characterAdvice, pasteMistake } from '../admission/paste-mistakes.ts';
-import { wrongLanguage } from '../admission/wrong-language.ts';
+import { characterAdvice, pasteMistake } from '../paste-mistakes.ts';
+import { wrongLanguage } from '../wrong-language.ts';
 import type { Rejection } from '../engine.ts';
 
 const docstrings = /("""|''')[^]*?(?:\1|$)/g;

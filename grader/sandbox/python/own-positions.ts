@@ -1,5 +1,5 @@
 /** Python runs the learner's own text, so its positions need no map. They are hostile, though. */
-import type { SourcePositions } from '../admission/source-positions.ts';
+import type { SourcePositions } from '../engine.ts';
 
 export function ownPositions(source: string): SourcePositions {
   const lines = source.split(/\r\n|[\n\r]/).length;

@@ -9,7 +9,7 @@ import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
 import { startConfined } from '../confine/start-confined.ts';
 import type { Step } from '../confine/steps.ts';
-import { openParserProcess } from '../admission/parser-process.ts';
+import { openParserProcess } from '../javascript/parser-process.ts';
 import { privilegesOf, seesListener, variablesOf, type Privileges } from './look-at.ts';
 import type { Targets } from './targets.ts';
 import type { Reached } from './trial-child.ts';

@@ -8,12 +8,13 @@ import { languageRecords, type EngineChoice, type Language } from '../../../cont
 import type { ExportKind } from '../../../contract/judge-session.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
-import { lineStarts, sourcePositions, type SourcePositions } from './source-positions.ts';
+import type { SourcePositions } from '../engine.ts';
+import { lineStarts, sourcePositions } from './source-positions.ts';
 import type { Rejection } from '../engine.ts';
 import { guestFile, wrapGuest } from '../guest-module.ts';
 import { missingExports } from './missing-exports.ts';
-import { characterAdvice, pasteMistake } from './paste-mistakes.ts';
-import { looksLike, wrongLanguage } from './wrong-language.ts';
+import { characterAdvice, pasteMistake } from '../paste-mistakes.ts';
+import { looksLike, wrongLanguage } from '../wrong-language.ts';
 
 export type Admission = { kind: 'admitted'; code: string; positions: SourcePositions } | Rejection;
 

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { pasteMistake } from './paste-mistakes.ts';
-import { admit } from './admit.ts';
-import { sharedParser } from './parser.ts';
+import { admit } from './javascript/admit.ts';
+import { sharedParser } from './javascript/parser.ts';
 
 afterAll(() => sharedParser.stop());
 

@@ -1,15 +1,7 @@
 /** Maps positions in the generated code to the learner's own lines. */
 import { SourceMap } from 'node:module';
+import type { SourcePositions } from '../engine.ts';
 import { guestFile, wrapperLines } from '../guest-module.ts';
-
-export interface SourcePositions {
-  /** Maps a position in the wrapped code to the learner's source, if possible. Lines and columns count from 1. */
-  original(line: number, column: number): { line: number; column: number } | undefined;
-  /** Converts every `solution:LINE:COLUMN` in a text to the learner's numbering. */
-  rewrite(text: string): string;
-  /** The learner's name for the function that has this name and position in the wrapped code, if they gave it one. */
-  nameOf(name: string, line: number, column: number): string | undefined;
-}
 
 /**
  * Where each of the parser's lines begins in the editor, counted from 1. JavaScript ends a line at U+2028 and U+2029,
