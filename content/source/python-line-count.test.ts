@@ -18,6 +18,8 @@ test.each<[string, string, number | string]>([
   ['the last definition counts', `${long}def pay(a):\n  a(1)\n`, 2],
   ['a definition that may never run hides nothing', `${long}if a:\n  def pay(a):\n    a(1)\n`, 3],
   ['an assignment counts whole', `${long}pay: A = a("""\nb\nc\nd""")\n`, 4],
+  ['another name for a function counts as that function', `${long}b: A = pay\npay = b\ndef b(): pass\n`, 3],
+  ['a name that stands for itself ends the search', 'pay = pay\n', 1],
   ['a method of that name is not the function', 'class A:\n  def pay(a):\n    a(1)\n', 'absent'],
   ['a syntax error is reported', 'def pay(:\n', 'unformattable'],
 ])('%s', (_, source, expected) => {

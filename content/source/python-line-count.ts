@@ -24,8 +24,10 @@ export function countPythonLines(source: string, name: string): LineCount {
     const plain = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
     // Removing comments also removes `# fmt: off` and its relatives.
     const formatted = ruff.format(withoutComments(ruff, plain));
-    const lengths = definitionsOf(name, statementsOf(ruff, formatted)).map(linesIn);
-    return lengths.length > 0 ? { kind: 'counted', lines: Math.max(...lengths) } : { kind: 'absent' };
+    const lengths = functionsNamed(name, statementsOf(ruff, formatted)).map(linesIn);
+    return lengths.length > 0
+      ? { kind: 'counted', lines: lengths.reduce((one, other) => Math.max(one, other)) }
+      : { kind: 'absent' };
   } catch (error) {
     // Ruff reports a syntax error as a plain Error. Any other kind interrupted it.
     if (error instanceof Error && error.name === 'Error')
@@ -101,6 +103,22 @@ function definitionsOf(name: string, statements: readonly Statement[]): Statemen
     if (!defines(heading, name)) continue;
     if (heading.depth === 0) found = [];
     found.push(statements.slice(first, end));
+  }
+  return found;
+}
+
+/** Each one costs a pass over the module. */
+const aliasesMax = 20;
+
+/** Follows `name = other` to what `other` was at that point, as the count of JavaScript does. */
+function functionsNamed(name: string, statements: readonly Statement[]): Statement[][] {
+  let found = definitionsOf(name, statements);
+  for (let at = 0, aliases = 0; at < found.length && aliases < aliasesMax; at++) {
+    const first = found[at]![0]!;
+    const [sign, other] = first.outer.slice(-2);
+    if (sign?.kind !== 'Equal' || other?.kind !== 'Identifier') continue;
+    aliases += 1;
+    found = found.concat(definitionsOf(other.text, statements.slice(0, statements.indexOf(first))));
   }
   return found;
 }
