@@ -56,5 +56,7 @@ test.each([
 });
 
 test('a name that asyncio lacks says what to use', () => {
-  expect(play(['asyncio.timeout(1)'])).toBe("ImportError('The judge’s asyncio has no timeout. Use asyncio.wait_for')");
+  expect(play(['asyncio.timeout(1)'])).toBe(
+    "AttributeError('The judge’s asyncio has no timeout. Use asyncio.wait_for')",
+  );
 });

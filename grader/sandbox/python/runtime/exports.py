@@ -20,7 +20,8 @@ def python_name(name: str) -> str:
 
 def complaint(namespace: dict[str, Any], exports: list[list[str]]) -> str | None:
     kinds = {python_name(name): _KINDS[kind] for name, kind in exports}
-    missing = [name for name in kinds if name not in namespace]
+    # Importing the contract's outline defines nothing.
+    missing = [name for name in kinds if name not in namespace or id(namespace[name]) in SHARED]
     if missing:
         *others, last = (f"{kinds[name][0]} named {name}" for name in missing)
         listed = f"{', '.join(others)} and {last}" if others else last

@@ -82,7 +82,14 @@ def _frozen_copy(name: str, module: ModuleType) -> ModuleType:
         value: Any = getattr(module, member)
         if member not in _WITHHELD.get(name, "").split() and not isinstance(value, ModuleType):
             vars(copy)[member] = _FROZEN[type(value)](value) if type(value) in _FROZEN else value
-    if name not in STANDARD and "__getattr__" in vars(module):
+    if name in STANDARD:
+        return copy
+    # A contract's outline of what the learner defines can be a base class, but `import *` must not bring it.
+    vars(copy)["__all__"] = tuple(member for member in vars(copy) if not member.startswith("_"))
+    for member, value in vars(module).items():
+        if not member.startswith("_") and getattr(value, "__module__", None) == name:
+            vars(copy)[member] = value
+    if "__getattr__" in vars(module):
         # It says what to use in place of a missing name.
         vars(copy)["__getattr__"] = module.__getattr__
     return copy
@@ -113,7 +120,10 @@ def _import(name: str, _globals: Any = None, _locals: Any = None, names: Any = N
 def _why_missing(name: str, member: str) -> str:
     members = vars(_modules[name])
     if "__getattr__" in members and not member.startswith("_"):
-        members["__getattr__"](member)  # Raises an ImportError with better advice.
+        try:
+            members["__getattr__"](member)
+        except AttributeError as advice:
+            return str(advice)
     public = sorted(each for each in members if not each.startswith("_"))
     likely = sys.modules["_suggestions"]._generate_suggestions(public, member)
     listed = f" It has {', '.join(public)}." if name in _offered and len(public) < 25 else ""

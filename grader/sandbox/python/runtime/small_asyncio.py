@@ -20,10 +20,8 @@ _INSTEAD = {
 
 
 def __getattr__(name: str) -> Any:
-    # `from asyncio import x` would replace an AttributeError's message with its own.
-    error = AttributeError if name.startswith("_") else ImportError
     advice = _INSTEAD.get(name, f"It has only {', '.join(__all__)}")
-    raise error(f"The judge’s asyncio has no {name}. {advice}")
+    raise AttributeError(f"The judge’s asyncio has no {name}. {advice}")
 
 
 def create_task(coro: Coroutine[Any, Any, Any], *, name: object = None) -> Task:
