@@ -35,7 +35,7 @@ export type Collapse = { kind: 'exhausted'; resource: 'memory'; limit: number } 
 export interface Transport {
   /** Compiles the program and checks that it defines `exports`. Called once, first. */
   load(exports: Readonly<Record<string, ExportKind>>): Refusal | undefined;
-  /** What `load` noticed in the source that may explain a failure. */
+  /** What the source or a watched life showed that may explain a failure. Called once, at the end. */
   remarks?(): LocatedRemark[];
   open(listener: Listener): Channel;
   /** Ends every life, because another execution begins. */

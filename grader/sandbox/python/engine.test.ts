@@ -20,6 +20,7 @@ class Node:
     def start(self):
         ${start.replaceAll('\n', '\n        ')}
 `;
+const figureTwo = readFileSync('content/katas/raft-election/solutions/figure-two.py', 'utf8');
 const request = (source: string) => ({ kata: 'raft-election', language: 'python', source, seed: 1 }) as const;
 
 /** Each changes its module in a way that lending an instance again could miss, and raises if it finds the change. */
@@ -76,6 +77,34 @@ test('a misused call has its line, although the node catches every error', async
   expect(verdict).toMatchObject({ kind: 'crashed', line: 13, error: expect.stringContaining('the node’s own id') });
 });
 
+test('a node may extend the contract’s outline of it, but not hand that in', async () => {
+  const heir = nodeOf('import raft_election', 'pass').replace('class Node:', 'class Node(raft_election.Node):');
+  expect(await judge.run(request(heir))).toMatchObject({ kind: 'ran' });
+  expect(await judge.run(request('from raft_election import Node'))).toMatchObject({
+    kind: 'rejected',
+    reason: 'missing-export',
+  });
+});
+
+test('a node that compares numbers with is fails, and learns the line', async () => {
+  const source = figureTwo.replace('message.term == self.current_term', 'message.term is self.current_term');
+  const line = source.split('\n').findIndex((text) => text.includes('term is self')) + 1;
+  expect(await judge.grade({ ...request(source), schedules: 20 })).toMatchObject({
+    kind: 'failed',
+    remarks: [{ message: expect.stringContaining('Compare with =='), line }],
+  });
+});
+
+test('a copied number is an int in every way, and is identical to itself', async () => {
+  const start = `import json
+for number in (self.id, *self.env.peers):
+    cached, alias = number + 0, number
+    assert alias is number and cached is not number and type(number) is int
+    assert {cached: 1}[number] and bool(number) == bool(cached) and json.dumps(number) == repr(cached)
+    assert [*range(9)][number] == number == -(-number) and len("a" * number) == cached`;
+  expect(await judge.run(request(nodeOf('', start)))).toMatchObject({ kind: 'ran' });
+});
+
 test('a module with the usual kinds of class is executed a few times, not once per node', async () => {
   // Executed for each of hundreds of nodes, the sum would exceed the time limit many times over.
   const top = `from __future__ import annotations
@@ -110,7 +139,6 @@ class Base[T](ABC):
     @abstractmethod
     def act(self) -> T: ...
 `;
-  const solution = new URL('../../../content/katas/raft-election/solutions/figure-two.py', import.meta.url);
-  const verdict = await judge.grade({ ...request(top + readFileSync(solution, 'utf8')), schedules: 200 });
+  const verdict = await judge.grade({ ...request(top + figureTwo), schedules: 200 });
   expect(verdict).toMatchObject({ kind: 'passed' });
 });

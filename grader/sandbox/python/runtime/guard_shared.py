@@ -28,6 +28,7 @@ _subclasses_of = type.__subclasses__
 _IMMUTABLE = 1 << 8
 _FLAGS_OFFSET = 84
 _SLOT_ROW_OFFSET = 20
+_INT_TAG_OFFSET, _INT_DIGIT_OFFSET, _ZERO_TAG = 8, 12, 1
 _PLAIN = frozenset(map(id, (bytes, dict, float, frozenset, int, list, set, str, tuple, CellType, CodeType)))
 _kept: list[object] = []
 """Keeps the shared objects alive, so that no learner's object gets one of their addresses."""
@@ -52,6 +53,17 @@ def disable_slot(wrapper: Any) -> None:
     if _Word.from_address(_Word.from_address(row).value).value.to_bytes(4, "little") != wrapper.__name__[:4].encode():
         raise RuntimeError("This build of CPython keeps its table of slots elsewhere.")
     _Word.from_address(row + 8).value = 0
+
+
+def copy_of_int(number: int) -> int:
+    """Another object for one of CPython's cached ints, which no calculation would give."""
+    copy = number + 1_000
+    _Word.from_address(id(copy) + _INT_DIGIT_OFFSET).value = number
+    if number == 0:
+        _Word.from_address(id(copy) + _INT_TAG_OFFSET).value = _ZERO_TAG
+    if (copy, bool(copy), str(copy)) != (number, bool(number), str(number)):
+        raise RuntimeError("This build of CPython keeps an int's digits elsewhere.")
+    return copy
 
 
 def change_class(thing: object, new: type) -> None:

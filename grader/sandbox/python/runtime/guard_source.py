@@ -6,13 +6,20 @@ from collections.abc import Collection
 from types import CodeType, SimpleNamespace
 from typing import Any, Literal
 
+import identity
 from guard_attributes import MEDIATED, PRIVATE, is_free, is_refused, own, read, refusal
 from guard_imports import import_refusal
 from guard_patterns import matchable
 
 FILE = "solution.py"
 
-HELPERS: dict[str, object] = {"<own>": own, "<read>": read, "<matchable>": matchable, "<box>": SimpleNamespace}
+HELPERS: dict[str, object] = {
+    "<own>": own,
+    "<read>": read,
+    "<matchable>": matchable,
+    "<box>": SimpleNamespace,
+    "<same>": identity.same,
+}
 """Built-ins that compiled code calls. No source can spell their names, so none can shadow them."""
 
 _INTERNAL = frozenset(
@@ -61,7 +68,7 @@ def _check_characters(line: str, number: int) -> None:
 
 
 def compile_checked(text: str, file: str, mode: str, offered: Collection[str] = ()) -> CodeType:
-    tree = _Guard(text, offered).visit(ast.parse(text, file, mode))
+    tree = _Guard(text, offered, is_solution=file == FILE).visit(ast.parse(text, file, mode))
     return compile(tree, file, mode, dont_inherit=True)
 
 
@@ -83,8 +90,9 @@ def _may_be_skipped(node: ast.If | ast.Try) -> bool:
 
 
 class _Guard(ast.NodeTransformer):
-    def __init__(self, text: str, offered: Collection[str]) -> None:
+    def __init__(self, text: str, offered: Collection[str], *, is_solution: bool) -> None:
         self.text = text
+        self.is_solution = is_solution
         self.offered = offered
         self.skippable = False
         self.temporaries: list[str] = []
@@ -143,6 +151,15 @@ class _Guard(ast.NodeTransformer):
         if isinstance(node.target, ast.Attribute) and node.target.attr in MEDIATED:
             raise self.refuse(node, refusal(node.target.attr))
         return self.generic_visit(node)
+
+    def visit_Compare(self, node: ast.Compare) -> ast.AST:
+        doubtful = self.is_solution and identity.is_doubtful(node)
+        identity.doubted |= doubtful
+        self.generic_visit(node)
+        if not doubtful or len(node.ops) > 1:
+            return node
+        same = _call("<same>", node.left, *node.comparators)
+        return _at(same if isinstance(node.ops[0], ast.Is) else ast.UnaryOp(ast.Not(), same), node)
 
     def visit_ClassDef(self, node: ast.ClassDef) -> ast.AST:
         first = len(self.temporaries)

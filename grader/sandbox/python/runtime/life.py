@@ -12,7 +12,18 @@ from wire import DONE, Frame, call
 
 
 class Life:
-    __slots__ = ("generator", "had_effects", "last_timer", "lent", "namespace", "now", "seed", "timers", "watched")
+    __slots__ = (
+        "generator",
+        "had_effects",
+        "last_timer",
+        "lent",
+        "namespace",
+        "now",
+        "numbers_copied",
+        "seed",
+        "timers",
+        "watched",
+    )
 
     def __init__(self) -> None:
         self.now: float = 0
@@ -20,7 +31,7 @@ class Life:
         self.generator: Random | None = None
         self.lent: namespaces.Lent | None = None
         self.timers: dict[int, Callable[[], object]] = {}
-        self.last_timer = 0
+        self.last_timer = self.numbers_copied = 0
 
     def on_start(self, seed: int, _epoch_ms: float, watched: bool) -> Frame:
         self.seed = seed

@@ -10,6 +10,7 @@ from typing import Any
 import endless
 import exports
 import guard
+import identity
 import namespaces
 import output
 import seeded_random
@@ -80,6 +81,9 @@ def command() -> None:
         for number in arguments:
             if number in _lives:
                 _lives.pop(number).end()
+    elif name == "remarks":
+        calls.extend(("remark", *remark) for remark in identity.remarks())
+        wire.flush()
     elif name in ("sampler", "try"):
         calls.append(("done", id(endless.sample) if name == "sampler" else trials.succeeds(*arguments)))
         wire.flush()
@@ -95,6 +99,8 @@ def _load(source: str, wanted: list[list[str]]) -> Frame | None:
         return ("refused", refused.reason, refused.message, refused.line, refused.column)
     except SyntaxError as error:
         return ("refused", "syntax", f"{type(error).__name__}: {error.msg}", error.lineno, error.offset)
+    if identity.doubted:
+        _handlers.update({name: identity.with_copied_numbers(handler) for name, handler in _handlers.items()})
     life: Any = _new_life()
     wire.life = life
     try:

@@ -19,6 +19,10 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
   const replays = createReplays(limits.isolatedReplays);
   let restore: (() => void) | undefined;
   const remarks: LocatedRemark[] = [];
+  const noteRemark: Listener = (call) => {
+    if (call[0] === 'remark' && remarks.length < remarksMax) remarks.push(remarkOf(call));
+    return undefined;
+  };
   let lives = 0;
   const alive = new Set<number>();
   const end = (numbers: readonly number[]): void => {
@@ -30,13 +34,15 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
       interpreter.enter(runtime, ['load', 0, source, Object.entries(exports)], (call) => {
         // A module that raises will do so again in its first life, which reports it.
         if (call[0] === 'refused') refusal ??= refusalOf(call);
-        if (call[0] === 'remark' && remarks.length < remarksMax) remarks.push(remarkOf(call));
-        return undefined;
+        return noteRemark(call);
       });
       if (!refusal && limits.isolatedReplays > 0) restore = interpreter.remember();
       return refusal;
     },
-    remarks: () => remarks,
+    remarks() {
+      if (!interpreter.collapse()) interpreter.enter(runtime, ['remarks', 0], noteRemark);
+      return remarks;
+    },
     open(listener) {
       const life = lives++;
       alive.add(life);
