@@ -67,6 +67,18 @@ export default mutants({
     bug: 'A member of a StrEnum equals its string but is another object, so no vote is counted.',
     edits: [['self.state is Role.CANDIDATE', 'self.state is "Candidate"']],
   },
+  'terms-compared-with-is': {
+    of: 'figure-two.py',
+    killedBy: 'won-election-taken',
+    bug: 'Equal terms need not be the same object, so no vote is counted.',
+    edits: [['"Candidate" and message.term ==', '"Candidate" and message.term is']],
+  },
+  'ids-compared-with-is': {
+    of: 'figure-two.py',
+    killedBy: 'vote-granted-when-free',
+    bug: 'Equal ids need not be the same object, so a candidate that asks again is refused.',
+    edits: [['self.voted_for != request', 'self.voted_for is not request']],
+  },
   'callback-never-calls': {
     of: 'figure-two.py',
     killedBy: 'heartbeat-interval',

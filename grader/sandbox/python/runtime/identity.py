@@ -17,7 +17,7 @@ _COPIES = 31
 """They take turns, so two equal numbers are seldom one object."""
 _copies = [[copy_of_int(number) for _ in range(_COPIES)] for number in _CACHED]
 
-_ADVICE = "Compare with == here. These values were equal, but `is` asks whether they are the same object."
+_ADVICE = "Compare with == here, not with “is”. The values were equal, but they were two objects."
 
 doubted = False
 """Whether the program has an `is` that may compare numbers. The others are spared the copies' cost."""
