@@ -11,6 +11,7 @@ export const newestDraftSchema = z.object({
   work: z.object({
     /** The language last written in; null for prose. */
     language: languageSchema.nullable(),
+    /** TypeScript and JavaScript fall back on their starters. Other languages appear once the learner writes in them. */
     sources: z.partialRecord(languageSchema, z.string()),
     prose: proseSchema.nullable(),
   }),

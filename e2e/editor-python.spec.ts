@@ -13,7 +13,29 @@ test('the editor checks, completes, indents, counts and formats Python, and find
   const { keyboard } = page;
   const checker = '**/static/editor/pyright.worker-*';
   await context.route(checker, (route) => route.abort('internetdisconnected'));
-  await workbench.open('/katas/idempotent-payments?language=python');
+  await workbench.open('/katas/idempotent-payments');
+  await workbench.paste('// in TypeScript\n');
+
+  await test.step('a switch to Python waits for a connection, and then for its script', async () => {
+    const script = '**/static/editor/python-*';
+    const failure = editor.getByRole('status').filter({ hasText: 'Couldn’t load Python.' });
+    await context.route(script, (route) => route.abort('internetdisconnected'));
+    await context.setOffline(true);
+    await workbench.choose('python');
+    await expect(failure).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Submit/ })).toBeDisabled();
+    await takeScreenshots(page, 'editor-python-offline');
+    await workbench.choose('typescript');
+    await workbench.typeLine('// offline');
+    await workbench.choose('python');
+    await context.setOffline(false);
+    await expect(workbench.prompt).toContainText('handle_payment');
+    await expect(failure).toBeVisible();
+    await context.unroute(script);
+    await page.evaluate(() => window.dispatchEvent(new Event('online')));
+    await expect(text).toContainText('from idempotent_payments import');
+  });
+
   await workbench.paste('def handle_payment(:\n');
   await expect(editor.locator('[data-types]')).toHaveText(/^Python syntax only, [1-9]/);
   await expect(editor.locator('.squiggly-error').first()).toBeVisible();
@@ -62,6 +84,7 @@ test('the editor checks, completes, indents, counts and formats Python, and find
 
   await workbench.choose('typescript');
   await expect(editor.locator('[data-types]')).toHaveText(/^TypeScript/);
+  await expect(text).toContainText('// offline// in TypeScript');
   await workbench.choose('python');
   await workbench.untilTyped(/^Python ready/);
   await expect(editor).toContainText('3 of 29 lines');

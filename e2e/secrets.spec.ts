@@ -16,6 +16,11 @@ test.use({ languageService: true });
 
 const secret = 'const onlyTheOwnerReadsThis = 1;';
 
+/** Words from Python's starters, contracts and prompts. */
+const pythonTexts = ['raise NotImplementedError', '@dataclass', 'local_event', 'voted_for', 'handle_payment'];
+/** Words from its tokenizer, checker and formatter. */
+const pythonScripts = ['nonlocal', 'publishDiagnostics', '__wbindgen'];
+
 /** Stores a submission and a run. */
 async function handedIn(database: PrismaClient, { id }: TestAccount): Promise<{ submission: string; run: string }> {
   const attempt = await someAttempt(database, id);
@@ -78,7 +83,7 @@ test('a session that somebody made up or tampered with opens nothing', async ({ 
   expect((await context.request.get('/settings', { maxRedirects: 0 })).status()).toBe(307);
 });
 
-test(`no script, style, page or answer that a learner gets before submitting holds anything of the judge's`, async ({
+test(`no script, style, page or answer that a TypeScript learner gets before submitting holds anything of the judge or Python`, async ({
   signedIn: page,
 }, testInfo) => {
   const secrets = canaries(join(import.meta.dirname, '..'));
@@ -109,4 +114,17 @@ test(`no script, style, page or answer that a learner gets before submitting hol
   for (const [index, { url, text }] of texts.entries())
     writeFileSync(testInfo.outputPath(`${index}-${basename(new URL(url).pathname)}.txt`), text);
   expect(findLeaks(testInfo.outputDir, secrets)).toEqual([]);
+
+  const pagesIn = (language: string) =>
+    Promise.all(
+      ['logical-clocks', 'raft-election', 'idempotent-payments'].map(async (kata) => {
+        const url = `/katas/${kata}?language=${language}`;
+        return { url, text: await (await page.request.get(url)).text() };
+      }),
+    );
+  const python = [...texts, ...(await pagesIn('typescript'))].flatMap(({ url, text }) =>
+    [...pythonTexts, ...pythonScripts].filter((word) => text.includes(word)).map((word) => `${word} in ${url}`),
+  );
+  expect(python).toEqual([]);
+  expect(texts.map(({ url }) => url).filter((url) => /editor\/(python|pyright|ruff)/.test(url))).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /**
- * Bundles Monaco and the editor's workers with esbuild. They need nothing of Next, which would spend more CPU time on
- * them than on the rest of the site. No file imports another, so a page can fetch each ahead, and retry it, by itself.
+ * Bundles Monaco, the languages' scripts and the workers with esbuild. They need nothing of Next, which would spend more
+ * CPU time on them than on the rest of the site. No file imports another, so a page can fetch each ahead, and retry it,
+ * by itself.
  */
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
@@ -35,6 +36,18 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
         bundler.onResolve({ filter: /\/internal\/common\/workers\.js$/ }, () => ({ path: source('create-worker.ts') })),
     },
     {
+      // Python's tokenizer imports all of Monaco for one constant, in a rule that python-syntax.ts replaces.
+      name: 'tokenizer-alone',
+      setup(bundler) {
+        bundler.onResolve({ filter: /\/editor\.api\.js$/ }, ({ importer, path }) =>
+          /definitions.python.python\.js$/.test(importer) ? { path, namespace: 'tokenizer-alone' } : null,
+        );
+        bundler.onLoad({ filter: /./, namespace: 'tokenizer-alone' }, () => ({
+          contents: 'export const languages = { IndentAction: {} };',
+        }));
+      },
+    },
+    {
       // esbuild cannot drop the unused parts of `z`, and most of it is messages in other languages.
       name: 'english-zod',
       setup: (bundler) =>
@@ -45,6 +58,7 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   ],
 });
 
+const scripts = ['bundle.ts', 'python.ts'].map(source);
 const workers = ['editor', 'typescript', 'prettier', 'ruff'].map((name) => source(`${name}.worker.ts`));
 /** The package's worker is ready to run, and 17 MB, so it is copied instead of bundled. */
 const copyPyright = (options: BuildOptions) =>
@@ -66,14 +80,14 @@ export async function bundleEditor(distDir: string): Promise<{ files: OutputFile
   const copied = await build({ ...copyPyright(options), write: false });
   const workerFiles = [...bundled.outputFiles, ...copied.outputFiles];
   const define = namesAre(namesOf(workerFiles));
-  const { outputFiles } = await build({ ...options, entryPoints: [source('bundle.ts')], define });
+  const { outputFiles } = await build({ ...options, entryPoints: scripts, define });
   const files = [...workerFiles, ...outputFiles];
   return { files, names: namesOf(files) };
 }
 
 /** For development: builds the files now and after every change. A page gets them when it is reloaded. */
 export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'): Promise<void> {
-  const entryPoints = [source('bundle.ts'), ...workers];
+  const entryPoints = [...scripts, ...workers];
   await build(copyPyright(optionsFor(join(distDir, 'dev'))));
   const bundler = await context({
     ...optionsFor(join(distDir, 'dev')),

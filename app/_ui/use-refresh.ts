@@ -1,7 +1,7 @@
 'use client';
 /** `router.refresh` for pages that stay open for an hour, and may have lost their connection. */
 import { useRouter } from 'next/navigation';
-import { useCallback, useEffect, useRef, useTransition } from 'react';
+import { useCallback, useEffect, useRef, useState, useTransition } from 'react';
 import { createRefresher, type Refresher } from './refresher.ts';
 
 const patienceMs = 8000;
@@ -15,6 +15,8 @@ const isReachable = (): Promise<boolean> =>
 export interface Refreshing {
   /** Whether the refreshed page is on its way. */
   refreshing: boolean;
+  /** Whether the last try found no server. */
+  unreachable: boolean;
   /** As soon as the server answers. */
   refresh(): void;
   /** Refreshes at once. Use it right after the server has answered. */
@@ -24,11 +26,16 @@ export interface Refreshing {
 export function useRefresh(): Refreshing {
   const router = useRouter();
   const [refreshing, startRefresh] = useTransition();
+  const [unreachable, setUnreachable] = useState(false);
   const refresher = useRef<Refresher | null>(null);
   const refreshNow = useCallback(() => startRefresh(() => router.refresh()), [router]);
   useEffect(() => {
     const made = (refresher.current = createRefresher({
-      isReachable,
+      async isReachable() {
+        const reachable = await isReachable();
+        setUnreachable(!reachable);
+        return reachable;
+      },
       refresh: refreshNow,
       after(ms, work) {
         const timer = setTimeout(work, ms);
@@ -42,5 +49,5 @@ export function useRefresh(): Refreshing {
     };
   }, [refreshNow]);
   const refresh = useCallback(() => refresher.current?.want(), []);
-  return { refreshing, refresh, refreshNow };
+  return { refreshing, unreachable, refresh, refreshNow };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import { graceMs, settleMs } from '../../../contract/attempt.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { withClock } from '../../../records/clock.ts';
@@ -99,9 +100,12 @@ describe('starting', () => {
 });
 
 describe('the editor opens', () => {
+  const oneFamily = ({ typescript, javascript }: Work['sources']) => ({ typescript, javascript });
+
   it('a timed attempt with the starter, one from memory with the signatures, practice with the last work', async () => {
     const actor = await someActor();
-    const { starters, signatures } = await readKataTexts(kata);
+    const texts = await readKataTexts(kata);
+    const [starters, signatures] = [oneFamily(texts.starters), oneFamily(texts.signatures)];
     expect((await selectPracticeWork(actor, kata)).sources).toEqual(starters);
     const practice = await started(actor, 'practice');
     expect(practice.work).toEqual({ language: 'typescript', sources: starters, prose: null });
@@ -115,7 +119,7 @@ describe('the editor opens', () => {
     await withClock(after(startedAt, 4500), () => end(actor, { attempt: memory.id, as: 'abandoned' }));
     const work = {
       language: 'typescript',
-      sources: { ...starters, typescript: 'in time', javascript: 'in practice' },
+      sources: { typescript: 'in time', javascript: 'in practice' },
       prose: null,
     };
     expect(await selectPracticeWork(actor, kata)).toEqual(work);
@@ -126,13 +130,15 @@ describe('the editor opens', () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await saved(actor, id, after(startedAt, 1000), { source: 'draft', prose: { argument: 'because' } });
-    await saved(actor, id, after(startedAt, 2000), { language: 'javascript', source: 'js draft' });
+    await saved(actor, id, after(startedAt, 2000), { language: 'python', source: 'py draft' });
+    const { javascript } = (await readKataTexts(kata)).starters;
+    expect((await selectOpenAttempt(actor, kata))?.work).toMatchObject({ language: 'python', sources: { javascript } });
     await submitted(actor, after(startedAt, 3000), { source: 'handed in' });
     const detail = await selectOpenAttempt(actor, kata);
-    expect(detail?.draft).toMatchObject({ revision: 2, source: 'js draft' });
+    expect(detail?.draft).toMatchObject({ revision: 2, source: 'py draft' });
     expect(detail?.work).toEqual({
       language: 'typescript',
-      sources: { ...(await readKataTexts(kata)).starters, typescript: 'handed in', javascript: 'js draft' },
+      sources: { typescript: 'handed in', javascript, python: 'py draft' },
       prose: { argument: 'because' },
     });
   });

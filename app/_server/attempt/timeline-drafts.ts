@@ -72,5 +72,6 @@ async function openingsOf({
   if (kata === undefined) return {};
   const texts = await readKataTexts(slug);
   if (mode !== 'practice') return untouched(modeOf(mode), texts);
-  return (await selectWork(accountId, kata, texts, { id, number: number - 1, mode: 'practice' })).sources;
+  const earlier = await selectWork(accountId, kata, texts, { id, number: number - 1, mode: 'practice' });
+  return { ...texts.starters, ...earlier.sources };
 }

@@ -10,9 +10,13 @@ import { database } from '../database.ts';
 import { decodeProse } from '../../../records/attempt/stored-prose.ts';
 import { untouched } from '../../../records/attempt/untouched.ts';
 
+/** Programs that read a draft's route may rely on a source in each of these. */
+const alwaysSent: readonly Language[] = ['typescript', 'javascript'];
+
 /**
  * The newest draft or submission in each language, and the newest prose. Looks at this attempt and, in practice, at
- * earlier ones too; falls back on the starting text. A null `attempt` means practice that has not begun.
+ * earlier ones too. Only `alwaysSent` fall back on the starting text, so that a browser downloads no other starter.
+ * A null `attempt` means practice that has not begun.
  */
 export async function selectWork(
   accountId: string,
@@ -40,7 +44,9 @@ export async function selectWork(
         where prose is not null order by "savedAt" desc, revision desc limit 1)
     ) as newest
     order by at desc, array_position(${[...kata.languages]}::text[], language)`;
-  const sources = { ...untouched(mode, texts) };
+  const sent = kata.languages.filter((language) => alwaysSent.includes(language));
+  const starters = untouched(mode, texts);
+  const sources: Work['sources'] = Object.fromEntries(sent.map((language) => [language, starters[language]]));
   for (const { language, text } of rows) if (language !== null) sources[language] = decodeText(text);
   return {
     language: rows.find(({ language }) => language !== null)?.language ?? kata.languages[0] ?? null,

@@ -3,7 +3,13 @@
  * builds it, and pages get it from load-editor.ts. They may import only types from these modules.
  */
 import '../zod-without-eval.ts';
+import { addLanguage } from './language-support.ts';
+import { typescriptSupport } from './typescript.ts';
 
+addLanguage('typescript', typescriptSupport);
+addLanguage('javascript', typescriptSupport);
+
+export { addLanguage };
 export { mountEditor } from './mount-editor.ts';
 export { mountDiff } from './mount-diff.ts';
 export { mountSource } from './mount-source.ts';

@@ -1,36 +1,41 @@
 'use client';
 /** The editor's container. It has the same height before and after Monaco loads. */
-import { useEffect, useImperativeHandle, useRef, useState, type Ref } from 'react';
+import { useEffect, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
+import type { Language } from '../../../contract/languages.ts';
 import { Button } from '../button.tsx';
 import { loadEditor } from './load-editor.ts';
 import type { EditorHandle, EditorOptions } from './mount-editor.ts';
 
 export interface CodeEditorProps {
+  /** The language whose script loads alongside Monaco. */
+  language: Language;
   /**
    * Called once, after Monaco has loaded. Resolves when the drafts are ready too, or to null if the page has closed
    * meanwhile.
    */
   options: () => Promise<EditorOptions | null>;
   onReady(handle: EditorHandle): void;
+  /** Shown instead of the loaded editor, which keeps its state. */
+  cover: ReactNode;
   ref?: Ref<{ focus(): void }>;
 }
 
 type Loading = { kind: 'loading' } | { kind: 'ready' } | { kind: 'failed'; tries: number };
 
-export function CodeEditor({ options, onReady, ref }: CodeEditorProps) {
+export function CodeEditor({ language, options, onReady, cover, ref }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const handle = useRef<EditorHandle>(null);
   const [loading, setLoading] = useState<Loading>({ kind: 'loading' });
   const [tries, setTries] = useState(0);
-  const mount = useRef({ options, onReady });
+  const mount = useRef({ language, options, onReady });
   useEffect(() => {
-    mount.current = { options, onReady };
+    mount.current = { language, options, onReady };
   });
 
   useEffect(() => {
     let gone = false;
     const mountIt = async () => {
-      const { mountEditor } = await loadEditor();
+      const { mountEditor } = await loadEditor(mount.current.language);
       if (gone) return;
       const options = await mount.current.options();
       if (gone || !options || !container.current) return;
@@ -50,7 +55,14 @@ export function CodeEditor({ options, onReady, ref }: CodeEditorProps) {
 
   return (
     <div className="relative min-h-0 flex-1 overflow-hidden" aria-busy={loading.kind === 'loading'}>
-      <div ref={container} className="absolute inset-0" data-editor={loading.kind} translate="no" />
+      <div
+        ref={container}
+        className="absolute inset-0 inert:opacity-0"
+        inert={Boolean(cover)}
+        data-editor={loading.kind}
+        translate="no"
+      />
+      {cover && <div className="relative m-4">{cover}</div>}
       {loading.kind === 'loading' && <Placeholder />}
       {loading.kind === 'failed' && (
         <div className="note note-ochre relative m-4" role="alert">

@@ -11,7 +11,8 @@ interface DiffEditorProps {
   className?: string;
 }
 
-const load = async () => (await loadEditor()).mountDiff;
+const load = async ({ language }: DiffOptions) =>
+  (await loadEditor(language === 'markdown' ? null : language)).mountDiff;
 
 export function DiffEditor({ options, onReady, className = 'min-h-0 flex-1' }: DiffEditorProps) {
   const { container, state, retry } = useMounted(load, options, onReady);

@@ -1,16 +1,29 @@
-/** The addresses of the files that ops/editor-bundle.ts builds. */
+/** The addresses of the files that ops/editor-bundle.ts builds, and which of them each language needs. */
+import type { Language } from '../../../contract/languages.ts';
 
-export type EditorFile =
-  | 'bundle.js'
-  | 'bundle.css'
-  | 'codicon.ttf'
-  | 'ruff_wasm_bg.wasm'
-  | `${'editor' | 'typescript' | 'prettier' | 'ruff' | 'pyright'}.worker.js`;
+type WorkerFile = `${'editor' | 'typescript' | 'prettier' | 'ruff' | 'pyright'}.worker.js`;
+export type EditorFile = 'bundle.js' | 'bundle.css' | 'codicon.ttf' | 'python.js' | 'ruff_wasm_bg.wasm' | WorkerFile;
+
+interface LanguageFiles {
+  /** Exports the language's `supportFor`, unless the bundle holds it: see language-support.ts. */
+  script?: EditorFile;
+  checker: WorkerFile;
+  /** The worker that formats and counts lines, and the files that it fetches. */
+  formatter: readonly [WorkerFile, ...EditorFile[]];
+}
+
+const typescript: LanguageFiles = { checker: 'typescript.worker.js', formatter: ['prettier.worker.js'] };
+
+export const filesOf: Readonly<Record<Language, LanguageFiles>> = {
+  typescript,
+  javascript: typescript,
+  python: { script: 'python.js', checker: 'pyright.worker.js', formatter: ['ruff.worker.js', 'ruff_wasm_bg.wasm'] },
+};
 
 /** Maps each name to one with a hash of the content. Empty in development, where files keep their names. */
 const hashedNames = JSON.parse(process.env.NEXT_PUBLIC_EDITOR_FILES ?? '{}') as Partial<Record<EditorFile, string>>;
 
 export const addressOf = (file: EditorFile): string => `/_next/static/editor/${hashedNames[file] ?? file}`;
 
-export const createWorker = (file: EditorFile & `${string}.worker.js`, name: string): Worker =>
+export const createWorker = (file: WorkerFile, name: string): Worker =>
   new Worker(addressOf(file), { type: 'module', name });

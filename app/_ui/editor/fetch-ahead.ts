@@ -1,13 +1,10 @@
 /** Brings files into the browser's cache without running them. Client only. */
 import type { Language } from '../../../contract/languages.ts';
-import { addressOf, type EditorFile } from './editor-files.ts';
+import { addressOf, filesOf, type EditorFile } from './editor-files.ts';
 
-/** What the editor needs at once for a language, beside its bundle. The formatter also counts lines. */
+/** What the editor needs at once for a language, beside its scripts. The formatter also counts lines. */
 export function filesAhead(language: Language, countsLines: boolean): EditorFile[] {
-  const [checker, ...formatter]: [EditorFile, ...EditorFile[]] =
-    language === 'python'
-      ? ['pyright.worker.js', 'ruff.worker.js', 'ruff_wasm_bg.wasm']
-      : ['typescript.worker.js', 'prettier.worker.js'];
+  const { checker, formatter } = filesOf[language];
   return ['codicon.ttf', 'editor.worker.js', checker, ...(countsLines ? formatter : [])];
 }
 

@@ -8,19 +8,17 @@ import {
   globalsPath,
   readContractProblems,
   sandboxGlobals,
-  solutionPath,
+  standInContract,
   type Diagnostic,
 } from './contract.ts';
-import { editedAs, hasService, monaco, typescript, type ServedId } from './monaco.ts';
+import type { Checker, CheckerTask } from './language-support.ts';
+import { editedAs, typescript, type monaco, type ServedId } from './monaco.ts';
 import type { TypeState } from './type-state.ts';
 
-/** The parts of a kata that the language service needs. */
-export interface KataContract {
+interface KataContract {
   slug: string;
   /** The text of its api.d.ts. */
   api: string;
-  /** The text of its api.pyi, unless that is hidden. */
-  python?: string;
 }
 
 const shared = {
@@ -56,33 +54,42 @@ const services: Readonly<Record<ServedId, Service>> = {
   },
 };
 
-function serviceOf(language: Language): Service | null {
-  const id = editedAs(language);
-  return hasService(id) ? services[id] : null;
+const serviceOf = (language: Language): Service => services[editedAs(language) as ServedId];
+
+/** Monaco checks a model as soon as it exists, so the service must get the contract before that. */
+export function checkTypeScript({ slug, language, contract, sources, onState }: CheckerTask): Checker {
+  const kata = { slug, api: contract ?? standInFor(slug, sources) };
+  teachContract(language, kata);
+  return {
+    examine(model) {
+      const version = model.getVersionId();
+      void examine(language, model.uri, kata)
+        .catch((): TypeState => ({ kind: 'unavailable' }))
+        .then((state) => !model.isDisposed() && version === model.getVersionId() && onState(state));
+    },
+    // The service lives as long as the page.
+    dispose() {},
+  };
 }
 
-/** Gives the kata's contract to every language service. Call it before creating a model for that kata. */
-export function teachContract({ slug, api }: KataContract): void {
-  for (const language of languages) {
-    const service = serviceOf(language);
-    if (!service) continue;
-    const { defaults, compilerOptions } = service;
-    defaults.setCompilerOptions(compilerOptions);
-    defaults.setEagerModelSync(true);
-    defaults.setExtraLibs([
-      { content: api, filePath: contractPath(language, slug) },
-      { content: sandboxGlobals, filePath: globalsPath(language) },
-      { content: checkText(slug, exportedNames(api)), filePath: checkPath(language) },
-    ]);
-  }
+/** Builds a stand-in for a hidden contract from the first source that imports types from it. */
+const standInFor = (slug: string, sources: CheckerTask['sources']): string =>
+  languages.map((language) => standInContract(slug, sources[language] ?? '')).find((contract) => contract !== '') ?? '';
+
+function teachContract(language: Language, { slug, api }: KataContract): void {
+  const { defaults, compilerOptions } = serviceOf(language);
+  defaults.setCompilerOptions(compilerOptions);
+  defaults.setEagerModelSync(true);
+  defaults.setExtraLibs([
+    { content: api, filePath: contractPath(language, slug) },
+    { content: sandboxGlobals, filePath: globalsPath(language) },
+    { content: checkText(slug, exportedNames(api)), filePath: checkPath(language) },
+  ]);
 }
 
 /** Asks the worker to check the current solution. Rejects if the worker cannot answer. */
-export async function examine(language: Language, { slug, api }: KataContract): Promise<TypeState> {
-  const service = serviceOf(language);
-  if (!service) return { kind: 'unavailable' };
-  const uri = monaco.Uri.parse(solutionPath(language));
-  const workerOf = await service.getWorker();
+async function examine(language: Language, uri: monaco.Uri, { slug, api }: KataContract): Promise<TypeState> {
+  const workerOf = await serviceOf(language).getWorker();
   const worker = await workerOf(uri);
   const path = uri.toString();
   const [syntactic, semantic, contract] = await Promise.all([

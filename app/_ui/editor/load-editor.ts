@@ -1,6 +1,8 @@
-/** Loads the editor's bundle and its styles, once per page. Client only. */
+/** Loads the editor's bundle, its styles and a language's script, once per page. Client only. */
+import type { Language } from '../../../contract/languages.ts';
 import type * as bundle from './bundle.ts';
-import { addressOf } from './editor-files.ts';
+import { addressOf, filesOf, type EditorFile } from './editor-files.ts';
+import type { SupportFor } from './language-support.ts';
 
 type Bundle = typeof bundle;
 
@@ -16,9 +18,12 @@ function untilLoaded<Result>(load: (tries: number) => Promise<Result>): () => Pr
 }
 
 // A browser remembers that a module failed to load. With a new fragment, it asks again for the same file.
-const loadScript = untilLoaded(
-  (tries): Promise<Bundle> => import(/* turbopackIgnore: true */ addressOf('bundle.js') + (tries ? `#${tries}` : '')),
-);
+const scriptLoader = <Exports>(file: EditorFile) =>
+  untilLoaded(
+    (tries): Promise<Exports> => import(/* turbopackIgnore: true */ addressOf(file) + (tries ? `#${tries}` : '')),
+  );
+
+const loadBundle = scriptLoader<Bundle>('bundle.js');
 
 const loadStyles = untilLoaded(
   () =>
@@ -33,7 +38,20 @@ const loadStyles = untilLoaded(
     }),
 );
 
-export async function loadEditor(): Promise<Bundle> {
-  const [script] = await Promise.all([loadScript(), loadStyles()]);
-  return script;
+const languageLoaders: Partial<Record<Language, () => Promise<{ supportFor: SupportFor }>>> = {};
+const added = new Set<Language>();
+
+/** Whether the editor, once it has loaded, can show this language. */
+export const knowsLanguage = (language: Language): boolean => !filesOf[language].script || added.has(language);
+
+/** A language's script arrives alongside the bundle. `language` is null for prose. */
+export async function loadEditor(language: Language | null): Promise<Bundle> {
+  const file = language && filesOf[language].script;
+  const loadLanguage = language && file && (languageLoaders[language] ??= scriptLoader(file));
+  const [editor, script] = await Promise.all([loadBundle(), loadLanguage?.(), loadStyles()]);
+  if (language && script) {
+    editor.addLanguage(language, script.supportFor);
+    added.add(language);
+  }
+  return editor;
 }

@@ -1,6 +1,6 @@
 /**
- * Sets up Monaco from its package: the editor's core, the contributions that a kata needs, the languages and their
- * workers. Client only. It loads lazily, so the page is readable before these 4 MB arrive.
+ * Sets up Monaco from its package: the editor's core, the contributions that a kata needs, the TypeScript service and
+ * the workers. Client only. It loads lazily, so the page is readable before these 4 MB arrive.
  */
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 // These two have no entry under features.
@@ -39,13 +39,12 @@ import 'monaco-editor/features/unicodeHighlighter/register.js';
 import 'monaco-editor/features/wordHighlighter/register.js';
 import 'monaco-editor/features/wordOperations/register.js';
 import 'monaco-editor/features/wordPartOperations/register.js';
-import * as typescriptSyntax from 'monaco-editor/languages/definitions/typescript/typescript.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
-import { languageRecords, languages, type Language, type LanguageRecord } from '../../../contract/languages.ts';
+import { languageRecords, type Language, type LanguageRecord } from '../../../contract/languages.ts';
 import { createWorker } from './editor-files.ts';
-import { pythonConfiguration, pythonTokens } from './python-syntax.ts';
 import { startWorker } from './start-worker.ts';
 
+export type Monaco = typeof monaco;
 export type MonacoId = LanguageRecord['monacoId'];
 /** The languages that Monaco's TypeScript service checks. */
 export type ServedId = Exclude<MonacoId, 'python'>;
@@ -60,37 +59,11 @@ const serviceWorkers: Readonly<Record<ServedId, (name: string) => Worker>> = {
   typescript: typescriptWorker,
   javascript: typescriptWorker,
 };
-export const hasService = (label: string): label is ServedId => Object.hasOwn(serviceWorkers, label);
+const hasService = (label: string): label is ServedId => Object.hasOwn(serviceWorkers, label);
 
 self.MonacoEnvironment = {
   getWorker: (_moduleId, label) =>
     startWorker(() => (hasService(label) ? serviceWorkers[label](label) : editorWorker())),
-};
-
-/**
- * Monaco's tokenizer does not recognise calls, so this rule marks any name before a parenthesis, except keywords as in
- * `if (`.
- */
-const call: monaco.languages.IMonarchLanguageRule = [
-  /#?[a-z_$][\w$]*(?=\s*\()/,
-  { cases: { '@keywords': 'keyword', '@default': 'function' } },
-];
-
-interface Syntax {
-  configuration: monaco.languages.LanguageConfiguration;
-  tokens: monaco.languages.IMonarchLanguage;
-}
-
-const { tokenizer } = typescriptSyntax.language;
-const typescriptWithCalls: Syntax = {
-  configuration: typescriptSyntax.conf,
-  tokens: { ...typescriptSyntax.language, tokenizer: { ...tokenizer, common: [call, ...tokenizer.common!] } },
-};
-
-const syntaxes: Readonly<Record<MonacoId, Syntax>> = {
-  typescript: typescriptWithCalls,
-  javascript: typescriptWithCalls,
-  python: { configuration: pythonConfiguration, tokens: pythonTokens },
 };
 
 /** The Monaco language for a source that the learner edits. */
@@ -102,16 +75,5 @@ export const editedAs = (language: Language): MonacoId => languageRecords[langua
  * stack).
  */
 export const readAs = (language: Language): string => `${editedAs(language)}-to-read`;
-
-for (const language of languages) {
-  const { configuration, tokens } = syntaxes[editedAs(language)];
-  const { line, block } = languageRecords[language].comments;
-  const comments: monaco.languages.CommentRule = { lineComment: line, blockComment: block ? [...block] : null };
-  for (const id of [editedAs(language), readAs(language)]) {
-    monaco.languages.register({ id });
-    monaco.languages.setLanguageConfiguration(id, { ...configuration, comments });
-    monaco.languages.setMonarchTokensProvider(id, tokens);
-  }
-}
 
 export { monaco, typescript };

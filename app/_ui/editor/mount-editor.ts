@@ -3,17 +3,14 @@
  * lazily by code-editor.tsx.
  */
 import type { Language } from '../../../contract/languages.ts';
-import { openRuff } from './ask-ruff.ts';
-import { solutionPath } from './contract.ts';
+import type { Work } from '../../../contract/newest-draft.ts';
 import type { FormatReport } from './format-report.ts';
-import { provideFormatter } from './formatter.ts';
-import { examine, teachContract, type KataContract } from './language-service.ts';
+import { supportOf } from './language-support.ts';
 import { compareLines } from './line-difference.ts';
-import { editedAs, monaco } from './monaco.ts';
+import { monaco } from './monaco.ts';
 import { appearance, chosenAppearance, followTheme } from './appearance.ts';
 import { refusePaste } from './no-paste.ts';
-import { servePython, type PythonService } from './python-service.ts';
-import { indentPastesWithSpaces } from './python-syntax.ts';
+import { openSolution, type OpenSolution } from './open-solution.ts';
 import { revealLine } from './reveal-line.ts';
 import type { EditorSettings } from './settings.ts';
 import { watchTab, type TabState } from './tab-key.ts';
@@ -40,11 +37,21 @@ export interface EditorListeners {
   onPasteRefused(): void;
 }
 
+/** What a kata gives the editor for one family of languages. */
+export interface Materials {
+  /** Null while it is hidden. */
+  contract: string | null;
+  /** For each language in which the learner has written nothing. */
+  starters: Work['sources'];
+}
+
 export interface EditorHandle {
-  show(language: Language): void;
-  source(language: Language): string;
-  /** Replaces the whole source in one undo step. */
-  replace(language: Language, source: string): void;
+  /** `loadEditor` must have loaded the language. */
+  show(language: Language, materials: Materials): void;
+  /** Undefined if the editor has neither the learner's text nor a starter. */
+  source(language: Language): string | undefined;
+  /** Replaces the shown source in one undo step. */
+  replace(source: string): void;
   /** Shows a source that was saved elsewhere. Ctrl Z does not undo this. */
   take(language: Language, source: string): void;
   undo(): void;
@@ -57,17 +64,19 @@ export interface EditorHandle {
   lock(locked: boolean): void;
   /** Selects a line and scrolls to it. */
   reveal(line: number, column?: number): void;
-  remark(language: Language, remarks: readonly LineRemark[]): void;
+  /** Marks lines of the shown source. */
+  remark(remarks: readonly LineRemark[]): void;
   clearRemarks(): void;
   focus(): void;
   dispose(): void;
 }
 
 export interface EditorOptions extends EditorListeners {
-  contract: KataContract;
-  languages: readonly Language[];
+  slug: string;
+  /** The language to show first, and its materials. */
   language: Language;
-  sources: Record<Language, string>;
+  materials: Materials;
+  sources: Work['sources'];
   /** In an attempt from memory, the learner must type everything. */
   pasteOff: boolean;
   /** The function whose length the judge limits, if any. */
@@ -85,39 +94,41 @@ const pauseMs = 300;
 
 /** Creates the editor in `container`, without changing the container's size. */
 export function mountEditor(container: HTMLElement, options: EditorOptions): EditorHandle {
-  teachContract(options.contract);
   const stopTheme = followTheme();
-  const models = new Map<Language, monaco.editor.ITextModel>();
-  // Models are created on first use, so an unused language starts no language service.
-  const modelOf = (language: Language) => models.get(language) ?? makeModel(language);
-  const makeModel = (language: Language) => {
-    const uri = monaco.Uri.parse(solutionPath(language));
-    monaco.editor.getModel(uri)?.dispose();
-    const model = monaco.editor.createModel(options.sources[language], editedAs(language), uri);
-    model.updateOptions({ tabSize: language === 'python' ? 4 : 2, indentSize: 'tabSize', insertSpaces: true });
-    model.onDidChangeContent(() => taking || changed(language));
-    models.set(language, model);
-    return model;
+  let shown = options.language;
+  let disposed = false;
+  /** The texts of the languages that are not open yet. */
+  let sources = options.sources;
+  // Each opens when it is first shown, so an unused language starts no checker.
+  const solutions = new Map<Language, OpenSolution>();
+  const open = (language: Language, { contract, starters }: Materials): OpenSolution => {
+    sources = { ...starters, ...sources };
+    const { slug, counted, onFormat } = options;
+    const onState = (state: TypeState) => !disposed && language === shown && options.onTypes(state);
+    const solution = openSolution({ slug, language, contract, sources, counted, onFormat, onState });
+    solution.model.onDidChangeContent(() => taking || changed(language, solution.model.getValue()));
+    solutions.set(language, solution);
+    return solution;
   };
-  const changed = (language: Language) => {
-    options.onChange(language, modelOf(language).getValue());
-    askTypesSoon();
+  const changed = (language: Language, source: string) => {
+    options.onChange(language, source);
+    clearTimeout(pause);
+    pause = setTimeout(() => current.examine(), pauseMs);
   };
+  let pause: ReturnType<typeof setTimeout> | undefined;
   /** True while `takeText` steps through intermediate texts, which must be neither shown nor saved. */
   let taking = false;
-  let shown = options.language;
+  let current = open(shown, options.materials);
   const editor = monaco.editor.create(container, {
     ...appearance(),
     ...chosenAppearance(options.settings),
     ariaLabel: 'Your solution',
-    model: modelOf(shown),
+    model: current.model,
     ...(options.pasteOff && typedOnly),
   });
   keepTypedLines(editor);
-  indentPastesWithSpaces(editor);
+  editor.onDidPaste(() => supportOf(shown).afterPaste?.(editor));
   const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};
-  const ruff = openRuff();
-  const formatter = provideFormatter(options.counted, ruff, options.onFormat);
   let formatting = false;
   let endVim: (() => void) | null = null;
   const stopVim = () => {
@@ -126,62 +137,48 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   };
   const views = new Map<Language, monaco.editor.ICodeEditorViewState | null>();
 
-  let disposed = false;
-  let pause: ReturnType<typeof setTimeout> | undefined;
-  // Started on first use, so only a learner who writes Python downloads it.
-  let python: PythonService | undefined;
-  const tellPython = (state: TypeState) => {
-    if (!disposed && shown === 'python') options.onTypes({ ...state, checker: 'Python' });
-  };
-  const askTypes = async () => {
-    if (shown === 'python')
-      return (python ??= servePython(modelOf(shown), options.contract, ruff, tellPython)).examine();
-    const [language, version] = [shown, modelOf(shown).getVersionId()];
-    const stale = () => disposed || language !== shown || version !== modelOf(shown).getVersionId();
-    const state = await examine(language, options.contract).catch((): TypeState => ({ kind: 'unavailable' }));
-    if (!stale()) options.onTypes(state);
-  };
-  const askTypesSoon = () => {
-    clearTimeout(pause);
-    pause = setTimeout(() => void askTypes(), pauseMs);
-  };
-
   editor.onDidChangeCursorPosition(({ position }) => options.onCursor(position.lineNumber, position.column));
   const tabFocus = watchTab(editor, options.onTab);
-  void askTypes();
+  current.examine();
 
   return {
-    show(language) {
+    show(language, materials) {
       if (language === shown) return;
       views.set(shown, editor.saveViewState());
       shown = language;
-      editor.setModel(modelOf(language));
+      current = solutions.get(language) ?? open(language, materials);
+      editor.setModel(current.model);
       editor.restoreViewState(views.get(language) ?? null);
       const position = editor.getPosition();
       options.onCursor(position?.lineNumber ?? 1, position?.column ?? 1);
       options.onTypes({ kind: 'starting' });
-      void askTypes();
+      current.examine();
     },
-    source: (language) => models.get(language)?.getValue() ?? options.sources[language],
-    replace(language, source) {
-      const model = modelOf(language);
+    source: (language) => solutions.get(language)?.model.getValue() ?? sources[language],
+    replace(source) {
+      const { model } = current;
       model.pushStackElement();
       model.pushEditOperations([], [{ range: model.getFullModelRange(), text: source }], () => null);
       model.pushStackElement();
     },
     take(language, source) {
-      const [view, caret, before] = [editor.saveViewState(), editor.getPosition(), modelOf(shown).getValue()];
+      const model = solutions.get(language)?.model;
+      if (!model) {
+        sources = { ...sources, [language]: source };
+        return options.onChange(language, source);
+      }
+      const [view, caret, before] = [editor.saveViewState(), editor.getPosition(), editor.getValue()];
       taking = true;
       try {
-        takeText(modelOf(language), source);
+        takeText(model, source);
       } finally {
         taking = false;
       }
       editor.restoreViewState(view);
       // The caret stays with its line, which the other tab may have moved.
-      const line = caret && compareLines(before, modelOf(shown).getValue()).lineNow(caret.lineNumber);
+      const line = caret && compareLines(before, editor.getValue()).lineNow(caret.lineNumber);
       if (line && line !== caret.lineNumber) editor.setPosition(caret.with(line));
-      changed(language);
+      changed(language, model.getValue());
     },
     lock: (readOnly) => editor.updateOptions({ readOnly }),
     undo: () => editor.trigger('workbench', 'undo', null),
@@ -200,9 +197,9 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       });
     },
     stopVim,
-    reveal: (line, column) => revealLine(editor, modelOf(shown), line, column),
-    remark(language, remarks) {
-      const model = modelOf(language);
+    reveal: (line, column) => revealLine(editor, current.model, line, column),
+    remark(remarks) {
+      const { model } = current;
       const markers = remarks.filter(({ line }) => line <= model.getLineCount());
       monaco.editor.setModelMarkers(
         model,
@@ -225,13 +222,10 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       clearTimeout(pause);
       stopTheme();
       stopVim();
-      formatter.dispose();
-      python?.dispose();
-      ruff.stop();
       allowPaste();
       tabFocus.dispose();
       editor.dispose();
-      for (const model of models.values()) model.dispose();
+      for (const solution of solutions.values()) solution.dispose();
     },
   };
 }

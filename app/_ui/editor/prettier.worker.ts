@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { formatSource } from '../../../content/source/format-source.ts';
 import { countLines } from '../../../content/source/line-count.ts';
 import { languageSchema } from '../../../contract/languages.ts';
+import type { FormatterReply } from './ask-formatter.ts';
 
 const text = { source: z.string(), language: languageSchema };
 const questionSchema = z.discriminatedUnion('kind', [
@@ -14,12 +15,11 @@ const questionSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('count'), ...text, name: z.string() }),
 ]);
 
-// A question may carry its own port for the answer.
 self.addEventListener('message', ({ data, ports: [port] }: MessageEvent<unknown>) => {
   const question = questionSchema.parse(data);
   const answering: Promise<unknown> =
     question.kind === 'format'
       ? formatSource(question.source, question.language, question.counted)
       : countLines(question.source, question.language, question.name);
-  void answering.then((answer) => (port ? port.postMessage(answer) : self.postMessage(answer)));
+  void answering.then((answer) => port!.postMessage({ answer } satisfies FormatterReply));
 });

@@ -1,5 +1,4 @@
 /** One solution, open in basedpyright beside its contract. Client only. */
-import { folderOf, solutionPath } from './contract.ts';
 import type { monaco } from './monaco.ts';
 import { startPyright } from './pyright.ts';
 
@@ -59,7 +58,7 @@ export function openPython(
   stub: { module: string; text: string },
   { onDiagnostics, onFailure }: Listeners,
 ): PythonDocument {
-  const uri = solutionPath('python');
+  const uri = model.uri.toString();
   const pyright = startPyright({
     onNotice(method, params) {
       if (method !== 'textDocument/publishDiagnostics') return;
@@ -73,7 +72,7 @@ export function openPython(
     '/python/solution.py': '',
     '/python/pyrightconfig.json': JSON.stringify(settings),
   };
-  const workspaceFolders = [{ name: 'kata', uri: folderOf('python') }];
+  const workspaceFolders = [{ name: 'kata', uri: 'file:///python' }];
   const opened = pyright
     .ask('initialize', { processId: null, workspaceFolders, capabilities, initializationOptions: { files } })
     .then(() => pyright.tell('initialized', {}));

@@ -1,5 +1,5 @@
 /** Offers basedpyright's completions, hovers and signatures in Monaco. Client only. */
-import { monaco } from './monaco.ts';
+import type { monaco, Monaco } from './monaco.ts';
 import type { Range, PythonDocument } from './python-document.ts';
 
 export const rangeOf = ({ start, end }: Range): monaco.IRange => ({
@@ -25,16 +25,15 @@ interface Completion {
   data?: { autoImportText?: string };
 }
 
-const { CompletionItemKind: Kind } = monaco.languages;
 /** By the protocol's number. */
-const kinds: Partial<Record<number, monaco.languages.CompletionItemKind>> = {
-  2: Kind.Method,
-  3: Kind.Function,
-  7: Kind.Class,
-  9: Kind.Module,
-  10: Kind.Property,
-  14: Kind.Keyword,
-  21: Kind.Constant,
+const kinds: Partial<Record<number, keyof typeof monaco.languages.CompletionItemKind>> = {
+  2: 'Method',
+  3: 'Function',
+  7: 'Class',
+  9: 'Module',
+  10: 'Property',
+  14: 'Keyword',
+  21: 'Constant',
 };
 
 /** What a completion may import: a name from one of `modules`, unless the solution must define it. */
@@ -53,7 +52,11 @@ const internal = /^__(?!init__|name__)\w+__$/;
 
 const editOf = ({ range, newText }: Edit) => ({ range: rangeOf(range), text: newText });
 
-export function providePythonHelp(request: PythonDocument['ask'], importable: Importable): monaco.IDisposable[] {
+export function providePythonHelp(
+  monaco: Monaco,
+  request: PythonDocument['ask'],
+  importable: Importable,
+): monaco.IDisposable[] {
   const solution = { language: 'python', scheme: 'file' };
   const ask = <Answer>(method: string, { lineNumber, column }: monaco.IPosition) =>
     request<Answer>(`textDocument/${method}`, { position: { line: lineNumber - 1, character: column - 1 } });
@@ -73,7 +76,7 @@ export function providePythonHelp(request: PythonDocument['ask'], importable: Im
           label: item.label,
           detail: item.detail,
           sortText: item.sortText,
-          kind: kinds[item.kind ?? 0] ?? Kind.Variable,
+          kind: monaco.languages.CompletionItemKind[kinds[item.kind ?? 0] ?? 'Variable'],
           insertText: item.textEdit?.newText ?? item.label,
           range: item.textEdit ? rangeOf(item.textEdit.range) : word,
           additionalTextEdits: item.additionalTextEdits?.map(editOf),

@@ -1,9 +1,8 @@
 /** Checks a Python solution against its contract. Without basedpyright, Ruff still finds syntax errors. Client only. */
 import { pythonModuleOf } from '../../../content/kata.ts';
 import type { SyntaxProblem } from '../../../content/source/format-python.ts';
-import type { Ruff } from './ask-ruff.ts';
-import type { KataContract } from './language-service.ts';
-import { monaco } from './monaco.ts';
+import type { CheckerTask } from './language-support.ts';
+import type { monaco, Monaco } from './monaco.ts';
 import { openPython, type Diagnostic } from './python-document.ts';
 import { providePythonHelp, rangeOf } from './python-help.ts';
 import { importableModules, refusedImports, requiredNames, standInStub } from './python-text.ts';
@@ -20,12 +19,10 @@ type Problem = monaco.IRange & { message: string };
 /** If basedpyright has said nothing by then, Ruff stands in until it does. */
 const patienceMs = 20_000;
 
-export function servePython(
-  model: monaco.editor.ITextModel,
-  { slug, python: contract }: KataContract,
-  ruff: Ruff,
-  onState: (state: TypeState) => void,
-): PythonService {
+export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, task: CheckerTask): PythonService {
+  const { slug, language, formatter: ruff } = task;
+  const contract = task.contract ?? undefined;
+  const onState = (state: TypeState) => task.onState({ ...state, checker: 'Python' });
   const stub = { module: pythonModuleOf(slug), text: contract ?? standInStub };
   const importable = importableModules(stub.module, contract);
   const required = requiredNames(contract ?? '');
@@ -59,7 +56,7 @@ export function servePython(
   };
   const showSyntax = async () => {
     const version = model.getVersionId();
-    const errors = await ruff.ask<SyntaxProblem[]>({ kind: 'check', source: model.getValue() });
+    const errors = await ruff.ask<SyntaxProblem[]>({ kind: 'check', source: model.getValue(), language });
     if (!isCurrent(version) || state.kind === 'ready') return;
     const problems = mark(errors ?? []);
     report(errors ? { kind: 'syntax-only', problems } : { kind: 'unavailable' });
@@ -85,7 +82,7 @@ export function servePython(
   };
   window.addEventListener('online', retry);
 
-  const help = providePythonHelp((method, params) => opened.ask(method, params), {
+  const help = providePythonHelp(monaco, (method, params) => opened.ask(method, params), {
     modules: importable,
     withheld: required,
   });

@@ -1,11 +1,11 @@
 /** Python's colours and indentation: Monaco's own, adjusted to match our TypeScript. Client only. */
-import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { conf, language } from 'monaco-editor/languages/definitions/python/python.js';
+import type { monaco, Monaco } from './monaco.ts';
 import { tabbedLines } from './python-text.ts';
 
-const { IndentAction } = monaco.languages;
-
-export const pythonConfiguration: monaco.languages.LanguageConfiguration = {
+export const pythonConfiguration = ({
+  languages: { IndentAction },
+}: Monaco): monaco.languages.LanguageConfiguration => ({
   ...conf,
   onEnterRules: [
     // Monaco's rule misses a heading that spans lines or ends in a comment.
@@ -16,7 +16,7 @@ export const pythonConfiguration: monaco.languages.LanguageConfiguration = {
       action: { indentAction: IndentAction.Outdent },
     },
   ],
-};
+});
 
 /** Monaco's list includes every built-in, and so colours the `id` of `self.id`. */
 const keywords = `False None True and as assert async await break class continue def del elif else except finally for
@@ -39,14 +39,10 @@ export const pythonTokens: monaco.languages.IMonarchLanguage = {
 };
 
 /** Turns pasted tabs into spaces, because Python refuses a block that mixes them with the spaces typed later. */
-export function indentPastesWithSpaces(editor: monaco.editor.ICodeEditor): void {
-  editor.onDidPaste(() => {
-    const model = editor.getModel();
-    if (model?.getLanguageId() !== 'python') return;
-    const edits = tabbedLines(model.getValue()).map(({ line, indentation }) => ({
-      range: new monaco.Range(line, 1, line, indentation.length + 1),
-      text: indentation.replaceAll('\t', '    '),
-    }));
-    if (edits.length > 0) editor.executeEdits('paste', edits);
-  });
+export function indentWithSpaces(editor: monaco.editor.ICodeEditor): void {
+  const edits = tabbedLines(editor.getValue()).map(({ line, indentation }) => ({
+    range: { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: indentation.length + 1 },
+    text: indentation.replaceAll('\t', '    '),
+  }));
+  if (edits.length > 0) editor.executeEdits('paste', edits);
 }

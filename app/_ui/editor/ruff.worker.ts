@@ -2,18 +2,11 @@
 import binary from '@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm';
 import { formatPython, syntaxErrorsIn } from '../../../content/source/format-python.ts';
 import { countPythonLines, ruffIsSound, startRuff } from '../../../content/source/python-line-count.ts';
-
-export type RuffQuestion = { source: string } & ({ kind: 'format' | 'check' } | { kind: 'count'; name: string });
-
-export interface RuffReply {
-  answer: unknown;
-  /** The worker must not be asked again. */
-  spent: boolean;
-}
+import type { FormatterQuestion, FormatterReply } from './ask-formatter.ts';
 
 const started = fetch(new URL(binary, import.meta.url)).then(async (file) => startRuff(await file.arrayBuffer()));
 
-function replyTo(question: RuffQuestion): RuffReply {
+function replyTo(question: FormatterQuestion): FormatterReply {
   const { kind, source } = question;
   try {
     if (kind === 'count') return { answer: countPythonLines(source, question.name), spent: !ruffIsSound() };
@@ -24,10 +17,10 @@ function replyTo(question: RuffQuestion): RuffReply {
   }
 }
 
-self.addEventListener('message', ({ data, ports: [port] }: MessageEvent<RuffQuestion>) => {
+self.addEventListener('message', ({ data, ports: [port] }: MessageEvent<FormatterQuestion>) => {
   const replying = started.then(
     () => replyTo(data),
-    (): RuffReply => ({ answer: null, spent: true }),
+    (): FormatterReply => ({ answer: null, spent: true }),
   );
   void replying.then((reply) => port!.postMessage(reply));
 });

@@ -17,7 +17,7 @@ interface SourceViewProps {
 const linePx = 20;
 const aroundPx = 30;
 
-const load = async () => (await loadEditor()).mountSource;
+const load = async ({ language }: SourceOptions) => (await loadEditor(language)).mountSource;
 
 export function SourceView({ options, onReady }: SourceViewProps) {
   const { container, state, retry } = useMounted(load, options, onReady);

@@ -31,7 +31,8 @@ const hasSpoken = (worker: Worker): Promise<boolean> =>
     worker.addEventListener('error', answer(false), { signal: listening.signal });
   });
 
-const untilOnline = (): Promise<void> =>
+/** Resolves when a failed download is worth another try. */
+export const untilOnline = (): Promise<void> =>
   new Promise((resolve) => {
     const done = () => {
       clearTimeout(timer);

@@ -2,8 +2,8 @@
 import { counted } from '../../../contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
 
-/** `checker` is TypeScript unless it is given. */
-export type TypeState = { checker?: 'Python' } & (
+/** `checker` is the language's name, unless TypeScript checks it. */
+export type TypeState = { checker?: string } & (
   | { kind: 'starting' }
   /** `problems` counts the solution's syntax and type errors. `contract` lists its missing or mistyped exports. */
   | { kind: 'ready'; problems: number; contract: readonly ContractProblem[] }
@@ -33,7 +33,7 @@ export function describeContract(state: TypeState): string | null {
   if (state.kind !== 'ready' || state.contract.length === 0) return null;
   const missing = state.contract.filter(({ kind }) => kind === 'missing').map(({ name }) => name);
   const differing = state.contract.filter(({ kind }) => kind === 'differs').map(({ name }) => name);
-  const offered = state.checker === 'Python' ? 'defined' : 'exported';
+  const offered = state.checker ? 'defined' : 'exported';
   const sentences = [
     missing.length > 0 ? `${list(missing)} ${missing.length === 1 ? 'is' : 'are'} not ${offered} yet` : null,
     differing.length > 0 ? `${list(differing)} ${differing.length === 1 ? 'has' : 'have'} the wrong type` : null,

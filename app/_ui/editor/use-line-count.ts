@@ -3,8 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { LineCount } from '../../../content/source/line-count.ts';
 import type { Language } from '../../../contract/languages.ts';
-import { openRuff } from './ask-ruff.ts';
-import { createWorker } from './editor-files.ts';
+import { openFormatter, type Formatter } from './ask-formatter.ts';
 
 /** How long after the last keystroke the count starts. */
 const pauseMs = 150;
@@ -14,45 +13,19 @@ const pauseMs = 150;
  */
 export function useLineCount(name: string | null, language: Language, source: string | undefined): LineCount | null {
   const [count, setCount] = useState<LineCount | null>(null);
-  const counter = useRef<Counter | null>(null);
+  const formatter = useRef<Formatter | null>(null);
   useEffect(() => {
-    if (name === null) return;
-    const made = (language === 'python' ? countWithRuff : countWithPrettier)(name, language, setCount);
-    counter.current = made;
+    const opened = (formatter.current = openFormatter(language));
     return () => {
-      made.stop();
-      counter.current = null;
+      opened.stop();
       setCount(null);
     };
-  }, [name, language]);
+  }, [language]);
   useEffect(() => {
     if (name === null || source === undefined) return;
-    const timer = setTimeout(() => counter.current?.count(source), pauseMs);
+    const ask = () => void formatter.current?.ask<LineCount>({ kind: 'count', source, language, name }).then(setCount);
+    const timer = setTimeout(ask, pauseMs);
     return () => clearTimeout(timer);
   }, [name, language, source]);
   return count;
 }
-
-interface Counter {
-  count(source: string): void;
-  stop(): void;
-}
-
-type StartCounter = (name: string, language: Language, onCount: (count: LineCount | null) => void) => Counter;
-
-const countWithPrettier: StartCounter = (name, language, onCount) => {
-  const worker = createWorker('prettier.worker.js', 'line-count');
-  worker.addEventListener('message', ({ data }: MessageEvent<LineCount>) => onCount(data));
-  return {
-    count: (source) => worker.postMessage({ kind: 'count', source, language, name }),
-    stop: () => worker.terminate(),
-  };
-};
-
-const countWithRuff: StartCounter = (name, _, onCount) => {
-  const ruff = openRuff();
-  return {
-    count: (source) => void ruff.ask<LineCount>({ kind: 'count', source, name }).then(onCount),
-    stop: ruff.stop,
-  };
-};

@@ -14,7 +14,7 @@ interface Mounted {
  * again.
  */
 export function useMounted<Options, Handle extends { dispose(): void }>(
-  load: () => Promise<Mount<Options, Handle>>,
+  load: (options: Options) => Promise<Mount<Options, Handle>>,
   options: Options,
   onReady?: (handle: Handle) => void,
 ): Mounted {
@@ -28,7 +28,7 @@ export function useMounted<Options, Handle extends { dispose(): void }>(
   useEffect(() => {
     let gone = false;
     let handle: Handle | null = null;
-    load().then(
+    load(latest.current.options).then(
       (mount) => {
         if (gone || !container.current) return;
         handle = mount(container.current, latest.current.options);

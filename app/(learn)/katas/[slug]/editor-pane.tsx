@@ -9,6 +9,7 @@ import { buttonClass } from '../../../_ui/button.tsx';
 import { CodeEditor } from '../../../_ui/editor/code-editor.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { panelItem } from '../../../_ui/shell/disclosure.tsx';
+import { AwaitedLanguage } from './awaited-language.tsx';
 import { EditorFoot } from './editor-foot.tsx';
 import { EditorMenu } from './editor-menu.tsx';
 import { ResetDialog } from './reset-dialog.tsx';
@@ -26,20 +27,20 @@ export interface EditorTabs {
 interface EditorPaneProps {
   solution: Solution;
   kata: Kata;
-  /** The starter for the current language. */
-  starter: string;
+  /** Whether the language's texts wait for the server. */
+  unreachable: boolean;
   tabs: EditorTabs;
   /** Whether the viewer is open over it. */
   covered: boolean;
 }
 
-export function EditorPane({ solution, kata, starter, tabs, covered }: EditorPaneProps) {
-  const { language, editor, ready } = solution;
+export function EditorPane({ solution, kata, unreachable, tabs, covered }: EditorPaneProps) {
+  const { language, editor, ready, starter, awaited } = solution;
   const [asking, setAsking] = useState(false);
   const [wasReset, setWasReset] = useState<Language | null>(null);
   const { shown, onShow, argumentField } = tabs;
   const reset = () => {
-    editor.current?.replace(language, starter);
+    editor.current?.replace(starter);
     setWasReset(language);
     setAsking(false);
   };
@@ -82,7 +83,12 @@ export function EditorPane({ solution, kata, starter, tabs, covered }: EditorPan
       </div>
       {/* Never unmounted, so Monaco keeps its position, undo history and language service. */}
       <div className={inCode ? 'flex min-h-0 flex-1 flex-col' : 'hidden'}>
-        <CodeEditor options={() => solution.editorOptions(settings)} onReady={solution.onReady} />
+        <CodeEditor
+          language={solution.first}
+          options={() => solution.editorOptions(settings)}
+          onReady={solution.onReady}
+          cover={awaited && <AwaitedLanguage language={language} failed={awaited.failed || unreachable} />}
+        />
         <TypesLine solution={solution} />
         <EditorFoot solution={solution} kata={kata} vimRef={vimRef} />
       </div>
@@ -91,7 +97,7 @@ export function EditorPane({ solution, kata, starter, tabs, covered }: EditorPan
           ref={argumentField}
           value={argumentOf(solution.prose)}
           pasteOff={solution.pasteOff}
-          readOnly={!ready}
+          readOnly={!solution.isOpen}
           onChange={(argument) => solution.write({ argument })}
           onPasteRefused={solution.refusePaste}
         />
@@ -101,7 +107,7 @@ export function EditorPane({ solution, kata, starter, tabs, covered }: EditorPan
           Pasting is disabled in this attempt.
         </p>
       )}
-      {asking && (
+      {asking && ready && (
         <ResetDialog
           file={fileNameIn(language, 'solution')}
           beginning={beginning}
@@ -119,7 +125,7 @@ function LanguageSelect({ languages, solution }: { languages: readonly Language[
       <select
         aria-label="Language"
         value={solution.language}
-        disabled={!solution.ready}
+        disabled={!solution.isOpen}
         onChange={(event) => solution.choose(languageSchema.parse(event.target.value))}
       >
         {languages.map((name) => (

@@ -62,7 +62,9 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const language = attempt?.draft ? null : (asked.language ?? (await selectLastLanguage(actor, kata)));
   const shown = texts.kind === 'shown' ? texts : null;
   const opening = workOf(kata, { ...work, language: language ?? work.language });
-  const wanted = [opening.language, cookieStore.get(textsCookie)?.value];
+  const languages = [opening.language, cookieStore.get(textsCookie)?.value];
+  const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
+  const starters = opening.language && carried[opening.language]?.starters;
   return (
     <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
       <Workbench
@@ -70,10 +72,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}
         kata={kata}
         attempt={attempt && pageAttemptOf(kata, attempt)}
-        work={opening}
-        starters={attempt?.mode === 'from-memory' ? texts.signatures : (shown?.starters ?? {})}
-        contracts={shown?.contracts ?? {}}
-        texts={shown ? renderTexts(kata, shown, wanted) : {}}
+        work={{ ...opening, sources: { ...starters, ...opening.sources } }}
+        texts={carried}
         attempts={attempts}
         onward={await selectOnward(actor, attempts[0])}
         extraMinutes={extraMinutes}

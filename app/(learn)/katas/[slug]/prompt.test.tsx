@@ -60,10 +60,25 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
 
 test('a page carries the texts of only the families that it wants', async () => {
   const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
-  const carried = (...wanted: unknown[]) => Object.keys(renderTexts(kata, texts, wanted));
-  expect(carried('javascript', 'no language')).toEqual(['typescript', 'javascript']);
-  expect(carried('python', undefined)).toEqual(['python']);
-  expect(carried('typescript', 'python')).toEqual(kata.languages);
+  const carried = (...languages: unknown[]) =>
+    renderTexts(kata, { kind: 'shown', ...texts }, { languages, fromMemory: false });
+  expect(Object.keys(carried('javascript', 'no language'))).toEqual(['typescript', 'javascript']);
+  expect(Object.keys(carried('typescript', 'python'))).toEqual(kata.languages);
+  const { contracts, starters } = texts;
+  expect(carried('python', undefined)).toEqual({
+    python: { rendered: expect.anything(), contract: contracts.python, starters: { python: starters.python } },
+  });
+});
+
+test('from memory a page carries only the signatures, which also replace the starter in overtime', async () => {
+  const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
+  const { signatures } = texts;
+  const needs = { languages: ['python'], fromMemory: true };
+  const starters = { python: signatures.python };
+  expect(renderTexts(kata, { kind: 'hidden', message: '', signatures }, needs)).toEqual({
+    python: { rendered: null, contract: null, starters },
+  });
+  expect(renderTexts(kata, { kind: 'shown', ...texts }, needs).python?.starters).toEqual(starters);
 });
 
 test('code keeps its colours, and a browser’s translator leaves it and quotations alone', () => {

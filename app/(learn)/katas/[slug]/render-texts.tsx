@@ -1,19 +1,34 @@
-/** Renders a kata's prompt, contract and hints in the words of the languages that a page needs. */
+/** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
 import { textsIn, type KataTexts } from '../../../../content/kata-files/read-kata.ts';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageRecords, type Language } from '../../../../contract/languages.ts';
+import type { SeenTexts } from '../../../_server/attempt/queries.ts';
 import { Markdown } from './markdown.tsx';
 import { promptParts } from './prompt.tsx';
-import type { RenderedTexts, WorkbenchProps } from './workbench-props.ts';
+import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';
 
-/** Covers the family of each `wanted` language. A family shares one object, which React sends once. */
-export function renderTexts(kata: Kata, texts: KataTexts, wanted: readonly unknown[]): WorkbenchProps['texts'] {
+interface Needs {
+  /** Each brings its whole family. */
+  languages: readonly unknown[];
+  /** The signatures replace the starters. They do so even in overtime, which hides nothing. */
+  fromMemory: boolean;
+}
+
+/** A family shares one object, which React sends once. */
+export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory }: Needs): TextsByLanguage {
+  const shown = seen.kind === 'shown' ? seen : null;
+  const starters = shown && !fromMemory ? shown.starters : seen.signatures;
+  const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => ({
+    rendered: shown && render({ ...shown, ...textsIn(first, kata.slug, shown) }, first),
+    contract: shown?.contracts[first] ?? null,
+    starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
+  });
   const families = Map.groupBy(kata.languages, (language) => languageRecords[language].family);
   return Object.fromEntries(
     [...families.values()].flatMap((family) => {
-      if (!family.some((language) => wanted.includes(language))) return [];
-      const rendered = render({ ...texts, ...textsIn(family[0]!, kata.slug, texts) }, family[0]!);
-      return family.map((language) => [language, rendered]);
+      if (!family.some((language) => languages.includes(language))) return [];
+      const texts = textsOf(family);
+      return family.map((language) => [language, texts]);
     }),
   );
 }

@@ -101,7 +101,7 @@ function useEditorFirst(kata: Kata, language: Language, start: (mode: Mode) => P
       loading.current = null;
       void fetchAhead(filesAhead(language, countsLines), leaving.signal);
     };
-    loading.current = loadEditor().then(finish, finish);
+    loading.current = loadEditor(language).then(finish, finish);
     return () => leaving.abort();
   }, [language, countsLines]);
   const begin = async (mode: Mode) => {

@@ -117,14 +117,13 @@ function judgedIn({ submission: { followed } }: BenchState['jobs']) {
 /** Maps the lines of a job's source to the editor's current text. */
 function linksInto({ solution, active }: BenchState, front: Front<PaneName>): LinksOf {
   return (subject) => {
-    const difference = compareLines(subject.source, solution.sources[subject.language] ?? subject.source);
+    const difference = compareLines(subject.source, solution.sources[subject.language] ?? '');
     return {
       edited: active ? difference.edited : 0,
       lineNow: (line) => (active ? difference.lineNow(line) : null),
       onReveal: (line, column) => {
-        if (subject.language !== solution.language) solution.choose(subject.language);
         front.showNow('code');
-        solution.editor.current?.reveal(line, column);
+        solution.reveal(subject.language, line, column);
       },
     };
   };

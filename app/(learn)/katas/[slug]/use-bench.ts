@@ -11,6 +11,7 @@ import { lacksArgument } from './lacks-argument.ts';
 import { useRemarks } from './use-followed-submission.ts';
 import { useJobs } from './use-jobs.ts';
 import { useSolution } from './use-solution.ts';
+import { useKeptTexts } from './use-texts.tsx';
 import type { WorkbenchProps } from './workbench-props.ts';
 
 export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
@@ -21,14 +22,16 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const onAttempt = (news: AttemptNews) => {
     setTold(news);
     // The same applies if it expired before the editor opened, even though a stale page shows it as open.
-    if (!solution.ready && news.state.kind === 'ended' && given?.state.kind !== 'ended') setMayContinue(asked.overtime);
+    if (!solution.isOpen && news.state.kind === 'ended' && given?.state.kind !== 'ended')
+      setMayContinue(asked.overtime);
   };
+  const texts = useKeptTexts(props.texts);
   const solution = useSolution({
     owner: { account, attempt: given?.id ?? '' },
     kata,
     server: given?.draft ?? null,
     work: props.work,
-    contracts: props.contracts,
+    materials: texts,
     pasteOff: given !== null && isFromMemory(given),
     onAttempt,
   });
@@ -53,6 +56,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const row = props.attempts.find(({ id }) => id === attempt?.id) ?? null;
   const passed = row?.passed != null;
   return {
+    texts,
     solution,
     controls,
     jobs,

@@ -19,19 +19,19 @@ export function useShownSubmission(
 }
 
 /** Marks the line that a verdict points to, if that line still exists. Monaco then moves the marker with the text. */
-export function useRemarks({ editor, ready }: Solution, followed: Followed<SubmissionState> | null): void {
+export function useRemarks({ editor, ready, language }: Solution, followed: Followed<SubmissionState> | null): void {
   const done = followed?.state.kind === 'done' ? followed : null;
   useEffect(() => {
     const handle = editor.current;
     if (!ready || !handle) return;
     handle.clearRemarks();
-    if (done?.state.kind !== 'done') return;
+    if (done?.state.kind !== 'done' || done.subject.language !== language) return;
     const { subject, state } = done;
     const { verdict } = state;
     const place = lineOf(verdict);
     if (!place || (verdict.kind !== 'crashed' && verdict.kind !== 'rejected')) return;
-    const line = compareLines(subject.source, handle.source(subject.language)).lineNow(place.line);
+    const line = compareLines(subject.source, handle.source(language) ?? '').lineNow(place.line);
     const message = `${headingOf(verdict)}: ${explainEnding(verdict)}`;
-    if (line !== null) handle.remark(subject.language, [{ line, column: place.column, message }]);
-  }, [editor, ready, done]);
+    if (line !== null) handle.remark([{ line, column: place.column, message }]);
+  }, [editor, ready, language, done]);
 }

@@ -1,28 +1,29 @@
 'use client';
 /** The learner's work in the editor: one source per language, the prose beside them, and whether all of it is saved. */
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { lineLimitOf } from '../../../../content/source/line-limit.ts';
 import type { AttemptNews } from '../../../../contract/attempt-events.ts';
 import type { Prose } from '../../../../contract/draft.ts';
-import { languages, type Language } from '../../../../contract/languages.ts';
+import { languageRecords, type Language } from '../../../../contract/languages.ts';
 import type { Work } from '../../../../contract/newest-draft.ts';
 import type { DraftContent, ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import type { CopyOwner } from '../../../_ui/draft/local-copy.ts';
 import { useDraft } from '../../../_ui/draft/use-draft.ts';
-import { standInContract } from '../../../_ui/editor/contract.ts';
 import type { FormatReport } from '../../../_ui/editor/format-report.ts';
-import type { EditorHandle, EditorOptions } from '../../../_ui/editor/mount-editor.ts';
+import { knowsLanguage } from '../../../_ui/editor/load-editor.ts';
+import type { EditorHandle, EditorOptions, Materials } from '../../../_ui/editor/mount-editor.ts';
 import type { EditorSettings } from '../../../_ui/editor/settings.ts';
 import type { TabState } from '../../../_ui/editor/tab-key.ts';
 import type { TypeState } from '../../../_ui/editor/type-state.ts';
+import { useLanguageScript } from '../../../_ui/editor/use-language-script.ts';
 
 export interface SolutionSettings {
   owner: CopyOwner;
   kata: { slug: string; languages: readonly Language[] };
   server: ServerDraft | null;
   work: Work;
-  /** The text of the kata's contract per language; empty if they are hidden. */
-  contracts: Partial<Record<Language, string>>;
+  /** Only for the languages whose texts have arrived. */
+  materials: Partial<Record<Language, Materials>>;
   pasteOff: boolean;
   onAttempt(news: AttemptNews): void;
 }
@@ -32,14 +33,14 @@ export interface Cursor {
   column: number;
 }
 
-export function useSolution({ owner, kata, server, work, contracts, pasteOff, onAttempt }: SolutionSettings) {
+export function useSolution({ owner, kata, server, work, materials, pasteOff, onAttempt }: SolutionSettings) {
   const editor = useRef<EditorHandle | null>(null);
   /** The same as `editor.current`, for effects that must run once the editor exists. */
   const [mounted, setMounted] = useState<EditorHandle | null>(null);
   // The draft of a kata with code always has a language; only the types allow for prose.
   const first = work.language ?? kata.languages[0]!;
   const [language, setLanguage] = useState(first);
-  const [sources, setSources] = useState(work.sources);
+  const [written, setWritten] = useState(work.sources);
   const [prose, setProse] = useState(work.prose);
   const [cursor, setCursor] = useState<Cursor>({ line: 1, column: 1 });
   const [tab, setTab] = useState<TabState>('indents');
@@ -51,12 +52,31 @@ export function useSolution({ owner, kata, server, work, contracts, pasteOff, on
   /** True while the editor receives another editor's text, which must not count as the learner's change. */
   const given = useRef(false);
 
+  const scriptFailed = useLanguageScript(mounted && language);
+  /** Undefined until both the language's texts and its script have arrived. */
+  const materialsOf = (of: Language) => (knowsLanguage(of) ? materials[of] : undefined);
+  const arrived = materialsOf(language);
+  /** The place to reveal once the chosen language arrives. */
+  const wantedPlace = useRef<{ line: number; column?: number } | null>(null);
+  useLayoutEffect(() => {
+    if (!mounted || !arrived) return;
+    mounted.show(language, arrived);
+    if (wantedPlace.current) mounted.reveal(wantedPlace.current.line, wantedPlace.current.column);
+    wantedPlace.current = null;
+  }, [mounted, language, arrived]);
+  /** The caller may use the editor before the next render, so this switches at once if it can. */
+  const switchTo = (chosen: Language) => {
+    setLanguage(chosen);
+    wantedPlace.current = null;
+    const its = materialsOf(chosen);
+    if (its) editor.current?.show(chosen, its);
+  };
+
   const show = (content: DraftContent, beside: Work['sources']) => {
     given.current = true;
     try {
       const shown = content.language ?? first;
-      setLanguage(shown);
-      editor.current?.show(shown);
+      switchTo(shown);
       for (const of of kata.languages) {
         const source = of === shown ? content.source : beside[of];
         if (source !== undefined && editor.current?.source(of) !== source) editor.current?.take(of, source);
@@ -77,21 +97,22 @@ export function useSolution({ owner, kata, server, work, contracts, pasteOff, on
     const opened = await draft.open();
     if (!opened) return null;
     const shown = opened.shown ?? first;
-    const all = everySource(opened.sources);
-    setSources(opened.sources);
+    // If that language has yet to arrive, the editor waits for it in one that has.
+    const opening = [shown, ...kata.languages].find(materialsOf)!;
+    setWritten(opened.sources);
     setLanguage(shown);
     setProse(opened.prose);
     setRecovered(opened.recovered);
     return {
-      contract: { slug: kata.slug, api: contracts.typescript ?? standInFor(kata.slug, all), python: contracts.python },
-      languages: kata.languages,
-      language: shown,
-      sources: all,
+      slug: kata.slug,
+      language: opening,
+      materials: materialsOf(opening)!,
+      sources: opened.sources,
       pasteOff,
       counted: lineLimitOf(kata.slug)?.function ?? null,
       settings,
       onChange: (of, source) => {
-        setSources((before) => ({ ...before, [of]: source }));
+        setWritten((before) => ({ ...before, [of]: source }));
         setPasteRefused(false);
         setFormat((report) => (report?.source === source ? report : null));
         if (!given.current) changed.current({ language: of, source });
@@ -113,9 +134,15 @@ export function useSolution({ owner, kata, server, work, contracts, pasteOff, on
   }, []);
 
   const choose = (chosen: Language) => {
-    setLanguage(chosen);
-    editor.current?.show(chosen);
+    switchTo(chosen);
     draft.look(chosen);
+  };
+
+  /** Switches to a language and selects one of its lines. */
+  const reveal = (of: Language, line: number, column?: number) => {
+    if (of !== language) choose(of);
+    if (materialsOf(of)) editor.current?.reveal(line, column);
+    else wantedPlace.current = { line, column };
   };
 
   const write = (change: Prose) => {
@@ -125,14 +152,26 @@ export function useSolution({ owner, kata, server, work, contracts, pasteOff, on
     draft.changed({ prose: next });
   };
 
+  const sources = Object.values(materials).reduce((all, { starters }) => ({ ...starters, ...all }), written);
+  const isOpen = mounted !== null && !checking;
+  const awaited = mounted && !arrived ? { failed: scriptFailed } : null;
   return {
     editor,
     mounted,
-    ready: mounted !== null && !checking,
+    /** Whether the learner can choose a language and write prose. */
+    isOpen,
+    /** Whether they can also work on the code. */
+    ready: isOpen && !awaited,
+    /** Set while the editor waits for the chosen language. */
+    awaited,
+    /** The page's own language. */
+    first,
     editorOptions,
     onReady,
     language,
     choose,
+    reveal,
+    starter: arrived?.starters[language] ?? '',
     source: sources[language],
     sources,
     prose,
@@ -141,7 +180,7 @@ export function useSolution({ owner, kata, server, work, contracts, pasteOff, on
     recovered,
     cursor,
     tab,
-    types,
+    types: awaited ? startingIn(language) : types,
     /** The result of formatting, until the next change. */
     format: format && format.source === sources[language] ? format.outcome : null,
     pasteOff,
@@ -150,12 +189,7 @@ export function useSolution({ owner, kata, server, work, contracts, pasteOff, on
   };
 }
 
-const everySource = (sources: Work['sources']) =>
-  Object.fromEntries(languages.map((language) => [language, sources[language] ?? ''])) as Record<Language, string>;
-
-/** Builds a stand-in for a hidden contract from the first source that imports types from it. */
-const standInFor = (slug: string, sources: Record<Language, string>): string =>
-  languages.map((language) => standInContract(slug, sources[language])).find((contract) => contract !== '') ?? '';
+const startingIn = (language: Language): TypeState => ({ kind: 'starting', checker: languageRecords[language].name });
 
 /** The argument in a draft's prose; empty if there is none. */
 export function argumentOf(prose: Prose | null): string {

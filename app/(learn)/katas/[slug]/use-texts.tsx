@@ -1,28 +1,47 @@
 'use client';
-import { useEffect } from 'react';
+/** A page carries a kata's texts only for the languages in use. These hooks fetch those of another, and keep them. */
+import { useEffect, useState } from 'react';
 import type { Language } from '../../../../contract/languages.ts';
 import { useRefresh } from '../../../_ui/use-refresh.ts';
+import { AwaitedLanguage } from './awaited-language.tsx';
 import { textsCookieText } from './texts-cookie.ts';
-import type { RenderedTexts, WorkbenchProps } from './workbench-props.ts';
+import type { RenderedTexts, TextsByLanguage } from './workbench-props.ts';
+
+const someRendered = (texts: TextsByLanguage): RenderedTexts | null => Object.values(texts)[0]?.rendered ?? null;
+
+/** Adds what earlier renders carried, so that a switch back needs no connection. Hiding or revealing drops that. */
+export function useKeptTexts(carried: TextsByLanguage): TextsByLanguage {
+  const [kept, keep] = useState({ carried, all: carried });
+  if (kept.carried === carried) return kept.all;
+  const alike = (someRendered(kept.all) === null) === (someRendered(carried) === null);
+  const all = alike ? { ...kept.all, ...carried } : carried;
+  keep({ carried, all });
+  return all;
+}
+
+/** A refresh may come without the texts, if another tab has changed the cookie or it has expired. */
+const askAgainMs = 10_000;
 
 /**
- * The kata's texts in one language, or null while they are hidden. If the page lacks them, a refresh fetches them.
- * Until then, which may be long offline, the learner reads the prompt that the page has, and the plain contract.
+ * What a learner reads in one language; null while it is hidden. If the page lacks that language, a refresh fetches it,
+ * and `unreachable` says whether that waits for the server. Until then, the learner reads the prompt that the page has.
  */
-export function useTexts({ texts, contracts }: WorkbenchProps, language: Language): RenderedTexts | null {
-  const { refresh } = useRefresh();
-  const standIn = texts[language] ? undefined : Object.values(texts)[0];
-  const lacking = standIn !== undefined;
+export function useTexts(all: TextsByLanguage, language: Language) {
+  const { refresh, unreachable } = useRefresh();
+  const texts = all[language];
+  const lacking = texts === undefined;
   useEffect(() => {
     if (!lacking) return;
-    document.cookie = textsCookieText(language);
-    refresh();
+    const ask = () => {
+      document.cookie = textsCookieText(language);
+      refresh();
+    };
+    ask();
+    const asking = setInterval(ask, askAgainMs);
+    return () => clearInterval(asking);
   }, [lacking, language, refresh]);
-  if (!lacking) return texts[language] ?? null;
-  const contract = (
-    <pre tabIndex={0} translate="no">
-      <code translate="no">{contracts[language]}</code>
-    </pre>
-  );
-  return { ...standIn, contract };
+  if (texts) return { texts: texts.rendered, unreachable: false };
+  const standIn = someRendered(all);
+  const contract = <AwaitedLanguage language={language} failed={unreachable} />;
+  return { texts: standIn && { ...standIn, contract }, unreachable };
 }

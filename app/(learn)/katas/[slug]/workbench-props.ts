@@ -9,6 +9,7 @@ import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
 import type { NoteHint } from '../../../_ui/attempt/send-hints.ts';
 import type { AttemptActions } from '../../../_ui/attempt/use-attempt.ts';
 import type { StartActions } from '../../../_ui/attempt/use-start.ts';
+import type { Materials } from '../../../_ui/editor/mount-editor.ts';
 import type { PromptParts } from '../../../_ui/prompt/prompt-view.tsx';
 import type { Person } from '../../../_ui/shell/account-menu.tsx';
 import type { Asked } from './asked.ts';
@@ -23,6 +24,14 @@ export interface RenderedTexts {
   hints: readonly ReactNode[];
 }
 
+/** Everything of a kata that differs between families of languages. */
+export interface FamilyTexts extends Materials {
+  /** Null while they are hidden. */
+  rendered: RenderedTexts | null;
+}
+
+export type TextsByLanguage = Partial<Record<Language, FamilyTexts>>;
+
 export interface WorkbenchProps {
   account: string;
   person: Person;
@@ -31,11 +40,8 @@ export interface WorkbenchProps {
   attempt: PageAttempt | null;
   /** The editor's initial contents. */
   work: Work;
-  starters: Partial<Record<Language, string>>;
-  /** Each language's contract, for the editor. Empty while they are hidden. */
-  contracts: Partial<Record<Language, string>>;
-  /** Only for the languages in use: see `useTexts`. Empty while they are hidden. */
-  texts: Partial<Record<Language, RenderedTexts>>;
+  /** Only for the languages in use: see `useTexts`. */
+  texts: TextsByLanguage;
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
   onward: Onward | null;

@@ -100,7 +100,10 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
   const { solution, controls, jobs, row } = bench;
   const [dock, setDock] = useState(page.layout.dock);
   const [chosen, choose] = useState<Language | null>(null);
-  const texts = useTexts(page, bench.active ? solution.language : (chosen ?? firstLanguage(page)));
+  const { texts, unreachable } = useTexts(
+    bench.texts,
+    bench.active ? solution.language : (chosen ?? firstLanguage(page)),
+  );
   const prompt = (
     <PromptPane
       shown={texts}
@@ -116,7 +119,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       <EditorPane
         solution={solution}
         kata={kata}
-        starter={page.starters[solution.language] ?? ''}
+        unreachable={unreachable}
         tabs={commands.editorTabs}
         covered={commands.viewed !== null}
       />

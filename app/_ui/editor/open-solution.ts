@@ -1,0 +1,40 @@
+/** The workbench's solution in one language: its model, with a checker and a formatter. Client only. */
+import { openFormatter } from './ask-formatter.ts';
+import { solutionPath } from './contract.ts';
+import type { FormatReport } from './format-report.ts';
+import { provideFormatter } from './formatter.ts';
+import { supportOf, type CheckerTask } from './language-support.ts';
+import { editedAs, monaco } from './monaco.ts';
+
+export interface OpenSolution {
+  model: monaco.editor.ITextModel;
+  /** Checks the current text. `onState` gets the result. */
+  examine(): void;
+  dispose(): void;
+}
+
+interface SolutionTask extends Omit<CheckerTask, 'formatter'> {
+  /** The function whose length the judge limits, if any. */
+  counted: string | null;
+  onFormat(report: FormatReport): void;
+}
+
+export function openSolution(task: SolutionTask): OpenSolution {
+  const { language, sources } = task;
+  const support = supportOf(language);
+  const formatter = openFormatter(language);
+  const formatting = provideFormatter(formatter, task, task.onFormat);
+  const checker = support.startChecker({ ...task, formatter });
+  const uri = monaco.Uri.parse(solutionPath(language));
+  monaco.editor.getModel(uri)?.dispose();
+  const model = monaco.editor.createModel(sources[language] ?? '', editedAs(language), uri);
+  model.updateOptions({ tabSize: support.tabSize, indentSize: 'tabSize', insertSpaces: true });
+  return {
+    model,
+    examine: () => checker.examine(model),
+    dispose() {
+      for (const part of [formatting, checker, model]) part.dispose();
+      formatter.stop();
+    },
+  };
+}

@@ -1,0 +1,21 @@
+/**
+ * The entry of Python's script, which holds all of the editor's Python. Nothing in it may import Monaco or zod, except
+ * their types. Client only.
+ */
+import type { SupportFor } from './language-support.ts';
+import { servePython, type PythonService } from './python-service.ts';
+import { indentWithSpaces, pythonConfiguration, pythonTokens } from './python-syntax.ts';
+
+export const supportFor: SupportFor = (monaco) => ({
+  configuration: pythonConfiguration(monaco),
+  tokens: pythonTokens,
+  tabSize: 4,
+  afterPaste: indentWithSpaces,
+  startChecker(task) {
+    let service: PythonService | undefined;
+    return {
+      examine: (model) => (service ??= servePython(monaco, model, task)).examine(),
+      dispose: () => service?.dispose(),
+    };
+  },
+});

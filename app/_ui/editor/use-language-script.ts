@@ -1,0 +1,28 @@
+'use client';
+import { useEffect, useState } from 'react';
+import type { Language } from '../../../contract/languages.ts';
+import { loadEditor } from './load-editor.ts';
+import { untilOnline } from './start-worker.ts';
+
+/**
+ * Loads the editor's script for a language, and tries again until it arrives. Renders after each try, and returns
+ * whether the last one failed.
+ */
+export function useLanguageScript(language: Language | null): boolean {
+  const [tried, setTried] = useState<{ language: Language; failed: boolean } | null>(null);
+  useEffect(() => {
+    if (language === null) return;
+    let wanted = true;
+    const load = async () => {
+      while (wanted) {
+        const failed = !(await loadEditor(language).catch(() => null));
+        if (wanted) setTried({ language, failed });
+        if (!failed) return;
+        await untilOnline();
+      }
+    };
+    void load();
+    return () => void (wanted = false);
+  }, [language]);
+  return tried?.language === language && tried.failed;
+}
