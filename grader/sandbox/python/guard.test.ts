@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const python = await loadPyodide({ env: { PYTHONHASHSEED: '0' } });
-for (const file of [...globSync(here('runtime/guard*.py')), ...globSync(here('testing/guard_*.py'))])
+for (const file of [...globSync(here('runtime/*.py')), ...globSync(here('testing/guard_*.py'))])
   python.FS.writeFile(basename(file), readFileSync(file));
 python.runPython('from guard_bench import run, writable_shared_objects');
 
@@ -29,6 +29,13 @@ describe('the guard stops', () => {
 
 test('no permitted attribute leads from a module or a built-in to something that a node could change', () => {
   expect(python.runPython('writable_shared_objects()')).toBe('');
+});
+
+test.each(globSync('content/katas/*/api.pyi'))('%s lists the modules that a learner may import', (file) => {
+  const listed = /The only other modules are ([^.]+)\./.exec(readFileSync(file, 'utf8'))![1]!.split(/,\s|\sand\s/);
+  const standard = python.runPython('import guard_imports; " ".join(guard_imports.STANDARD)') as string;
+  const named = standard.split(' ').filter((name) => !/[_.]/.test(name));
+  expect(listed).toEqual([...named, 'random'].sort());
 });
 
 describe('the text of a program', () => {
