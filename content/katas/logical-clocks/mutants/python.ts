@@ -116,24 +116,6 @@ export default mutants({
     bug: '< orders tuples like words in a dictionary, so no two are concurrent.',
     edits: [['self.vector != other.vector and all(map(le, self.vector, other.vector))', 'self.vector < other.vector']],
   },
-  'uses-the-random-module': {
-    of: 'frozen-clock.py',
-    killedBy: 'same-sequence-same-trace',
-    bug: 'The random module picks the receiver.',
-    edits: [
-      ['from typing import Self', ['from random import choice as any_of', 'from typing import Self']],
-      ['node.send(choice([other', 'node.send(any_of([other'],
-    ],
-  },
-  'seeds-a-generator': {
-    of: 'lists-and-sets.py',
-    killedBy: 'randomness-decides',
-    bug: 'One draw seeds a generator, which then makes every choice.',
-    edits: [
-      ['from itertools import combinations', ['from itertools import combinations', 'from random import Random']],
-      [['def pick(count: int) -> int:', '    return int(random() * count)'], 'pick = Random(random()).randrange'],
-    ],
-  },
   'round-for-int': {
     of: 'lists-and-sets.py',
     killedBy: 'trace-well-formed',

@@ -6,6 +6,7 @@ from operator import attrgetter
 from types import CoroutineType
 from typing import Any
 
+import seeded_random
 import wire
 from life import Life
 from logical_clocks import Message, Stamp, TraceEvent
@@ -16,6 +17,7 @@ type Reader = Callable[[object], object]
 
 METHODS = {"localEvent": "local_event", "send": "send", "receive": "receive"}
 NOT_THE_MODULE = "In simulate, random is the function that it was given, not the module. Call random() for each choice"
+OWN_GENERATOR = "simulate drew from the random module. Draw every choice from the random() that it was given"
 
 
 def reader(*fields: str) -> Reader:
@@ -137,6 +139,8 @@ class Driver(Life):
                 ready.extend(map(float, reversed(wire.ask(("draws",)))))
             return ready.pop()
 
+        # The suite cannot see a generator that makes only some of the choices, if random() has seeded it.
+        seeded_random.refusal = OWN_GENERATOR
         try:
             trace = result_of("simulate", self.namespace["simulate"], processes, ticks, random)
         except AttributeError as error:
@@ -145,6 +149,7 @@ class Driver(Life):
             raise
         finally:
             running = False
+            seeded_random.refusal = None
             ready.clear()
         return ("done", [*map(read_event, trace)] if isinstance(trace, list | tuple) else foreign(trace))
 

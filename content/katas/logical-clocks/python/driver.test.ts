@@ -102,9 +102,34 @@ describe('Run', { timeout }, () => {
       changed(['return trace', 'return [Lazy(random)]']) + lazy,
       /^RuntimeError: random\(\) was called after simulate\(\) had returned/,
     ],
+    [
+      'draws from the random module',
+      `from random import randrange\n${changed([pick, 'randrange(count)'])}`,
+      /^RuntimeError: simulate drew from the random module\./,
+    ],
+    [
+      'seeds a generator from random()',
+      `from random import Random\n${changed([pick, 'int(Random(random()).random() * count)'])}`,
+      /^RuntimeError: simulate drew from the random module\./,
+    ],
     ['is async', changed(['def simulate', 'async def simulate']), /simulate\(\) returned a coroutine/],
   ])('explains a simulate that %s', async (_, source, error) => {
     expect(await run(source)).toMatchObject({ kind: 'crashed', error: expect.stringMatching(error) as string });
+  });
+
+  test('lets a subclass of Random draw from random()', async () => {
+    const dice = `from random import Random
+
+class Dice(Random):
+    def __init__(self, source):
+        super().__init__()
+        self.source = source
+
+    def random(self):
+        return self.source()
+`;
+    const source = dice + changed([pick, 'Dice(random).randrange(count)']);
+    expect(await run(source)).toMatchObject({ kind: 'ran' });
   });
 });
 

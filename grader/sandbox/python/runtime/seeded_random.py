@@ -7,6 +7,9 @@ from typing import Any
 
 import wire
 
+refusal: str | None = None
+"""Why no generator may give a number just now. A driver sets it while the kata supplies the randomness."""
+
 
 def _generator() -> random.Random:
     life = wire.life
@@ -19,7 +22,18 @@ class Random(random.Random):
     """Without a seed it draws one from the life's generator, so that two nodes do not get the same numbers."""
 
     def seed(self, a: Any = None, version: int = 2) -> None:
-        super().seed(_generator().getrandbits(64) if a is None else a, version)
+        super().seed(random.Random.getrandbits(_generator(), 64) if a is None else a, version)
+
+    # Every other method draws through these two.
+    def random(self) -> float:
+        if refusal:
+            raise RuntimeError(refusal)
+        return super().random()
+
+    def getrandbits(self, k: int, /) -> int:
+        if refusal:
+            raise RuntimeError(refusal)
+        return super().getrandbits(k)
 
 
 class SystemRandom(Random):
