@@ -71,6 +71,23 @@ test('an exception shows the learner’s own frames, innermost first', async () 
   });
 });
 
+test('an endless recursion points at the call that repeats', async () => {
+  const top = 'def innocent():\n    return 1\ndef again():\n    innocent()\n    again()';
+  expect(await judge.run(request(nodeOf(top, 'again()')))).toMatchObject({ kind: 'crashed', line: 5 });
+});
+
+test('a long error is cut, and shows it', async () => {
+  expect(await judge.run(request(nodeOf('', 'raise ValueError("x" * 401)')))).toMatchObject({
+    error: `ValueError: ${'x'.repeat(400)}…\n  line 12, in start`,
+  });
+});
+
+test('a node whose state is a plain enum’s member learns what to use', async () => {
+  const top = 'from enum import Enum\nclass Role(Enum):\n    A = "Follower"';
+  const verdict = await judge.grade({ ...request(nodeOf(top, 'self.state = Role.A')), schedules: 1 });
+  expect(JSON.stringify(verdict)).toContain('a member of the enum Role (use StrEnum or IntEnum), not');
+});
+
 test('a misused call has its line, although the node catches every error', async () => {
   const start = 'try:\n    self.env.send(self.id, None)\n    self.env.random()\nexcept BaseException:\n    pass';
   const verdict = await judge.grade(request(nodeOf('', start)));

@@ -1,12 +1,13 @@
 """Describes a learner's exception: its headline, its line, and the part of its traceback that is the learner's."""
 
 from _suggestions import _generate_suggestions  # pyright: ignore[reportMissingImports]
-from itertools import groupby
+from collections import Counter
+from itertools import dropwhile, groupby
 from types import TracebackType
 
 from wire import SOLUTION, Frame
 
-_MESSAGE_LENGTH_MAX = 300
+_MESSAGE_LENGTH_MAX = 400
 _FRAMES_MAX = 5
 
 
@@ -18,7 +19,12 @@ def failed(error: BaseException) -> Frame:
 def described(error: BaseException) -> tuple[str, int | None]:
     """The text lists the innermost frame first."""
     steps = _steps(BaseException.__traceback__.__get__(error))  # pyright: ignore[reportAttributeAccessIssue, reportOptionalMemberAccess]
-    places = [place for place, _ in groupby((step.tb_lineno, step.tb_frame.f_code.co_name) for step in steps)]
+    passed = [(step.tb_lineno, step.tb_frame.f_code.co_name) for step in steps]
+    if type(error) is RecursionError:
+        # The stack ran out in whichever call came last. The fault is in the calls that repeat.
+        counts = Counter(passed)
+        passed = [*dropwhile(lambda place: counts[place] == 1, passed)] or passed
+    places = [place for place, _ in groupby(passed)]
     lines = [f"  line {line}, in {name[:40]}" for line, name in places[:_FRAMES_MAX]]
     return "\n".join((_headline(error, steps), *lines)), places[0][0] if places else None
 
@@ -34,7 +40,9 @@ def _steps(step: TracebackType | None) -> list[TracebackType]:
 
 def _headline(error: BaseException, steps: list[TracebackType]) -> str:
     try:
-        message = "".join((str(error), ""))[:_MESSAGE_LENGTH_MAX] + _suggestion(error, steps)
+        whole = "".join((str(error), ""))
+        message = whole if len(whole) <= _MESSAGE_LENGTH_MAX else f"{whole[:_MESSAGE_LENGTH_MAX]}…"
+        message += _suggestion(error, steps)
     except BaseException:
         message = ""
     name = type(error).__name__[:60]

@@ -26,7 +26,8 @@ def foreign(value: object) -> Foreign:
     if issubclass(kind, type):
         return Foreign("a class")
     if issubclass(kind, Enum):
-        return Foreign(f"a member of the enum {name}")
+        advice = "" if issubclass(kind, str | int) else " (use StrEnum or IntEnum)"
+        return Foreign(f"a member of the enum {name}{advice}")
     return Foreign(f"{'an' if name[:1].lower() in 'aeio' else 'a'} {name}")
 
 
