@@ -70,6 +70,18 @@ test('undo and redo keep to a tab’s own edits after another tab’s text has a
   await page.keyboard.press('Control+Shift+Z');
   await expect.poll(lines).toEqual(['// theirs', '// first', '// lastMine']);
   await workbench.expectSaved('saved');
+
+  await test.step('the tab also follows into a language that its page lacks, and keeps its own text', async () => {
+    await second.page.bringToFront();
+    await expect(second.text).toContainText('// lastMine');
+    await second.choose('python');
+    await expect(second.text).toContainText('def local_event');
+    await second.typeLine('# theirs');
+    await page.bringToFront();
+    await expect(workbench.text).toContainText('# theirs');
+    await workbench.choose('typescript');
+    await expect.poll(lines).toEqual(['// theirs', '// first', '// lastMine']);
+  });
 });
 
 test('taking the other tab’s draft keeps one’s own in the history', async ({
