@@ -5,7 +5,8 @@
 import { z } from 'zod';
 
 export const languages = ['typescript', 'javascript', 'python'] as const;
-export const languageSchema = z.enum(languages);
+// Marked pure, so that the editor's files can read this table without carrying zod.
+export const languageSchema = /* @__PURE__ */ z.enum(languages);
 export type Language = z.infer<typeof languageSchema>;
 
 /** Names the judge's `Engine` that admits and runs a source, with its options. */

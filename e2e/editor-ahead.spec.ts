@@ -58,6 +58,9 @@ test('home fetches no other page ahead, and a kata’s page fetches its editor b
     await workbench.untilTyped(/TypeScript ready/);
     expect(page.workers().map((worker) => worker.url())).toContainEqual(expect.stringContaining('prettier.worker'));
     expect(editorFiles()).toEqual(needed);
+    // One schema that esbuild cannot drop would bring in all of zod, which the page has already.
+    for (const path of asked.filter((one) => /editor\/(bundle|prettier).+\.js$/.test(one)))
+      expect((await (await page.request.get(path)).text()).includes('ZodError'), path).toBe(false);
   } finally {
     stop();
   }

@@ -47,14 +47,6 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
         }));
       },
     },
-    {
-      // esbuild cannot drop the unused parts of `z`, and most of it is messages in other languages.
-      name: 'english-zod',
-      setup: (bundler) =>
-        bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({
-          contents: `export { default as en } from './en.js';`,
-        })),
-    },
   ],
 });
 

@@ -2,7 +2,6 @@
  * The entry of the editor's bundle, which holds Monaco and everything of ours that imports it. ops/editor-bundle.ts
  * builds it, and pages get it from load-editor.ts. They may import only types from these modules.
  */
-import '../zod-without-eval.ts';
 import { addLanguage } from './language-support.ts';
 import { typescriptSupport } from './typescript.ts';
 

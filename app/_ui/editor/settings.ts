@@ -5,22 +5,24 @@ import { z } from 'zod';
 export const fontSizes = [11, 12, 13, 14, 16, 18, 20, 24] as const;
 export const defaultFontSize = 13;
 
-const settingsSchema = z.object({
-  /** Null until the learner chooses: lines then wrap only in a narrow window. */
-  wordWrap: z.boolean().nullable().catch(null),
-  fontSize: z.literal(fontSizes).catch(defaultFontSize),
-  vim: z.boolean().catch(false),
-});
+// A function, so that the editor's bundle can read the sizes without carrying zod.
+const settingsSchema = () =>
+  z.object({
+    /** Null until the learner chooses: lines then wrap only in a narrow window. */
+    wordWrap: z.boolean().nullable().catch(null),
+    fontSize: z.literal(fontSizes).catch(defaultFontSize),
+    vim: z.boolean().catch(false),
+  });
 
-export type StoredSettings = z.infer<typeof settingsSchema>;
+export type StoredSettings = z.infer<ReturnType<typeof settingsSchema>>;
 export type EditorSettings = StoredSettings & { wordWrap: boolean };
 
 /** Validates the stored settings. A bad value falls back to its default without affecting the others. */
 export function readSettings(stored: string | null): StoredSettings {
   try {
-    return settingsSchema.parse(JSON.parse(stored ?? '{}'));
+    return settingsSchema().parse(JSON.parse(stored ?? '{}'));
   } catch {
-    return settingsSchema.parse({});
+    return settingsSchema().parse({});
   }
 }
 
