@@ -33,6 +33,25 @@ export const bundleExpression = memoise((specifier) =>
   expressionOf(`export { default } from ${JSON.stringify(specifier)};`),
 );
 
+/** Bundles one of the sandbox's own programs for child/start.cjs, once per process. */
+export const bundleProgram = memoise(async (file) => {
+  const result = await build({
+    entryPoints: [file],
+    absWorkingDir: sandboxFolder,
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    write: false,
+    format: 'cjs',
+    define: { 'import.meta.url': 'ownUrl' },
+    banner: { js: '"use strict";' },
+    target: 'es2024',
+    tsconfigRaw: '{}',
+    logLevel: 'silent',
+  });
+  return result.outputFiles[0]!.contents;
+});
+
 /** A module's version: the hash of its code and of our modules that it imports. Computed once per process. */
 export const hashModule = memoise(async (file) => {
   const result = await build({

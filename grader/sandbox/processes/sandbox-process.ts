@@ -45,8 +45,6 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
   const pid = await confined.pid;
   const complaints = keepLastWords(child.stderr);
   const replies = createInterface({ input: child.stdout, crlfDelay: Infinity });
-  // Writing to a dead process fails. Its close event says more than the broken pipe does.
-  child.stdin.on('error', () => undefined);
 
   const exchange: SandboxProcess['exchange'] = async (request, limits, onProgress) => {
     const end = Promise.withResolvers<Exchange>();

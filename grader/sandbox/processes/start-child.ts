@@ -1,11 +1,13 @@
 /** Starts a sandbox process behind the walls that the operating system and Node can provide. */
 import { fileURLToPath } from 'node:url';
+import { bundleProgram } from '../bundle.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import { endsWithParent } from '../confine/steps.ts';
 
 const childFile = fileURLToPath(new URL('../child/child.ts', import.meta.url));
+const startFile = fileURLToPath(new URL('../child/start.cjs', import.meta.url));
 
 /** A verdict is over in less than a second, and V8's defaults suit programs that run for much longer. */
 const engine = [
@@ -22,7 +24,7 @@ const engine = [
 
 /** Starts a process. Only the time zone is in its environment. */
 export async function startChild(): Promise<Confined> {
-  const { step } = await chooseStep();
+  const [{ step }, code] = await Promise.all([chooseStep(), bundleProgram(childFile)]);
   const reads = sandboxCode();
   const flags = [
     '--no-node-snapshot',
@@ -34,5 +36,9 @@ export async function startChild(): Promise<Confined> {
     ...(endsWithParent(step) ? [] : ['--allow-worker']),
     ...reads.map((path) => `--allow-fs-read=${path}`),
   ];
-  return startConfined(step, { command: [process.execPath, ...flags, childFile], env: { TZ: 'UTC' }, reads });
+  const command = [process.execPath, ...flags, startFile, childFile, String(code.length)] as const;
+  const confined = startConfined(step, { command, env: { TZ: 'UTC' }, reads });
+  // Writing to a dead process fails. Its close event says more than the broken pipe does.
+  confined.child.stdin.on('error', () => undefined).write(code);
+  return confined;
 }
