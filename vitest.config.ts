@@ -18,21 +18,31 @@ const content = 'content/katas/*/content.test.ts';
 const examples = 'content/examples/*/*.test.ts';
 const ignored = [examples, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
 
+/** Most code runs only briefly here, so V8's usual effort to optimise it does not pay. The sandbox does the same. */
+const briefOptimising = ['--max-inlined-bytecode-size-cumulative=300', '--invocation-count-for-turbofan=20000'];
+
 const shared = {
   allowOnly: false,
   // A process per file would take longer to load its packages than most files take to run their tests.
   isolate: false,
   // isolated-vm loads only in its own process, and only if Node starts without its snapshot.
   pool: 'forks' as const,
-  execArgv: ['--no-node-snapshot'],
+  execArgv: ['--no-node-snapshot', ...briefOptimising],
   // Only a hanging test takes this long, so no test fails because the machine is slow or busy.
   testTimeout: 120_000,
   hookTimeout: 120_000,
 };
-const freshStart = 'contract/testing/fresh-start.ts';
-/** Node loads the suites itself. Vitest turns each use of an import into a call, which slows their inner loops. */
-const suites = /\/(grader\/(sim|check|kit)|content\/katas\/[^/]+\/suite)\/(?!.*\.test\.ts$).*\.ts$/;
-const judging = { ...shared, setupFiles: freshStart, server: { deps: { external: [suites] } } };
+
+const root = import.meta.dirname.replace(/\W/g, '\\$&');
+const folders = '(content|contract|grader|prisma|records)';
+/** Vitest must still load the tests, their set-up, learners' TypeScript, and the modules whose imports a test mocks. */
+const ownFiles = '(\\.test|fresh-start|prompt-example|solutions/.*|processes/(helper|watch-process))';
+/**
+ * Node loads these modules itself, once per process. Vitest would compile them more slowly, evaluate them again for
+ * every file, and turn each use of an import into a call, which slows the suites' inner loops.
+ */
+const native = new RegExp(`^${root}/${folders}/(?!.*${ownFiles}\\.ts$).*\\.ts$`);
+const judging = { ...shared, setupFiles: 'contract/testing/fresh-start.ts', server: { deps: { external: [native] } } };
 
 export default defineConfig({
   test: {
@@ -43,12 +53,11 @@ export default defineConfig({
       { test: { ...judging, name: 'content', include: [content], exclude: ignored } },
       {
         test: {
-          ...shared,
+          ...judging,
           name: 'database',
           include: [database],
           exclude: ignored,
           globalSetup: 'prisma/testing/global-setup.ts',
-          setupFiles: freshStart,
         },
       },
       { test: { ...judging, name: 'judge', include: judge, exclude: [...ignored, database, content] } },

@@ -1,8 +1,9 @@
 /** What backups do to their disk. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
-import type * as files from 'node:fs/promises';
+import { readdirSync, type StatsFs, statSync, utimesSync, writeFileSync } from 'node:fs';
+import files from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { writeBackup } from '../../prisma/backup/write.ts';
@@ -15,21 +16,20 @@ import { readSettings } from '../settings.ts';
 import { readStatus } from './daily-files.ts';
 import { backUpIfDue } from './daily.ts';
 
-const statfs = vi.hoisted(() => vi.fn());
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof files>();
-  return { ...real, statfs: statfs.mockImplementation(real.statfs) };
-});
-
 /** Pretends that every folder is alone on a disk of 10 GB. Returns the least free space that was ever seen. */
 function diskWith(freeBytes: number): () => number {
-  const real = statfs.getMockImplementation()!;
-  onTestFinished(() => void statfs.mockImplementation(real));
+  const statfs = vi.spyOn(files, 'statfs');
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    statfs.mockRestore();
+    syncBuiltinESMExports();
+  });
   let least = freeBytes;
-  statfs.mockImplementation(async (folder: string) => {
+  statfs.mockImplementation(async (path) => {
+    const folder = String(path);
     const bavail = readdirSync(folder).reduce((free, name) => free - statSync(join(folder, name)).size, freeBytes);
     least = Math.min(least, bavail);
-    return { bsize: 1, blocks: 10e9, bavail };
+    return { bsize: 1, blocks: 10e9, bavail } as StatsFs;
   });
   return () => least;
 }
