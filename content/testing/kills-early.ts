@@ -5,8 +5,8 @@
 import type { JudgedKata } from '../../contract/judged-kata.ts';
 import type { Suite } from '../../contract/judge-session.ts';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
-import { taken } from '../../ops/bench/first-violation.ts';
 import type { Mutant } from './mutants.ts';
+import { inTime } from '../../grader/kit/testing/in-time.ts';
 
 /**
  * Whether the mutant breaks its rule in the first schedules that the judge would play with this seed. If not, only the
@@ -20,9 +20,9 @@ export async function killsEarly(kata: JudgedKata, { source, invariant }: Mutant
   // the remaining directed schedules even if another rule breaks first.
   const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules: Infinity, effort: 0 });
   for (let brokenBefore = 0; ;) {
-    const { schedules, broken, finished } = session.exploring ? await taken(session.exploring(1)) : session.explore(1);
+    const { schedules, broken, finished } = session.exploring ? await inTime(session.exploring(1)) : session.explore(1);
     if (broken > brokenBefore) {
-      const { rules } = session.concluding ? await taken(session.concluding()) : session.conclude();
+      const { rules } = session.concluding ? await inTime(session.concluding()) : session.conclude();
       if (rules?.some(({ id, outcome }) => id === invariant && outcome === 'broken')) return true;
     }
     if (finished || schedules >= kata.schedules) return false;

@@ -11,9 +11,9 @@ import { judgedKatas } from '../../content/catalogue.ts';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { type Violation, violationsOf } from '../../contract/verdict.ts';
-import { taken } from './first-violation.ts';
 import { grade } from './grade.ts';
 import type { MeasuredKata, Program } from './katas.ts';
+import { inTime } from '../../grader/kit/testing/in-time.ts';
 
 /** Events, by kata, mutant and broken invariant. */
 export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;
@@ -75,8 +75,8 @@ const effort = 5;
 
 async function searched({ suite, schedules }: MeasuredKata, { source }: Program, seed: number): Promise<Violation[]> {
   const session = suite.open(inProcessGuest(source), { seed, schedules, effort });
-  if (session.exploring) await taken(session.exploring(Infinity));
+  if (session.exploring) await inTime(session.exploring(Infinity));
   else session.explore(Infinity);
-  const result = session.concluding ? await taken(session.concluding()) : session.conclude();
+  const result = session.concluding ? await inTime(session.concluding()) : session.conclude();
   return result.kind === 'explored' ? result.violations : [];
 }

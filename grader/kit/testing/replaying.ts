@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import type { Guest, SessionResult } from '../../../contract/judge-session.ts';
 import type { Replay } from '../../../contract/replay.ts';
 import type { Counterexample } from '../../../contract/verdict.ts';
-import type { Steps } from '../../check/steps.ts';
 import type { KitSuite } from '../suite.ts';
+import { inTime } from './in-time.ts';
 
 /** The seed of every verdict here. */
 export const verdictSeed = 7301;
@@ -12,8 +12,8 @@ export const verdictSeed = 7301;
 /** A whole session. It lets microtasks run between steps, as the sandbox does. */
 export async function judged(suite: KitSuite, guest: Guest, replay?: Replay): Promise<SessionResult> {
   const session = suite.open(guest, { seed: verdictSeed, schedules: 1_000, replay });
-  await finished(session.exploring(Infinity));
-  return finished(session.concluding());
+  await inTime(session.exploring(Infinity));
+  return inTime(session.concluding());
 }
 
 /** Asserts that `wrong` fails, and that each counterexample replays identically on it and passes on `mended`. */
@@ -38,11 +38,4 @@ function failuresOf(result: SessionResult) {
     return result.violations.map(({ counterexample, ...violation }) => ({ ...violation, ...gist(counterexample) }));
   const { error: message, counterexample } = result;
   return counterexample ? [{ invariant: undefined, bonus: false, message, ...gist(counterexample) }] : [];
-}
-
-async function finished<Result>(steps: Steps<Result>): Promise<Result> {
-  for (let step = steps.next(); ; step = steps.next()) {
-    if (step.done) return step.value;
-    await new Promise((resolve) => setImmediate(resolve));
-  }
 }

@@ -5,9 +5,9 @@ import { silent } from '../../../../../grader/kit/log.ts';
 import { subjectOf } from '../../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
 import { at0, later, request, type Trouble } from '../schedule.ts';
-import { inTime } from '../testing/judge-in-process.ts';
 import { playSchedule } from '../world.ts';
 import { youngClaimLeftAlone } from './keys.ts';
+import { inTime } from '../../../../../grader/kit/testing/in-time.ts';
 
 const source = readFileSync(join(import.meta.dirname, '../../solutions/reopens-its-record.ts'), 'utf8');
 

@@ -1,15 +1,7 @@
-/** Runs the suite on a guest in this process. The guest's microtasks run between turns of the event loop. */
+/** Runs the suite on a guest in this process. The guest's microtasks run between the suite's steps. */
 import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
-import type { Steps } from '../../../../../grader/check/steps.ts';
 import suite from '../index.ts';
-
-/** Drives `steps` to the end, as the sandbox does from outside the isolate. */
-export async function inTime<Result>(steps: Steps<Result>): Promise<Result> {
-  for (let step = steps.next(); ; step = steps.next()) {
-    if (step.done) return step.value;
-    await new Promise((resolve) => setImmediate(resolve));
-  }
-}
+import { inTime } from '../../../../../grader/kit/testing/in-time.ts';
 
 /** Explores the schedules with a source, and returns the session's result. Static checks do not run. */
 export async function judge(source: string, { seed = 1, schedules = 800 } = {}) {
