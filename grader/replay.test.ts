@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import type { GradeRequest } from '../contract/request.ts';
 import { violationsOf } from '../contract/verdict.ts';
 import { createJudge } from './judge.ts';
 import { toyKata, toySolution } from './sandbox/testing/toy.ts';
+import { judge as realJudge } from './sandbox/testing/shared-judge.ts';
 
 const checkedKata = {
   ...toyKata,
@@ -56,8 +56,6 @@ describe.each([
 });
 
 describe('a replay of payments, while a stage is not started', () => {
-  const judge = createJudge({ children: 1, katas: suiteFiles() });
-  afterAll(() => judge.close());
   const plain = readFileSync(
     new URL('../content/katas/idempotent-payments/solutions/plain.js', import.meta.url),
     'utf8',
@@ -65,7 +63,7 @@ describe('a replay of payments, while a stage is not started', () => {
   const [handler, table] = plain.split(/(?=export const (?:schema|failureModes))/) as [string, string];
   const tableOf = (schema: string): string => `export const schema = '${schema}';\n`;
   const grade = (source: string, more: Partial<GradeRequest>) =>
-    judge.grade({
+    realJudge.grade({
       ...{ kata: 'idempotent-payments', language: 'javascript', seed: 1, schedules: 1 },
       source: `${source}export const failureModes = [];`,
       ...more,

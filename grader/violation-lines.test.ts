@@ -1,11 +1,7 @@
 /** Checks the line or function that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
-import { afterAll, describe, expect, test } from 'vitest';
-import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { describe, expect, test } from 'vitest';
 import { mutantOf } from '../content/testing/mutants.ts';
-import { createJudge } from './judge.ts';
-
-const judge = createJudge({ katas: suiteFiles(), children: 1 });
-afterAll(() => judge.close());
+import { judge } from './sandbox/testing/shared-judge.ts';
 
 /** The text of the line that the verdict blames for the mutant's rule, and the function. */
 async function placeOf(kata: string, name: string) {

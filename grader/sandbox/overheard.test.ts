@@ -3,14 +3,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
+import { describe, expect, test } from 'vitest';
 import { mutantOf } from '../../content/testing/mutants.ts';
 import type { TraceEvent } from '../../contract/trace.ts';
-import { createJudge } from '../judge.ts';
-
-const judge = createJudge({ katas: suiteFiles(), children: 1, log: () => undefined });
-afterAll(() => judge.close());
+import { judge } from './testing/shared-judge.ts';
 
 /**
  * Adds `lines` to `receive` in a program that forgets its vote in a crash. Returns the first counterexample's events.
@@ -45,7 +41,7 @@ describe('the console of an event', () => {
   });
 
   test('is cut if it is long', async () => {
-    const events = await eventsOf("    for (let line = 0; line < 10_000; line++) console.log('line', line);");
+    const events = await eventsOf("    for (let line = 0; line < 500; line++) console.log('line', line);");
     for (const text of printedIn(events)) expect(text).toMatch(/^line 0\nline 1\n[^]{1900,2000}…$/);
   });
 

@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Actor } from '../../app/_server/account/actor.ts';
 import { end } from '../../app/_server/attempt/end.ts';
 import { listAttempts } from '../../app/_server/attempt/history.ts';
 import { readPasses } from '../../app/_server/cohort/learner-rows.ts';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { withClock } from '../../records/clock.ts';
 import { database } from '../../app/_server/database.ts';
 import { selectStanding } from '../../app/_server/standing/queries.ts';
@@ -16,15 +15,16 @@ import { after, kata, started, startedAt, submitted } from '../../app/_server/te
 import { internalErrorVerdict } from '../../contract/internal-error.ts';
 import { judgingQueue } from '../../contract/queue.ts';
 import type { Verdict } from '../../contract/verdict.ts';
-import { createJudge, type Judge } from '../../grader/judge.ts';
+import { type Judge } from '../../grader/judge.ts';
 import { addPass } from './add-pass.ts';
 import { someoneWaits } from './judge-again.ts';
 import { findGains } from './regrade.ts';
 import type { Report } from './report.ts';
+import { judge as sharedJudge } from '../../grader/sandbox/testing/shared-judge.ts';
 
 withServerDatabase();
-const judge = createJudge({ katas: suiteFiles(), children: 1 });
-afterAll(() => judge.close());
+/** Plays few schedules, because these programs are either right or plainly wrong. */
+const judge: Pick<Judge, 'grade'> = { grade: (request) => sharedJudge.grade({ ...request, schedules: 30 }) };
 
 const minuteMs = 60_000;
 const right = readFileSync(

@@ -1,14 +1,11 @@
 /** Python as learners write it, through the real judge: unusual but right programs, and mistakes that crash. */
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { isFull, sample } from '../../../contract/testing/depth.ts';
-import { createJudge } from '../../../grader/judge.ts';
-import { suiteFiles } from '../../kata-files/suite-files.ts';
 import { applied, type Edit } from '../../testing/mutants.ts';
 import { solutionsOf } from '../../testing/solutions.ts';
+import { judge } from '../../../grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'raft-election';
-const judge = createJudge({ katas: suiteFiles().filter(({ slug }) => slug === kata), children: 1 });
-afterAll(() => judge.close());
 
 const { source: solution } = solutionsOf(kata, 'python').find(({ file }) => file === 'figure-two.py')!;
 const requestFor = (edits: readonly Edit[]) =>

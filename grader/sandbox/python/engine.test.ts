@@ -1,11 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { afterAll, expect, test } from 'vitest';
-import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import { expect, test } from 'vitest';
 import { sample } from '../../../contract/testing/depth.ts';
-import { createJudge } from '../../judge.ts';
-
-const judge = createJudge({ children: 1, katas: suiteFiles() });
-afterAll(() => judge.close());
+import { judge } from '../testing/shared-judge.ts';
 
 const nodeOf = (top: string, start: string): string => `${top}
 class Node:

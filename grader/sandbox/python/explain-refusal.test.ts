@@ -1,17 +1,16 @@
 /** What a learner reads about pasted, saved or incomplete Python. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
 import type { Language } from '../../../contract/languages.ts';
-import { createJudge } from '../../judge.ts';
+import { judge } from '../testing/shared-judge.ts';
 
-const raft = { ...suiteFiles().find(({ slug }) => slug === 'raft-election')!, schedules: 2 };
+const raft = suiteFiles().find(({ slug }) => slug === 'raft-election')!;
 const payments = suiteFiles().find(({ slug }) => slug === 'idempotent-payments')!;
-const judge = createJudge({ children: 1, katas: [raft, payments], log: () => undefined });
-afterAll(() => judge.close());
 
-const grade = (source: string, language: Language = 'python') => judge.grade({ kata: raft.slug, language, source });
+const grade = (source: string, language: Language = 'python') =>
+  judge.grade({ kata: raft.slug, language, source, schedules: 2 });
 const solution = (file: string): string =>
   readFileSync(join(dirname(raft.python!.stubFile), 'solutions', file), 'utf8');
 const plain = 'class Node:\n    def start(self):\n        pass\n';

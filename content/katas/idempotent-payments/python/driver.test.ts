@@ -1,15 +1,12 @@
 /** What a learner who writes Python is told. The content test judges the solutions and the mutants. */
 import { readFileSync } from 'node:fs';
-import { afterAll, describe, expect, test } from 'vitest';
-import { isFull } from '../../../../contract/testing/depth.ts';
+import { describe, expect, test } from 'vitest';
+import { byDepth, isFull } from '../../../../contract/testing/depth.ts';
 import { violationsOf } from '../../../../contract/verdict.ts';
-import { createJudge } from '../../../../grader/judge.ts';
-import { suiteFiles } from '../../../kata-files/suite-files.ts';
 import { applied, type Edit } from '../../../testing/mutants.ts';
+import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'idempotent-payments';
-const judge = createJudge({ katas: suiteFiles(), children: 1 });
-afterAll(() => judge.close());
 const timeout = { timeout: 120_000 };
 
 const solution = readFileSync(new URL('../solutions/claim-or-refuse.py', import.meta.url), 'utf8');
@@ -65,7 +62,9 @@ test('a violation has the line of its call, even if a task makes the call', time
 
 test('a killed handler runs no except, not even when it is freed', timeout, async () => {
   const endless = ['except GeneratorExit:', '    while True:', '        pass', 'except CardDeclined:'];
-  expect((await judge.grade(requestOf(['except CardDeclined:', endless]))).kind).toBe('passed');
+  // The directed schedules come first, and kill it at every step.
+  const request = { ...requestOf(['except CardDeclined:', endless]), schedules: byDepth(540, undefined) };
+  expect((await judge.grade(request)).kind).toBe('passed');
 });
 
 test.runIf(isFull).each(['pass', 'await asyncio.sleep(0.01)'])('a handler may poll with %s', timeout, async (pause) => {

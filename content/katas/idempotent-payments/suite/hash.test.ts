@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
-import { expect, onTestFinished, test } from 'vitest';
-import { createJudge } from '../../../../grader/judge.ts';
+import { expect, test } from 'vitest';
 import { randomOf } from '../../../../grader/sim/random.ts';
-import { suiteFiles } from '../../../kata-files/suite-files.ts';
 import { hashOf } from './hash.ts';
 import { bodies } from './schedule.ts';
+import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
 
 const trusted = (text: string) => createHash('sha256').update(text).digest('hex');
 
@@ -37,8 +36,6 @@ test('agrees with Node on characters of every width, percent signs and lone surr
 });
 
 test('gives the same digest inside the hardened isolate', { timeout: 60_000 }, async () => {
-  const judge = createJudge({ children: 1, katas: suiteFiles() });
-  onTestFinished(() => judge.close());
   const json = JSON.stringify('é € 😀 %41 \ud800'.repeat(20));
   const source = `export const schema = '', failureModes = [];
     export const handlePayment = async (_, { hash }) => ({ status: 503, body: hash(${json}) });`;

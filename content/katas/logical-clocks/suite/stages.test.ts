@@ -1,13 +1,10 @@
 /** Tests the four stages in the real sandbox, whose wording of an error decides what counts as not started. */
 import { readFileSync } from 'node:fs';
-import { afterAll, describe, expect, test } from 'vitest';
-import { createJudge } from '../../../../grader/judge.ts';
-import { suiteFiles } from '../../../kata-files/suite-files.ts';
+import { describe, expect, test } from 'vitest';
 import { applied, type Edit } from '../../../testing/mutants.ts';
+import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'logical-clocks';
-const judge = createJudge({ katas: suiteFiles().filter(({ slug }) => slug === kata), children: 1 });
-afterAll(() => judge.close());
 
 const starterIn = (ending: string) => readFileSync(new URL(`../starter.${ending}`, import.meta.url), 'utf8');
 const placeholder = (name: string) => `throw new Error('${name} is not written yet');`;

@@ -1,17 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { createJudge } from '../../../../../grader/judge.ts';
+import { expect, test } from 'vitest';
 import { readKataTexts } from '../../../../kata-files/read-kata.ts';
-import { suiteFiles } from '../../../../kata-files/suite-files.ts';
 import { killsEarly } from '../../../../testing/kills-early.ts';
 import { wrongMarks } from '../../../../testing/marks.ts';
 import { applied, type Edit, mutantsOf } from '../../../../testing/mutants.ts';
 import { processRules } from '../process-stage.ts';
+import { judge } from '../../../../../grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'logical-clocks';
-const judge = createJudge({ katas: suiteFiles(), children: 1 });
-afterAll(() => judge.close());
 
 const whole = readFileSync(join(import.meta.dirname, '../../solutions/class-and-loops.ts'), 'utf8');
 const request = { kata, language: 'typescript', source: whole.slice(0, whole.indexOf('export function')) } as const;
