@@ -15,7 +15,8 @@ import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import type { Trace } from '../../contract/trace.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../contract/verdict.ts';
 import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
-import { createJudge, type Judge } from '../../grader/judge.ts';
+import { createJudge } from '../../grader/judge.ts';
+import { complaints, judge } from '../../grader/sandbox/testing/shared-judge.ts';
 import { catalogue } from '../catalogue.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
 import { type Kata, pythonModuleOf } from '../kata.ts';
@@ -90,26 +91,23 @@ function testTextsOf({ slug }: Kata): void {
 async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): Promise<void> {
   const { slug } = kata;
   const judged = suiteFiles().find((one) => one.slug === slug)!;
-  const trouble: string[] = [];
-  const options = { katas: [judged], children: 1, log: (line: string) => void trouble.push(line) };
-  const judge = createJudge(options);
   /** Has its own sandbox process, with a different history of jobs. That history must not affect a verdict. */
-  const elsewhere = createJudge(options);
+  const elsewhere = createJudge({ katas: [judged], children: 1, log: (line) => void complaints.push(line) });
   afterAll(async () => {
-    await Promise.all([judge.close(), elsewhere.close()]);
-    expect(trouble).toEqual([]);
+    await elsewhere.close();
+    expect(complaints.splice(0)).toEqual([]);
   });
 
   const known = readShortestKnown();
   const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
   /**
    * Judges with the submission's default seed and, at full depth, with `seeds`. If `compared`, the other process must
-   * return the same bytes for the default seed.
+   * then also return the same bytes for the default seed.
    */
   const judgeWith = async ({ language, source }: Program, seeds: readonly number[], compared: boolean) => {
     const request = { kata: slug, language, source };
     const verdicts = [await judge.grade(request)];
-    if (compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
+    if (isFull && compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
     for (const verdict of verdicts) expectTrueMarks(verdict);
     expect(verdicts.flatMap((verdict) => javaScriptIn(verdict, judged.wordings?.python))).toEqual([]);
@@ -178,7 +176,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   const inPython = solutionsOf(slug, 'python').filter(({ file }) => isFull || file === twins?.python.file);
   const tried = [...solutions, ...inPython];
   test.each(tried)('passes solutions/$file, and puts every rule to the test', timeout, async (solution) => {
-    const verdicts = await judgeWith(solution, [2, otherSeed], isFull || solution === solutions[0]);
+    const verdicts = await judgeWith(solution, [2, otherSeed], true);
     for (const verdict of verdicts) {
       expect(outcomeOf(verdict)).toBe('passed');
       // Otherwise the suite has a rule that no schedule puts to the test.
@@ -219,11 +217,18 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     (mutant) => expectKilledLegibly(mutant, sampled.indexOf(mutant) % 10 === 0),
   );
 
+  /** A static rule reads the source, so one schedule is enough. */
+  const killsStatically = async ({ language, source, invariant }: Mutant): Promise<boolean> => {
+    if (!judged.staticFile) return false;
+    return idsOf(await judge.grade({ kata: slug, language, source, schedules: 1 }), 'broken').includes(invariant);
+  };
+
   test.each(mutants.filter((mutant) => !sampled.includes(mutant)))(
     'kills $file for the invariant it names',
     timeout,
     async (mutant) => {
-      if (await killsEarly(judged, mutant, otherSeed)) expect(known[slug], advice).toHaveProperty([mutant.file]);
+      if ((await killsEarly(judged, mutant, otherSeed)) || (await killsStatically(mutant)))
+        expect(known[slug], advice).toHaveProperty([mutant.file]);
       else await expectKilledLegibly(mutant, false);
     },
   );
@@ -233,12 +238,12 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
   });
 
-  if (kata.languages.includes('python')) await testPythonOf(slug, judge, expectKilledLegibly);
+  if (kata.languages.includes('python')) await testPythonOf(slug, expectKilledLegibly);
 }
 
 type ExpectKilled = (mutant: Mutant, compared: boolean) => Promise<void>;
 
-async function testPythonOf(slug: string, judge: Judge, expectKilledLegibly: ExpectKilled): Promise<void> {
+async function testPythonOf(slug: string, expectKilledLegibly: ExpectKilled): Promise<void> {
   const twins = await findTwins(slug);
   const mutants = await mutantsOf(slug, 'python');
 
@@ -249,7 +254,7 @@ async function testPythonOf(slug: string, judge: Judge, expectKilledLegibly: Exp
   });
 
   test.each(sampleOf(mutants))('kills $file for the invariant it names, and shows it legibly', timeout, (mutant) =>
-    expectKilledLegibly(mutant, isFull),
+    expectKilledLegibly(mutant, true),
   );
 
   test('runs its visible scenario in Python, with every name that api.pyi exports', timeout, async () => {

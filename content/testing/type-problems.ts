@@ -12,6 +12,9 @@ const shared: ts.CompilerOptions = {
   types: [],
 };
 
+/** The standard library's files, parsed once per process. */
+const library = new Map<string, ts.SourceFile | undefined>();
+
 const globals = 'declare const console: { log(...values: unknown[]): void };';
 
 /**
@@ -54,9 +57,9 @@ function check(
   const getSourceFile = host.getSourceFile;
   host.getSourceFile = (file, ...rest) => {
     const known = virtual.get(file);
-    return known === undefined
-      ? getSourceFile(file, ...rest)
-      : ts.createSourceFile(file, known, ts.ScriptTarget.ESNext);
+    if (known !== undefined) return ts.createSourceFile(file, known, ts.ScriptTarget.ESNext);
+    if (!library.has(file)) library.set(file, getSourceFile(file, ...rest));
+    return library.get(file);
   };
   const program = ts.createProgram([...names.keys(), '/kata/globals.d.ts'], options, host);
   return ts.getPreEmitDiagnostics(program).map((problem) => {
