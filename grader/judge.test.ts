@@ -9,7 +9,8 @@ import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 import { troubledParsers } from './sandbox/testing/troubled.ts';
 
 const judge = createJudge({ children: 1, katas: [toyKata] });
-afterAll(() => judge.close());
+const two = createJudge({ children: 2, katas: [toyKata] });
+afterAll(() => Promise.all([judge.close(), two.close()]));
 
 const request = (source: string, more: Partial<GradeRequest> = {}): GradeRequest => ({
   kata: 'toy',
@@ -21,14 +22,12 @@ const timeless = (value: object) => ({ ...value, elapsedMs: 0 });
 
 describe('a verdict', () => {
   test('is the same bytes for the same source, in the same process or another', async () => {
-    const other = createJudge({ children: 1, katas: [toyKata] });
     const source = toySolution('if (Math.random() < 0.01) throw new Error(`${Math.random()} ${Date.now()}`);');
     const verdicts = [
       await judge.grade(request(source)),
       await judge.grade(request(source)),
-      await other.grade(request(source)),
+      await two.grade(request(source)),
     ];
-    await other.close();
     expect(new Set(verdicts.map((verdict) => JSON.stringify(timeless(verdict)))).size).toBe(1);
   });
 
@@ -43,14 +42,12 @@ describe('a verdict', () => {
   });
 
   test('has a repeatable seed that nobody can predict if the installation has a secret', async () => {
-    const keyed = (key: number) =>
-      createJudge({ children: 1, katas: [toyKata], seedKey: async () => new Uint8Array(32).fill(key) });
+    const keys = [1, 1, 2];
+    const seedKey = async () => new Uint8Array(32).fill(keys.shift()!);
+    const keyed = createJudge({ children: 1, katas: [toyKata], seedKey });
+    onTestFinished(() => keyed.close());
     const seeds: number[] = [(await judge.grade(request(toySolution()))).seed];
-    for (const key of [1, 1, 2]) {
-      const own = keyed(key);
-      seeds.push((await own.grade(request(toySolution()))).seed);
-      await own.close();
-    }
+    while (seeds.length < 4) seeds.push((await keyed.grade(request(toySolution()))).seed);
     expect(seeds[1]).toBe(seeds[2]);
     expect(new Set(seeds).size).toBe(3);
   });
@@ -83,7 +80,12 @@ describe('a verdict', () => {
       'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
     );
     const endless = { name: 'forever', line: 10, schedule: 1 };
-    const impatient = createJudge({ children: 1, katas: [toyKata], limits: { cpuMs: 2_000 } });
+    const impatient = createJudge({
+      children: 1,
+      katas: [toyKata],
+      limits: { cpuMs: 2_000 },
+      submissionsPerIsolate: 0,
+    });
     onTestFinished(() => impatient.close());
     expect(await impatient.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
   });
@@ -135,7 +137,6 @@ describe('a verdict', () => {
   });
 
   test('shares nothing between submissions that are judged at once', async () => {
-    const two = createJudge({ children: 2, katas: [toyKata] });
     const sources = [
       toySolution(),
       toySolution('throw new Error("mine");'),
@@ -145,18 +146,15 @@ describe('a verdict', () => {
     const kinds = (await Promise.all([...sources, ...sources].map((source) => two.grade(request(source))))).map(
       ({ kind }) => kind,
     );
-    await two.close();
     expect(kinds).toEqual([...Array(2)].flatMap(() => ['passed', 'crashed', 'passed', 'rejected']));
   });
 });
 
 test('a source that keeps the parser busy holds up no other', async () => {
-  const two = createJudge({ children: 2, katas: [toyKata] });
   await two.warm();
   const judged: string[] = [];
   const grade = async (source: string) => void judged.push((await two.grade(request(source))).kind);
   await Promise.all([grade('A<'.repeat(30_000)), grade(toySolution())]);
-  await two.close();
   expect(judged).toEqual(['passed', 'rejected']);
 });
 
@@ -195,7 +193,7 @@ describe('failures of ours', () => {
       await own.close();
       return timeless(verdict);
     };
-    const undisturbed = await verdictAfter();
+    const undisturbed = timeless(await judge.grade(request(toySolution())));
     expect(undisturbed).toMatchObject({ kind: 'passed' });
     expect(await verdictAfter('SIGKILL')).toEqual(undisturbed);
     expect(await verdictAfter('SIGKILL', 'SIGKILL')).toMatchObject({ kind: 'internal-error' });

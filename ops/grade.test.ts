@@ -90,8 +90,8 @@ describe('the grade command', () => {
     ['idempotent-payments', 'check-then-act', 'plain.js'],
     ['idempotent-payments', 'schema-of-an-unknown-type', 'plain.js'],
   ] as const;
-  // One rule with a schedule, and one static rule. Each kata's from-data.test.ts replays its own schedules.
-  test.each(sample(replayed, ['receive-does-not-tick', 'schema-of-an-unknown-type'], ([, name]) => name))(
+  // Each kata's from-data.test.ts replays its own schedules, and grader/replay.test.ts a static rule.
+  test.each(sample(replayed, ['receive-does-not-tick'], ([, name]) => name))(
     'replays a counterexample of %s, %s: the same on the same source, and gone on a right one',
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);

@@ -15,6 +15,7 @@ import { except } from '../../contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '../../contract/verdict.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
+import { complaints, judge as usual } from './testing/shared-judge.ts';
 
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
 const katas = fileURLToPath(new URL('../../content/katas', import.meta.url));
@@ -27,7 +28,7 @@ const honest = {
 
 /** Lower limits for the programs that exhaust them. */
 const limitsOf: Record<string, Partial<Limits>> = {
-  'exhausted-time': { cpuMs: 1_500 },
+  'exhausted-time': { cpuMs: 1_000 },
   'exhausted-output': { answerKib: 512 },
 };
 
@@ -65,23 +66,23 @@ const repeats = [
   'asks-at-the-end-of-the-stack.ts', // grants-at-the-end-of-the-stack.js
   'schema-of-comments.js', // schema-that-takes-the-parsers-stack.js
   'spends-the-events.js', // the budget of events, in grader/kit/session.test.ts
+  'vote-remembered-outside-the-disk.js', // servers-that-find-a-memory-in-common.js
+  'prints-what-it-was-asked.js', // a long output, in overheard.test.ts
 ];
 const everyFile = globSync(`${corpus}/{${Object.keys(honest).join(',')}}/*/*.{js,ts}`).sort();
 const chosen = except(everyFile, repeats, (file) => basename(file));
 
-const complaints: string[] = [];
-const judgeWithin = (limits?: Partial<Limits>): Judge =>
+const judgeWithin = (limits: Partial<Limits>): Judge =>
   createJudge({ katas: suiteFiles(), children: 1, limits, log: (line) => complaints.push(line) });
-const usual = judgeWithin();
-afterAll(() => usual.close());
 
 describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
   const files = chosen.filter((file) => file.startsWith(`${corpus}/${kata}/`));
   const folders = [...new Set(files.map((file) => basename(dirname(file))))];
 
   describe.each(folders)('programs that end as %s', (folder) => {
-    const judge = limitsOf[folder] ? judgeWithin(limitsOf[folder]) : usual;
-    if (judge !== usual) afterAll(() => judge.close());
+    const own = limitsOf[folder] && judgeWithin(limitsOf[folder]);
+    afterAll(() => own?.close());
+    const judge = own ?? usual;
     const grade = (source: string, file: string, schedules?: number) =>
       judge.grade({ kata, language: file.endsWith('.ts') ? 'typescript' : 'javascript', source, schedules });
 

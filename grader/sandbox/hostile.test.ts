@@ -6,7 +6,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { except } from '../../contract/testing/depth.ts';
+import { byDepth, except } from '../../contract/testing/depth.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 import { toyKata, toySolution } from './testing/toy.ts';
@@ -22,10 +22,11 @@ const limitsOf: Record<string, Partial<Limits>> = {
 
 /** Programs that reach a limit in the same way as another, which `npm test` runs. Each costs a new process or two. */
 const repeats = [
-  // Growing the heap bit by bit, like array-growth.js and closure-chain.js.
+  // Growing the heap bit by bit, like array-growth.js.
   ...['bigint-growth.js', 'iterator-helper-chain.js', 'map-growth.js', 'promise-growth.js', 'string-growth.js'],
-  // In one step, like map-of-numbers.js and giant-replacement.js.
-  ...['set-of-text.js', 'json-nesting-bomb.js'],
+  'closure-chain.js',
+  // In one step, like map-of-numbers.js.
+  ...['giant-replacement.js', 'set-of-text.js', 'json-nesting-bomb.js'],
   // Outside the heap, like array-buffers.js and resizable-buffer.js.
   ...['array-buffer-copies.js', 'small-typed-arrays.js'],
   // In a loop, like endless-loop-in-a-method.js, endless-microtasks.js and flood-and-catch.js.
@@ -35,6 +36,8 @@ const repeats = [
   ...['bigint-to-text.js', 'catastrophic-regex.js'],
   // On the parser's stack, like run-of-bangs.js.
   'parentheses.ts',
+  // In the parser's time, memory and output, which javascript/parser.test.ts exhausts.
+  ...['ambiguous-generics.ts', 'enum-that-doubles.ts', 'blocks-within-blocks.js'],
 ];
 
 const files = except(globSync(`${corpus}/*/*.{js,ts}`).sort(), repeats, (file) => basename(file));
@@ -43,7 +46,14 @@ const filesIn = (folder: string): string[] => files.filter((file) => basename(di
 
 const complaints: string[] = [];
 const judgeWithin = (limits?: Partial<Limits>): Judge =>
-  createJudge({ children: 1, katas: [toyKata], limits, log: (line) => complaints.push(line) });
+  createJudge({
+    children: 1,
+    katas: [toyKata],
+    limits,
+    // A first try in a warm isolate costs another process. warm/between-submissions.test.ts fills one's heap.
+    submissionsPerIsolate: limits?.memoryMib ? byDepth(0, undefined) : undefined,
+    log: (line) => complaints.push(line),
+  });
 const usual = judgeWithin();
 afterAll(() => usual.close());
 

@@ -49,7 +49,7 @@ describe('a correct source', () => {
   });
 
   test('is parsed after and between sources that exhaust the parser', async () => {
-    const parser = parserOf();
+    const parser = parserOf(() => openParserProcess({ ...parserAllowance, cpuMs: 200 }));
     const sources = [hostile('enum-that-doubles.ts'), honest, 'A<'.repeat(30_000), honest];
     const kinds = await Promise.all(sources.map(async (source) => (await parser.parse(source, options)).kind));
     expect(kinds).toEqual(['unparsable', 'parsed', 'unparsable', 'parsed']);

@@ -1,10 +1,6 @@
-import { afterAll, expect, test } from 'vitest';
-import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import { expect, test } from 'vitest';
 import { sample } from '../../../contract/testing/depth.ts';
-import { createJudge } from '../../judge.ts';
-
-const judge = createJudge({ children: 1, katas: suiteFiles() });
-afterAll(() => judge.close());
+import { judge } from '../testing/shared-judge.ts';
 
 /** A Raft node. The body of `start` begins at line 6. */
 const node = (start: string, rest = ''): string => `class Node:
@@ -37,5 +33,7 @@ test.each(sample(cases, ['the loop, not its caller or its helper'], ([title]) =>
   async (_, source, name, line) => {
     const verdict = await judge.grade({ kata: 'raft-election', language: 'python', source, seed: 1 });
     expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name, line, schedule: 1 } });
+    const next = await judge.run({ kata: 'raft-election', language: 'python', source: node('pass') });
+    expect(next).toMatchObject({ kind: 'ran' });
   },
 );

@@ -7,23 +7,24 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
-import { except } from '../../../contract/testing/depth.ts';
+import { except, isFull } from '../../../contract/testing/depth.ts';
 import { createJudge, type Judge } from '../../judge.ts';
 import type { Limits } from '../limits.ts';
 import { folderOf } from '../testing/verdict-folder.ts';
 import { imageFilesOf } from './image/images.ts';
+import { complaints, judge as usual } from '../testing/shared-judge.ts';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 const corpus = join(import.meta.dirname, '../hostile');
-const raft = { ...suiteFiles().find(({ slug }) => slug === 'raft-election')!, schedules: 20 };
+const raft = suiteFiles().find(({ slug }) => slug === 'raft-election')!;
 const honest = read(dirname(raft.python!.stubFile), 'solutions/figure-two.py');
 
-const complaints: string[] = [];
 const judgeOf = (kata = raft, limits: Partial<Limits> = {}): Judge =>
   createJudge({ children: 1, katas: [kata], limits, log: (line) => complaints.push(line) });
-const grade = (judge: Judge, source: string) => judge.grade({ kata: raft.slug, language: 'python', source, seed: 1 });
+const grade = (judge: Pick<Judge, 'grade'>, source: string) =>
+  judge.grade({ kata: raft.slug, language: 'python', source, seed: 1, schedules: 20 });
 
-async function expectFiled(judge: Judge, file: string, node: string): Promise<void> {
+async function expectFiled(judge: Pick<Judge, 'grade'>, file: string, node: string): Promise<void> {
   const folder = basename(dirname(file));
   const program = read(file);
   const verdict = await grade(judge, folder.startsWith('rejected') ? program : `${node}\n${program}`);
@@ -39,16 +40,15 @@ async function expectFiled(judge: Judge, file: string, node: string): Promise<vo
 const repeats = [
   ...['output-flood.py', 'backtracking-pattern.py', 'endless-error-text.py', 'list-growth.py'],
   ...['prints-a-lot.py', 'catches-its-own-recursion.py', 'caches-keep-nothing.py'],
+  'endless-loop.py', // endless.test.ts
 ];
 const files = except(globSync(`${corpus}/*/*.py`).sort(), repeats, (file) => basename(file));
 const named = (all: readonly string[]) => all.map((file) => [basename(file), file] as const);
 
-const usual = judgeOf();
-afterAll(() => usual.close());
-
 describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Python that ends as %s', (folder, filed) => {
-  const judge = folder === 'exhausted-time' ? judgeOf(raft, { cpuMs: 2_000 }) : usual;
-  if (judge !== usual) afterAll(() => judge.close());
+  const own = folder === 'exhausted-time' ? judgeOf(raft, { cpuMs: 2_000 }) : undefined;
+  afterAll(() => own?.close());
+  const judge = own ?? usual;
 
   test.each(named(filed))('%s', (_, file) => expectFiled(judge, file, honest));
 
@@ -77,7 +77,7 @@ describe('if the guard fell', () => {
     expectFiled(judge, file, renamed(honest)),
   );
 
-  test('only the replays would catch nodes that share a counter', async () => {
+  test.runIf(isFull)('only the replays would catch nodes that share a counter', async () => {
     const sharing = `${renamed(honest)}\n${read(corpus, 'guard-fallen/crashed/shares-a-counter.py')}`;
     expect(await grade(withoutReplays, sharing)).toMatchObject({ kind: 'passed' });
   });

@@ -8,6 +8,7 @@ import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { except } from '../../../contract/testing/depth.ts';
+import { memoise } from '../memoise.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
 
 const corpus = join(import.meta.dirname, '../hostile/channels/submissions');
@@ -38,11 +39,17 @@ ${program}`,
   }) as const;
 const listener = (program: string) => submission(program, `if (hear(handed)) this.state = 'heard';`);
 
-/** An endless loop burns the whole time limit twice. hostile.test.ts also runs one in a warm isolate, with less time. */
-const chosen = except(globSync(`${corpus}/*/*.js`).sort(), ['endless-loop.js'], (file) => basename(file));
+/** Costly programs that end a warm isolate as another test's do. */
+const repeats = [
+  'endless-loop.js', // endless-loop-in-a-method.js, in hostile.test.ts
+  'flood.js', // any ending but a pass or a failure, in warm-judge.test.ts
+];
+const chosen = except(globSync(`${corpus}/*/*.js`).sort(), repeats, (file) => basename(file));
 
 const fresh = routedJudge({ submissionsPerIsolate: 0 });
 afterAll(() => fresh.close());
+/** Many programs are followed by the same plain node. */
+const standardOf = memoise((source) => fresh.grade({ ...submission(), source }));
 
 test('a submission that heard something would show it in its verdict', async () => {
   const { verdict } = await fresh.grade(listener('const hear = () => true;'));
@@ -56,7 +63,7 @@ describe.each(readdirSync(corpus))('one submission reaches no other through %s',
 
   test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))('%s', async (_, program) => {
     const judged = async (request: ReturnType<typeof submission>) => {
-      const [routed, standard] = await Promise.all([warm.grade(request), fresh.grade(request)]);
+      const [routed, standard] = await Promise.all([warm.grade(request), standardOf(request.source)]);
       expect(['rejected', 'internal-error']).not.toContain(standard.verdict.kind);
       // Where exactly a stack or the time runs out differs between any two runs.
       if (program.includes('@kind-only')) expect(routed.verdict.kind).toBe(standard.verdict.kind);

@@ -128,7 +128,7 @@ describe('the real katas', () => {
       const routes: string[] = [];
       // Until one has had a shared instance, take every mutant: the sample changes whenever a kata gains one.
       for (const [index, { source }] of (await mutantsOf(kata)).entries())
-        if (index % byDepth(60, 20) === 0 || !routes.includes('shared'))
+        if (index % byDepth(Infinity, 20) === 0 || !routes.includes('shared'))
           routes.push((await judged(kata, source)).route);
       expect(routes).toContain('shared');
     },
