@@ -13,13 +13,19 @@ import { changingHands } from './directed-waits.ts';
 import { creates, hasClaimed, isBefore } from './facts.ts';
 import { everyRequestAnswered } from './rules/failures.ts';
 import { after, at0, request } from './schedule.ts';
-import { brokenBy, inTime } from './testing/judge-in-process.ts';
+import { brokenBy } from './testing/judge-in-process.ts';
 import { guardedWaiter, longWaiters, oddHabits } from './testing/odd-habits.ts';
 import { playSchedule } from './world.ts';
+import { inTime } from '../../../../grader/kit/testing/in-time.ts';
 
-const quick = Object.keys(oddHabits).filter((habit) => !(habit in longWaiters) || habit.includes('every 20 ms'));
+const typical = [
+  'sleeps for a fraction of a millisecond before it reads the time',
+  'stores its 422 after KEY_REUSED, and lets the first body reopen the record',
+  'tries a charge eight times, and renews its claim before each',
+  'keeps records for a week, and frees a key by their age',
+];
 
-test.each(sample(Object.keys(oddHabits), quick))(
+test.each(sample(Object.keys(oddHabits), typical))(
   'the suite passes a handler that %s',
   { timeout: 120_000 },
   async (habit) => {

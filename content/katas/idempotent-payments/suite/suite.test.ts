@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { byDepth } from '../../../../contract/testing/depth.ts';
+import { byDepth, sample } from '../../../../contract/testing/depth.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
 import { brokenBy, judge, run } from './testing/judge-in-process.ts';
 import { unusualHandlers } from './testing/unusual-handlers.ts';
@@ -46,7 +46,13 @@ const rowsFor = (code: string, source: string) =>
   code.includes('status: 200') ? source.replaceAll(': 201', ': 200') : source;
 
 describe('the suite passes a correct handler that', () => {
-  test.each(Object.entries(unusualHandlers))('%s', async (_, code) => {
+  const typical = [
+    'is chained of then, without async, and settles after some hops',
+    'takes over, loses its claim gracefully, and repeats what the other one stored',
+    'goes on saving in the background when the store was away after the charge',
+    'does not promise anything where nothing has to be waited for',
+  ];
+  test.each(sample(Object.entries(unusualHandlers), typical, ([habit]) => habit))('%s', async (_, code) => {
     for (const seed of byDepth([1], [1, 2]))
       expect(await brokenBy(rowsFor(code, submission(code)), { seed })).toEqual([]);
   });

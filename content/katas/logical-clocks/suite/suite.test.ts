@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { byDepth } from '../../../../contract/testing/depth.ts';
+import { byDepth, sample } from '../../../../contract/testing/depth.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { mutantOf, mutantsOf, sampleOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
@@ -27,7 +27,7 @@ function altered(part: string, replacement: string): string {
 const withExport = (name: string, code: string) =>
   `${solution.replace(new RegExp(`export (class|function) ${name}\\b`), `$1 original_${name}`).replaceAll(`new ${name}(`, `new original_${name}(`)}\n${code}`;
 const violated = (source: string) => {
-  const result = judge(source);
+  const result = judge(source, { schedules: byDepth(150, 400) });
   return result.kind === 'explored' ? result.violations.map(({ invariant }) => invariant) : `crashed: ${result.error}`;
 };
 
@@ -213,7 +213,14 @@ describe('a correct program with odd habits passes', () => {
       'const n = Math.min(trace.length, 40);',
     ).replace('for (let i = 0; i < trace.length; i++) {', 'for (let i = 0; i < trace.length && i < 40; i++) {'),
   };
-  test.each(Object.entries(habits))('if it %s', (_, source) => {
+  const typical = [
+    'rarely sends',
+    'favours another kind at each end of a run',
+    'delays every message by 9 ticks',
+    'often replies to the last sender',
+    'has room for only the forty events that the prompt allows',
+  ];
+  test.each(sample(Object.entries(habits), typical, ([habit]) => habit))('if it %s', (_, source) => {
     expect(judge(source, { schedules: 150 })).toMatchObject({ kind: 'explored', violations: [] });
   });
 });
@@ -332,7 +339,7 @@ describe('the mutant', async () => {
 
   test.each(mutants)('$file is shown by a short counterexample whose sentence cites its causes', (mutant) => {
     const { file, source, invariant: named } = mutant;
-    const result = judge(source);
+    const result = judge(source, { schedules: byDepth(150, 400) });
     if (result.kind !== 'explored') throw new Error(result.error);
     expect(result.violations[0]?.invariant).toBe(named);
     expect(result.violations.length).toBeLessThanOrEqual(5);

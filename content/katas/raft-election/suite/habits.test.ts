@@ -1,7 +1,7 @@
 /** Right nodes with odd habits that the prompt permits. Each is a solution with a few edits, and must pass. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { byDepth } from '../../../../contract/testing/depth.ts';
+import { byDepth, except } from '../../../../contract/testing/depth.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
@@ -95,7 +95,10 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
 const edited = (solution: string, edits: readonly Edit[]): string =>
   applied(edits, readFileSync(new URL(`../solutions/${solution}`, import.meta.url), 'utf8'));
 
-test.each(habits)('a node passes if it %s', (_habit, solution, edits) => {
+/** Each has thousands of events, and is a variant of another habit. */
+const repeats = ['runs one heartbeat interval from its start', 'adds an extra heartbeat every 20 ms'];
+
+test.each(except(habits, repeats, ([habit]) => habit))('a node passes if it %s', (_habit, solution, edits) => {
   // The directed schedules come first, and there are fewer than 200.
   const session = suite.open(inProcessGuest(edited(solution, edits)), { seed: 7301, schedules: byDepth(200, 2_000) });
   session.explore(Infinity);

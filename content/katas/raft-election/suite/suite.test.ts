@@ -84,7 +84,7 @@ test('a node may rely on its peers: a vote given once is given again, regardless
     taken,
     `${taken}    if (this.votedFor === request.candidateId) {\n      this.postponeElection();\n      return true;\n    }\n`,
   );
-  for (const seed of [1, 2, 3])
+  for (const seed of byDepth([1], [1, 2, 3]))
     expect(judge(source, { seed, schedules: 600 })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
@@ -93,7 +93,7 @@ test('a candidate that gives way to a leader may keep its timer, and elect befor
     "          this.state = 'Follower';\n          this.resetElectionTimer();\n",
     "          if (this.state === 'Candidate') this.state = 'Follower';\n          else this.resetElectionTimer();\n",
   );
-  for (const seed of [8, 9])
+  for (const seed of byDepth([8], [8, 9]))
     expect(judge(source, { seed, schedules: 400 })).toMatchObject({ kind: 'explored', violations: [] });
 });
 

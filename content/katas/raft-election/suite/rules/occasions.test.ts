@@ -3,6 +3,7 @@
  * turns.
  */
 import { expect, test } from 'vitest';
+import { byDepth } from '../../../../../contract/testing/depth.ts';
 import type { Guest } from '../../../../../contract/judge-session.ts';
 import { silent } from '../../../../../grader/kit/log.ts';
 import { Crash, subjectOf } from '../../../../../grader/kit/subject.ts';
@@ -29,7 +30,7 @@ const rules: Rule[] = [leaders, votes, terms, elections, answers, roles, state].
 );
 const shownEverything = rules.map((rule) => ({ ...rule, on: everyOccasion }));
 
-const mutants = (await mutantsOf('raft-election')).filter((_, index) => index % 4 === 0);
+const mutants = (await mutantsOf('raft-election')).filter((_, index) => index % byDepth(12, 4) === 0);
 
 /** Schedules that last half a minute would add nothing here. */
 const short = ({ world }: RaftSchedule) => world.endAt < 10_000;
@@ -61,5 +62,5 @@ test('rules find the same in the turns that they ask for as in all of them', () 
       if (Array.isArray(found) && found.length > 0) broken++;
     }
   }
-  expect(broken).toBeGreaterThan(100);
+  expect(broken).toBeGreaterThan(byDepth(30, 100));
 });
