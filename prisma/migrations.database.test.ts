@@ -6,6 +6,8 @@ import { promisify } from 'node:util';
 import pg from 'pg';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { queues } from '../contract/queue.ts';
+import { readMigrations } from './migration-files.ts';
+import { differenceSql, withSchemaEngine } from './schema-engine.ts';
 import { withTestDatabase } from './testing/database.ts';
 
 const run = promisify(execFile);
@@ -32,9 +34,9 @@ describe('the migrations', () => {
       'model Account {',
       'model Account {\n  nickname String?',
     );
-    const program = `import { pendingSql } from ${JSON.stringify(join(import.meta.dirname, 'migrate.ts'))}; console.log(await pendingSql(process.argv[1]));`;
-    const { stdout } = await run(process.execPath, ['--input-type=module', '-e', program, ahead]);
-    expect(stdout).toContain('ALTER TABLE "Account" ADD COLUMN     "nickname" TEXT;');
+    const migrations = await readMigrations();
+    const sql = await withSchemaEngine(databaseUrl, (engine) => differenceSql(engine, migrations, ahead));
+    expect(sql).toContain('ALTER TABLE "Account" ADD COLUMN     "nickname" TEXT;');
   });
 
   it('are recorded as Prisma itself records them, and applied once', async () => {

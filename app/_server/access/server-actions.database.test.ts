@@ -28,9 +28,10 @@ beforeAll(() => {
   process.env['NEXTAUTH_SECRET'] = secret;
 });
 
-/** Creates a scene and puts the role's session in the browser. */
-async function enterAs(role: Role): Promise<Scene> {
-  const scene = await someScene(role);
+/** Puts the role's session in the browser. Creates a scene, unless it gets one that no call has changed. */
+async function enterAs(role: Role, unchanged?: Scene): Promise<Scene> {
+  const reused = unchanged && role !== 'unagreed';
+  const scene = reused ? { ...unchanged, cookie: await unchanged.cookieOf(role) } : await someScene(role);
   browser.cookie = scene.cookie;
   return scene;
 }
@@ -52,21 +53,19 @@ async function effectOf(call: Promise<unknown>): Promise<Effect> {
 
 const names = Object.keys(serverActions) as (keyof typeof serverActions)[];
 
-it.each(names)('%s does for each role what the table says', async (name) => {
+// access.test.ts checks that `names` lists every action.
+it.each(names)('%s does for each role what the table says, through answerForm or answerJson', async (name) => {
   const found: string[] = [];
+  let unchanged: Scene | undefined;
   for (const role of roles) {
-    const scene = await enterAs(role);
-    found.push(`${role}: ${await effectOf(calls[name](scene))}`);
+    const scene = await enterAs(role, unchanged);
+    vi.mocked(runSteps).mockClear();
+    const effect = await effectOf(calls[name](scene));
+    if (role === 'owner') expect(runSteps).toHaveBeenCalledOnce();
+    found.push(`${role}: ${effect}`);
+    unchanged = effect === 'done' ? undefined : scene;
   }
   expect(found).toEqual(roles.map((role, column) => `${role}: ${serverActions[name][column]}`));
-});
-
-// access.test.ts checks that `names` lists every action.
-it.each(names)('%s goes through answerForm or answerJson', async (name) => {
-  const scene = await enterAs('owner');
-  vi.mocked(runSteps).mockClear();
-  await effectOf(calls[name](scene));
-  expect(runSteps).toHaveBeenCalledOnce();
 });
 
 /** Copies of an input, each with one value that zod may accept and PostgreSQL refuses. */

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
+import { byDepth } from '../../../contract/testing/depth.ts';
 import { draftAnswerSchema } from '../../../contract/draft.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import { statementsOf } from '../../../prisma/testing/count-statements.ts';
@@ -79,40 +80,43 @@ describe('a save takes one statement', () => {
   });
 });
 
-it.each([1, 2, 3])('leaves the same answers, history and quota as the save under a lock: seed %i', async (seed) => {
-  let state = seed;
-  const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit;
-  const [quick, locked] = [await begin(), await begin()];
-  let [seconds, base, source] = [450, 0, ''];
-  for (let step = 0; step < 60; step += 1) {
-    seconds += [1, 1, 1, 2, 3, 35][below(6)]!;
-    const edits = [`${source}${step};`, `${source}${step};`, source, source.slice(0, 9), `${step}word `.repeat(80)];
-    source = edits[below(5)]!;
-    const draft = draftOf(
-      below(12) === 0 ? Math.max(0, base - 1) : base,
-      below(25) === 0 ? 'y'.repeat(70_000) : source,
-      {
-        tab: below(4) === 0 ? otherTab.toUpperCase() : tab,
-        language: below(10) === 0 ? 'javascript' : 'typescript',
-        prose: below(10) === 0 ? { argument: `${step}` } : null,
-        unsavedMs: below(4000),
-      },
-    );
-    if (below(8) === 0)
-      for (const { id: attemptId, actor, kata } of [quick, locked]) {
-        const work = { accountId: actor.id, attemptId, kata, language: 'typescript', source: new Uint8Array() };
-        await database().submission.create({ data: { ...work, createdAt: at(seconds - 0.5) } });
-      }
-    const expected = await locked.putLocked(seconds, draft);
-    const answer = await (below(10) === 0 ? quick.putLocked(seconds, draft) : quick.put(seconds, draft));
-    expect(answer.kind).toBe(expected.kind);
-    if (expected.kind === 'saved') expect(answer).toMatchObject({ revision: (base = expected.revision) });
-  }
-  expect(await quick.history()).toEqual(await locked.history());
-  const useOf = ({ actor }: typeof quick) =>
-    database().quotaUse.findUniqueOrThrow({ where: { accountId: actor.id }, omit: { accountId: true } });
-  expect(await useOf(quick)).toEqual(await useOf(locked));
-});
+it.each(byDepth([1], [1, 2, 3]))(
+  'leaves the same answers, history and quota as the save under a lock: seed %i',
+  async (seed) => {
+    let state = seed;
+    const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit;
+    const [quick, locked] = [await begin(), await begin()];
+    let [seconds, base, source] = [450, 0, ''];
+    for (let step = 0; step < 60; step += 1) {
+      seconds += [1, 1, 1, 2, 3, 35][below(6)]!;
+      const edits = [`${source}${step};`, `${source}${step};`, source, source.slice(0, 9), `${step}word `.repeat(80)];
+      source = edits[below(5)]!;
+      const draft = draftOf(
+        below(12) === 0 ? Math.max(0, base - 1) : base,
+        below(25) === 0 ? 'y'.repeat(70_000) : source,
+        {
+          tab: below(4) === 0 ? otherTab.toUpperCase() : tab,
+          language: below(10) === 0 ? 'javascript' : 'typescript',
+          prose: below(10) === 0 ? { argument: `${step}` } : null,
+          unsavedMs: below(4000),
+        },
+      );
+      if (below(8) === 0)
+        for (const { id: attemptId, actor, kata } of [quick, locked]) {
+          const work = { accountId: actor.id, attemptId, kata, language: 'typescript', source: new Uint8Array() };
+          await database().submission.create({ data: { ...work, createdAt: at(seconds - 0.5) } });
+        }
+      const expected = await locked.putLocked(seconds, draft);
+      const answer = await (below(10) === 0 ? quick.putLocked(seconds, draft) : quick.put(seconds, draft));
+      expect(answer.kind).toBe(expected.kind);
+      if (expected.kind === 'saved') expect(answer).toMatchObject({ revision: (base = expected.revision) });
+    }
+    expect(await quick.history()).toEqual(await locked.history());
+    const useOf = ({ actor }: typeof quick) =>
+      database().quotaUse.findUniqueOrThrow({ where: { accountId: actor.id }, omit: { accountId: true } });
+    expect(await useOf(quick)).toEqual(await useOf(locked));
+  },
+);
 
 describe('the very next save', () => {
   type Begun = Awaited<ReturnType<typeof begin>>;

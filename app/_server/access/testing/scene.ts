@@ -16,6 +16,8 @@ const passwordHash = await hash(password, { memoryCost: 1024, timeCost: 1, paral
 export interface Scene {
   /** The session cookie of the role that calls the action, or null if the role is signed out. */
   cookie: string | null;
+  /** The cookie of any role. Only a scene that was made for `unagreed` lacks the owner's agreement. */
+  cookieOf(role: Role): Promise<string | null>;
   owner: string;
   cohort: string;
   joinCode: string;
@@ -87,8 +89,11 @@ export async function someScene(role: Role): Promise<Scene> {
   const deadlineAt = new Date(at.getTime() + 1_200_000);
   const clock = { mode: 'timed', startedAt: at, limitSeconds: 1200, deadlineAt } as const;
   const { id: attempt } = await someAttempt(database(), ids.owner, clock);
-  const asking = role === 'signed out' ? null : ids[role === 'unagreed' ? 'instructor' : role];
-  const cookie = asking && (await encode({ token: { sub: asking, version: 1 }, secret }));
+  const cookieOf: Scene['cookieOf'] = async (asking) => {
+    if (asking === 'signed out') return null;
+    return encode({ token: { sub: ids[asking === 'unagreed' ? 'instructor' : asking], version: 1 }, secret });
+  };
+  const cookie = await cookieOf(role);
   const work = { attempt, waiting, returned, record: token };
-  return { cookie, owner: ids.owner, cohort: cohorts.own, joinCode, invitation, code, ...work };
+  return { cookie, cookieOf, owner: ids.owner, cohort: cohorts.own, joinCode, invitation, code, ...work };
 }
