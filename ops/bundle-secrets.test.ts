@@ -29,6 +29,12 @@ describe('the search of browser bundles', () => {
       expect(findLeaks(folder, ['a sentence that only the suite knows'])).toEqual([
         { file: 'chunks/a.js', canary: 'a sentence that only the suite knows' },
       ]);
+      // The search cuts a bundle into pieces, and a secret may begin anywhere in one.
+      for (const secret of ['twenty-four letters long', 'short'])
+        for (let before = 0; before < 24; before += 1) {
+          writeFileSync(join(folder, 'b.js'), 'x'.repeat(before) + secret);
+          expect(findLeaks(folder, [secret])).toEqual([{ file: 'b.js', canary: secret }]);
+        }
     } finally {
       rmSync(folder, { recursive: true });
     }

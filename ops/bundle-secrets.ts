@@ -54,17 +54,18 @@ export function findLeaks(folder: string, secrets: readonly string[]): Leak[] {
 }
 
 /**
- * Returns a function that lists the `wanted` strings in a text. It reads the text once, and looks each place up by how
- * it begins: searching megabytes once per string would take half a minute.
+ * Returns a function that lists the `wanted` strings in a text. Searching megabytes once per string would take half a
+ * minute, so it cuts the text into pieces of half the least length. Any occurrence of a string covers a whole piece.
  */
 function searchFor(wanted: readonly string[]): (text: string) => string[] {
-  const length = Math.min(leastLength, ...wanted.map((one) => one.length));
-  const byBeginning = Map.groupBy(wanted, (one) => one.slice(0, length));
+  const length = Math.ceil(Math.min(leastLength, ...wanted.map((one) => one.length)) / 2);
+  const places = wanted.flatMap((one) => Array.from({ length }, (_, offset) => ({ one, offset })));
+  const byPiece = Map.groupBy(places, ({ one, offset }) => one.slice(offset, offset + length));
   return (text) => {
     const found = new Set<string>();
-    for (let at = 0; at + length <= text.length; at += 1)
-      for (const one of byBeginning.get(text.slice(at, at + length)) ?? [])
-        if (text.startsWith(one, at)) found.add(one);
+    for (let at = 0; at + length <= text.length; at += length)
+      for (const { one, offset } of byPiece.get(text.slice(at, at + length)) ?? [])
+        if (text.startsWith(one, at - offset)) found.add(one);
     return [...found];
   };
 }
