@@ -64,7 +64,8 @@ export default tseslint.config(
   },
   {
     files: ['**/*.{ts,tsx}'],
-    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
+    // Without `lib`, the parser would declare thousands of the DOM's globals in every file, for rules to sift through.
+    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname, lib: [] } },
     rules: {
       '@typescript-eslint/no-floating-promises': 'error',
       '@typescript-eslint/no-misused-promises': [

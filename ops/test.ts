@@ -32,6 +32,14 @@ const total: Count = { passed: 0, failed: 0 };
 const failures: StepFailure[] = [];
 const flaky: Flaky[] = [];
 
+/** The checks make much short-lived garbage, and the collector's helper threads would only compete with other work. */
+const thriftyHeap = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'];
+const script = (name: string, file: string, ...args: string[]) => ({
+  signal,
+  name,
+  command: process.execPath,
+  args: [...thriftyHeap, file, ...args],
+});
 const tool = (name: string, program: string, ...args: string[]) => ({
   signal,
   name,
@@ -63,11 +71,11 @@ function unexpected(error: unknown): StepFailure {
 async function checks(): Promise<void> {
   const cruised = [...folders, 'instrumentation-client.ts'];
   for (const check of [
-    { signal, name: 'types and lint', command: process.execPath, args: ['ops/check-code.ts'] },
-    { signal, name: 'Python’s types, lint and format', command: process.execPath, args: ['ops/check-python.ts'] },
-    tool('format', 'prettier', '--check', '--log-level', 'warn', '.'),
-    tool('dependency rules', 'depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
-    tool('unused code', 'knip', '--no-config-hints'),
+    script('types and lint', 'ops/check-code.ts'),
+    script('Python’s types, lint and format', 'ops/check-python.ts'),
+    script('format', 'node_modules/.bin/prettier', '--check', '--log-level', 'warn', '.'),
+    script('dependency rules', 'node_modules/.bin/depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
+    script('unused code', 'node_modules/.bin/knip', '--no-config-hints'),
   ])
     if (!(await holds(() => runStep(check, log)))) total.failed += 1;
 }
