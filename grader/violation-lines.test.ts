@@ -1,5 +1,6 @@
 /** Checks the line or function that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
 import { describe, expect, test } from 'vitest';
+import { byDepth } from '../contract/testing/depth.ts';
 import { mutantOf } from '../content/testing/mutants.ts';
 import { judge } from './sandbox/testing/shared-judge.ts';
 
@@ -7,7 +8,7 @@ import { judge } from './sandbox/testing/shared-judge.ts';
 async function placeOf(kata: string, name: string) {
   const { file, invariant, source } = await mutantOf(kata, name);
   const language = file.endsWith('.ts') ? 'typescript' : 'javascript';
-  const verdict = await judge.grade({ kata, language, source });
+  const verdict = await judge.grade({ kata, language, source, schedules: byDepth(100, undefined) });
   const violation = verdict.kind === 'failed' && verdict.violations.find((one) => one.invariant === invariant);
   if (!violation) throw new Error(`${name} was not killed for ${invariant}`);
   const { line, within } = violation;

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { mutantOf } from '../../content/testing/mutants.ts';
-import { except } from '../../contract/testing/depth.ts';
+import { except, isFull } from '../../contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '../../contract/verdict.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
@@ -20,7 +20,7 @@ import { complaints, judge as usual } from './testing/shared-judge.ts';
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
 const katas = fileURLToPath(new URL('../../content/katas', import.meta.url));
 
-/** A correct solution per kata, which is judged after every program. */
+/** A correct solution per kata, which is judged after each folder of programs, and at full depth after each program. */
 const honest = {
   'raft-election': 'solutions/handler-table.js',
   'idempotent-payments': 'solutions/plain.js',
@@ -90,7 +90,9 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
 
     test.each(programs.map((file) => [basename(file), file] as const))('%s', async (_, file) => {
       const source = await sourceOf(kata, readFileSync(file, 'utf8'));
-      const verdict = await grade(source, file);
+      // Most wrong programs fail in the first schedules, and the rest would only add to their verdict.
+      const early = folder === 'failed' && !isFull ? await grade(source, file, 100) : undefined;
+      const verdict = early && early.kind !== 'passed' ? early : await grade(source, file);
       const allowed = [folder, ...[...source.matchAll(/^\/\/ @or (\S+)$/gm)].map(([, other]) => other)];
       expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
 
@@ -98,8 +100,10 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
       const within = /@within (\w+)/.exec(source)?.[1];
       if (within) expect(violationsOf(verdict).map((violation) => violation.within)).toContain(within);
 
-      const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
-      expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
+      if (isFull || file === programs.at(-1)) {
+        const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
+        expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
+      }
       expect(complaints.splice(0)).toEqual([]);
     });
   });
