@@ -2,14 +2,14 @@
  * The content contract checks that a kata's folder has the required files, and that the real judge, sandbox included,
  * passes each solution and kills each mutant. Each kata calls this from its own test file, so that katas run in
  * parallel. `npm test` plays one seed, and follows only a sample of the mutants from the broken rule to the diagram.
- * A Python verdict costs seconds, so there it judges only the twin and that sample.
+ * A Python verdict costs seconds, so there it judges only the twin and one mutant, with fewer schedules.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
-import { fileNameIn } from '../../contract/languages.ts';
+import { fileNameIn, type Language } from '../../contract/languages.ts';
 import { isUnfinished } from '../../contract/stages.ts';
 import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import type { Trace } from '../../contract/trace.ts';
@@ -99,13 +99,16 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   });
 
   const known = readShortestKnown();
+  /** Two fifths of the schedules include all the directed ones, which come first. */
+  const schedulesIn = (language: Language): number =>
+    language === 'python' && !isFull ? Math.ceil((2 * kata.schedules) / 5) : kata.schedules;
   const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
   /**
    * Judges with the submission's default seed and, at full depth, with `seeds`. If `compared`, the other process must
    * then also return the same bytes for the default seed.
    */
   const judgeWith = async ({ language, source }: Program, seeds: readonly number[], compared: boolean) => {
-    const request = { kata: slug, language, source };
+    const request = { kata: slug, language, source, schedules: schedulesIn(language) };
     const verdicts = [await judge.grade(request)];
     if (isFull && compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
@@ -189,7 +192,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     if (solution.file !== twins?.python.file) return;
     for (const { seed, traceHash } of verdicts) {
       const { language, source, file } = twins.javascript;
-      const original = await judge.grade({ kata: slug, language, source, seed });
+      const original = await judge.grade({ kata: slug, language, source, seed, schedules: schedulesIn('python') });
       expect(traceHash, `the trace hash of ${file}`).toBe(original.traceHash);
     }
   });
