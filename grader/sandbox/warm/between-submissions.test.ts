@@ -7,7 +7,7 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { except } from '../../../contract/testing/depth.ts';
+import { except, isFull } from '../../../contract/testing/depth.ts';
 import { memoise } from '../memoise.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
 
@@ -63,7 +63,9 @@ describe.each(readdirSync(corpus))('one submission reaches no other through %s',
 
   test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))('%s', async (_, program) => {
     const judged = async (request: ReturnType<typeof submission>) => {
-      const [routed, standard] = await Promise.all([warm.grade(request), standardOf(request.source)]);
+      const routed = await warm.grade(request);
+      const wasFresh = routed.nth === undefined;
+      const standard = wasFresh && !isFull ? routed : await standardOf(request.source);
       expect(['rejected', 'internal-error']).not.toContain(standard.verdict.kind);
       // Where exactly a stack or the time runs out differs between any two runs.
       if (program.includes('@kind-only')) expect(routed.verdict.kind).toBe(standard.verdict.kind);
