@@ -29,14 +29,11 @@ export const applyMigrations = (databaseUrl: string, precautions: Precautions | 
     return applied.appliedMigrationNames;
   });
 
-/**
- * The SQL that the migrations lack compared with a schema, by default schema.prisma. Empty if they agree. It uses a
- * temporary database.
- */
-export const pendingSql = (given?: string): Promise<string> =>
+/** The SQL that the migrations lack compared with schema.prisma. Empty if they agree. It uses a temporary database. */
+export const pendingSql = (): Promise<string> =>
   withScratchPostgres(async (databaseUrl) => {
     const migrations = await readMigrations();
-    const schema = given ?? (await readFile(schemaFile, 'utf8'));
+    const schema = await readFile(schemaFile, 'utf8');
     return withSchemaEngine(databaseUrl, (engine) => differenceSql(engine, migrations, schema));
   });
 
