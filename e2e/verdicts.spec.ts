@@ -155,7 +155,7 @@ test('what a solution throws is shown as text, with the line in its own source, 
   const thrown = `throw new TypeError('<b>no</b> \\u202Estamp');`;
   const { source, line } = inLocalEvent(thrown);
   const verdict = await workbench.judge(source, 'crashed');
-  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Your code threw');
+  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Runtime error');
   await expect(verdict).toContainText('TypeError: <b>no</b> ');
   await expect(verdict).not.toContainText('\u202e');
   await expect(verdict.locator('b')).toHaveCount(0);

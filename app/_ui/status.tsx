@@ -49,7 +49,8 @@ export const outcomes: Record<Outcome, { tone: Tone; glyph: LucideIcon; word: st
   'right-so-far': { tone: 'met', glyph: Check, word: 'Right so far' },
   'not-started': { tone: 'none', glyph: CircleDashed, word: 'Not started' },
   failed: { tone: 'broken', glyph: DiamondX, word: 'Failed' },
-  crashed: { tone: 'broken', glyph: X, word: 'Your code threw' },
+  // Each language has its own verb for this, and "crash" is what a simulated node does.
+  crashed: { tone: 'broken', glyph: X, word: 'Runtime error' },
   exhausted: { tone: 'broken', glyph: Hourglass, word: 'Over a limit' },
   rejected: { tone: 'caution', glyph: Info, word: 'Not accepted' },
   'internal-error': { tone: 'caution', glyph: Server, word: 'Internal error' },

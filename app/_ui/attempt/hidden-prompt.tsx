@@ -18,7 +18,7 @@ export function HiddenPrompt({ kata }: { kata: Kata }) {
       </p>
       <p>
         Build it without looking and you’ll still remember it next month. The signatures in the editor show what to
-        export. Run your code to see what it does, and submit it to get a verdict.
+        define. Run your code to see what it does, and submit it to get a verdict.
       </p>
       <p>You can’t paste or drop text. Everything else works as usual.</p>
     </div>

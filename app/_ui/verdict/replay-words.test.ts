@@ -23,14 +23,14 @@ const nothing: ReplayFinding = { kind: 'nothing', trace: { nodes: 1, events: [] 
 it.each([
   ['It still breaks', 'broken', 'broken', breaks('asked')],
   ['Another rule breaks', 'broken', 'held', breaks('other')],
-  ['Your code threw', 'broken', 'held', throws],
+  ['Runtime error', 'broken', 'held', throws],
   ['It no longer breaks here', 'held', 'held', nothing],
   ['It no longer breaks here', 'held', 'not-reached', nothing],
   ['It no longer breaks here', 'held', 'held', { kind: 'nothing' }],
   ['Nothing to check', 'caution', 'not-reached', { kind: 'nothing' }],
-  ['It still throws', 'broken', 'crash', throws],
+  ['It still hits an error', 'broken', 'crash', throws],
   ['A rule breaks', 'broken', 'crash', breaks('other')],
-  ['It no longer throws here', 'held', 'crash', nothing],
+  ['It no longer hits an error here', 'held', 'crash', nothing],
 ] as const)('answers “%s” in the tone %s', (heading, tone, outcome, found) => {
   expect(answer(outcome, found)).toMatchObject({ heading, tone });
 });

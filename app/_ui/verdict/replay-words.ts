@@ -23,7 +23,7 @@ export function answerOf(report: ReplayReport): ReplayAnswer {
   const { rule, found } = report;
   switch (found.kind) {
     case 'crashed':
-      return { tone: 'broken', heading: rule ? 'Your code threw' : 'It still throws', sentence: sameSchedule };
+      return { tone: 'broken', heading: rule ? 'Runtime error' : 'It still hits an error', sentence: sameSchedule };
     case 'broken':
       if (found.violation.invariant === rule?.id)
         return { tone: 'broken', heading: 'It still breaks', sentence: sameSchedule };
@@ -43,7 +43,7 @@ export function answerOf(report: ReplayReport): ReplayAnswer {
       // A right fix often avoids the rule's situation altogether: with one vote counted once, nobody becomes leader.
       return {
         tone: 'held',
-        heading: rule ? 'It no longer breaks here' : 'It no longer throws here',
+        heading: rule ? 'It no longer breaks here' : 'It no longer hits an error here',
         sentence: `${whatChanged(rule)} ${noPass}`,
       };
   }

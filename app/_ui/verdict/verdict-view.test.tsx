@@ -114,7 +114,7 @@ it('calls an untouched starter not started, in a verdict and in a run', () => {
 
 it('still shows a real error beside a stage that is not started', () => {
   const verdict = { ...unfinished, unfinished: undefined, error: 'TypeError', stages: stages('broken') };
-  expect(textOf(viewOf(verdict))).toMatch(/^ Your code threw .* Process broken verify not started TypeError/);
+  expect(textOf(viewOf(verdict))).toMatch(/^ Runtime error .* Process broken verify not started TypeError/);
 });
 
 it('says that a pass of a part covers only that part', () => {

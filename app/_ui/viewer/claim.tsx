@@ -6,7 +6,7 @@ import { visibleText } from '../../../content/words/visible-text.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
-import { Status } from '../status.tsx';
+import { outcomes, Status } from '../status.tsx';
 import { CitedSentence } from '../verdict/cited-sentence.tsx';
 import type { Execution } from './execution.ts';
 
@@ -59,7 +59,7 @@ function headOf(execution: Execution, rule: RuleShown | null) {
     case 'crash':
       return (
         <Status tone="broken" glyph={DiamondX}>
-          Your code threw
+          {outcomes.crashed.word}
         </Status>
       );
     case 'sample':

@@ -113,7 +113,7 @@ function mendText({ outcome, unfinished, headline }: SubmissionRecord, violation
     );
   switch (outcome) {
     case 'crashed':
-      return 'Your last submission threw an error. The verdict shows the message and the line.';
+      return 'Your last submission hit a runtime error. The verdict shows the message and the line.';
     case 'exhausted':
       return 'Your last submission exceeded a resource limit. The verdict shows which one.';
     case 'rejected':

@@ -91,7 +91,7 @@ it('each submission is named by its number, its minute and what became of it', (
   });
   expect(marks.map(({ name }) => name)).toEqual([
     'Submission 1, after 9:00: broke “Title of one-vote-per-term”',
-    'Submission 2, after 12:00: threw',
+    'Submission 2, after 12:00: runtime error',
     'Submission 3, after 20:00: passed, pasted',
   ]);
   expect(marks.map(({ kind }) => kind)).toEqual(['failed', 'failed', 'passed']);

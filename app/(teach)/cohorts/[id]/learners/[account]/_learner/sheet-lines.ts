@@ -120,7 +120,7 @@ function resultWords({ outcome, unfinished, headline, progress, part, pastedPerc
   if (outcome === 'passed')
     return [word, part && partOnly(part), arrivalWord(pastedPercent)].filter(Boolean).join(', ');
   if (outcome === 'failed' && headline) return `broke “${headline.replaceAll('`', '')}”`;
-  return outcome === 'crashed' ? 'threw' : word;
+  return word;
 }
 
 const reviewed: Record<WritingRecord['review']['kind'], string> = {
