@@ -17,16 +17,26 @@ export interface StuckWords {
 /**
  * How a try ended if it names no rule. The first wording follows "5 tries," and the second "each of the last 5 tries".
  */
-const endings: Record<Try['outcome'], [mark: string, why: string]> = {
+type Endings = Record<Try['outcome'], [mark: string, why: string]>;
+
+const shownEndings: Endings = {
   failed: ['failed each time', 'failed'],
-  crashed: ['threw each time', 'threw an error'],
+  crashed: ['an error each time', 'hit a runtime error'],
   exhausted: ['hit a limit each time', 'ran too long or used too much memory'],
   rejected: ['rejected each time', 'was rejected before it ran'],
   passed: ['passed', 'passed'],
 };
 
-/** `nameRule` gives a rule's title for a page, and its id for an export. */
-export function stuckWords(stuck: Stuck, nameRule: (kata: string, rule: string) => string): StuckWords {
+type NameRule = (kata: string, rule: string) => string;
+
+/** For a page. `nameRule` gives a rule's title. */
+export const stuckWords = (stuck: Stuck, nameRule: NameRule): StuckWords => wordsOf(stuck, nameRule, shownEndings);
+
+/** Programs read an export, so it names a rule by its id and keeps its released wording in every language. */
+export const exportedStuckWords = (stuck: Stuck): StuckWords =>
+  wordsOf(stuck, (_kata, id) => id, { ...shownEndings, crashed: ['threw each time', 'threw an error'] });
+
+function wordsOf(stuck: Stuck, nameRule: NameRule, endings: Endings): StuckWords {
   const title = stuck.kata === null ? null : (findKata(stuck.kata)?.title ?? stuck.kata);
   switch (stuck.kind) {
     case 'time': {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stuckOn, type KataWork, type LearnerWork, type Stuck, type Try } from './stuck.ts';
-import { stuckRules, stuckWords } from './stuck-words.ts';
+import { exportedStuckWords, stuckRules, stuckWords } from './stuck-words.ts';
 
 const now = new Date('2026-03-10T12:00:00Z');
 const ago = (minutes: number): Date => new Date(now.getTime() - minutes * 60_000);
@@ -45,7 +45,10 @@ describe('a learner is stuck', () => {
 
   it('when the code ends in the same way each time', () => {
     const tries = [failed(50, 'a'), ...[40, 30, 20, 10].map((at) => ended(at, 'crashed'))];
-    expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, threw each time']);
+    expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, an error each time']);
+    const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
+    expect(wordsOf(stuck!).why).toBe('Raft leader election: each of the last 4 tries hit a runtime error.');
+    expect(exportedStuckWords(stuck!).why).toBe('Raft leader election: each of the last 4 tries threw an error.');
   });
 
   it('when many tries fail, each by something else', () => {

@@ -3,13 +3,19 @@ import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { requirementsOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { RequirementStanding } from '../../../content/standing/standing.ts';
+import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
 import type { KataWork, LearnerWork, OpenAttempt } from '../../../content/trouble/stuck.ts';
 import { isAtWork, usedMs } from '../../../records/attempt/state.ts';
 import { now } from '../../../records/clock.ts';
 import { readAnswered, readNewest, readPasses, readTries, readWritings, triesOf } from './learner-rows.ts';
 import type { NewestRow, PassRow, TriesRow, WritingRow } from './learner-rows.ts';
 
+interface KataFacts extends KataWork {
+  tries: readonly TryInLanguage[];
+}
+
 export interface LearnerFacts extends LearnerWork {
+  katas: readonly KataFacts[];
   /** The standard's requirements in order, as a cohort counts them. Their evidence omits work that does not count. */
   requirements: readonly RequirementStanding[];
   /** How many texts they submitted, by kind. */
@@ -74,7 +80,7 @@ const isLeft = ({ state, have, need, evidence }: RequirementStanding): boolean =
 function kataWork(
   { kata, tries, triedAt, passedAt }: TriesRow,
   requirements: readonly RequirementStanding[],
-): KataWork {
+): KataFacts {
   const own = requirements.find(({ requirement }) => requirement.katas.length === 1 && requirement.katas[0] === kata);
   return { kata, triedAt, passedAt, done: own !== undefined && !isLeft(own), tries: triesOf({ tries }) };
 }

@@ -5,7 +5,8 @@
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import { rulesIn } from '../../../content/trouble/broken-rules.ts';
 import { progressIn } from '../../../content/trouble/progress.ts';
-import type { Try } from '../../../content/trouble/stuck.ts';
+import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
+import { languageSchema } from '../../../contract/languages.ts';
 import { database } from '../database.ts';
 
 /** All of one learner's judged submissions for a kata, in one row. */
@@ -15,8 +16,8 @@ export interface TriesRow {
   triedAt: Date;
   passedAt: Date | null;
   /**
-   * One entry per submission, oldest first: its broken rules separated by commas, or `!` followed by its outcome. Then
-   * come `|` and its `progress` column, if it has one.
+   * One entry per submission, oldest first, in fields separated by `|`: its language; its broken rules separated by
+   * commas, or `!` followed by its outcome; and its `progress` column, if it has one.
    */
   tries: string;
 }
@@ -26,28 +27,29 @@ export const readTries = (ids: readonly string[], kata: string | null = null): P
   database().$queryRaw`
     select "accountId", kata, max("createdAt") as "triedAt",
       max("createdAt") filter (where outcome = 'passed') as "passedAt",
-      string_agg(concat_ws('|', coalesce(nullif("brokenRules", ''), '!' || outcome), progress), ';' order by "createdAt", id) as tries
+      string_agg(concat_ws('|', language, coalesce(nullif("brokenRules", ''), '!' || outcome), progress), ';' order by "createdAt", id) as tries
     from "Submission"
     where "accountId" = any(${[...ids]}::uuid[]) and outcome <> 'internal-error'
       and (${kata}::text is null or kata = ${kata}::text)
     group by "accountId", kata`;
 
 /** Parses a row's tries, oldest first. */
-export const triesOf = ({ tries }: Pick<TriesRow, 'tries'>): Try[] => tries.split(';').map(readTry);
+export const triesOf = ({ tries }: Pick<TriesRow, 'tries'>): TryInLanguage[] => tries.split(';').map(readTry);
 
 /** Thousands of submissions have only a few hundred distinct results, so each is parsed once and shared. */
-const triesRead = new Map<string, Try>();
+const triesRead = new Map<string, TryInLanguage>();
 const triesReadMax = 10_000;
 
-function readTry(text: string): Try {
+function readTry(text: string): TryInLanguage {
   const known = triesRead.get(text);
   if (known !== undefined) return known;
   if (triesRead.size >= triesReadMax) triesRead.clear();
-  const [result = '', column = 'null'] = text.split('|');
+  const [name, result = '', column = 'null'] = text.split('|');
+  const language = languageSchema.parse(name);
   const progress = progressIn(JSON.parse(column));
-  const read: Try = result.startsWith('!')
-    ? { outcome: result.slice(1) as Try['outcome'], rules: [], progress }
-    : { outcome: 'failed', rules: rulesIn(result), progress };
+  const read: TryInLanguage = result.startsWith('!')
+    ? { outcome: result.slice(1) as TryInLanguage['outcome'], rules: [], progress, language }
+    : { outcome: 'failed', rules: rulesIn(result), progress, language };
   triesRead.set(text, read);
   return read;
 }

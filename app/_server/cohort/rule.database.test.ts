@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
 import { medianOf } from '../../../content/trouble/broken-rules.ts';
 import { vignettes } from '../../../content/spotting/vignettes.ts';
+import type { Language } from '../../../contract/languages.ts';
 import type { Violation } from '../../../contract/verdict.ts';
 import { someAttempt } from '../../../prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
@@ -10,7 +11,7 @@ import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listMissedConcepts } from './concepts.ts';
 import { listSharing } from './managed.ts';
-import { selectOptionalClearest, selectOptionalRule, selectRuleBoard } from './rule.ts';
+import { selectOptionalClearest, selectOptionalRule } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
@@ -45,6 +46,7 @@ let instructor: Actor;
 async function learns(
   verdicts: (object | undefined)[],
   place: { leftAt?: Date; sharesSince?: null } = {},
+  work: { kata?: string; language?: Language } = {},
 ): Promise<string> {
   const { id: accountId } = await someActor();
   await database().membership.create({
@@ -52,7 +54,7 @@ async function learns(
   });
   const { id: attemptId } = await someAttempt(database(), accountId, { endedAt: new Date(), end: 'handed_in' });
   for (const [index, verdict] of verdicts.entries()) {
-    const of = { accountId, attemptId, kata, language: 'typescript', source: Buffer.from('') };
+    const of = { accountId, attemptId, kata, language: 'typescript', source: Buffer.from(''), ...work };
     await database().submission.create({ data: { ...of, state: 'done', verdict, createdAt: new Date(1e12 + index) } });
   }
   return accountId;
@@ -79,12 +81,11 @@ it('lists who broke the rule, how often and whether they fixed it, and omits uns
   await learns([failed(violation(rule, 1))], { leftAt: new Date() });
 
   const found = (await asked(instructor))!;
-  const learners = await listSharing(found.cohort);
-  const { breakers, judged, learners: submitted } = await selectRuleBoard(found, learners);
+  const { breakers, judged, learners: submitted } = found.board;
   const counts = Object.fromEntries(breakers.map((one) => [one.learner.id, [one.tries, one.judged, one.mended]]));
   expect(counts).toEqual({ [mended]: [2, 3, true], [still]: [1, 3, false] });
   expect({ judged, submitted }).toEqual({ judged: 8, submitted: 3 });
-  expect((await selectOptionalClearest(found, learners))!.message).toBe('4 events break it.');
+  expect((await selectOptionalClearest(found))!.message).toBe('4 events break it.');
 });
 
 it('counts as the submissions do, one by one', async () => {
@@ -102,10 +103,9 @@ it('counts as the submissions do, one by one', async () => {
     );
 
   const found = (await asked(instructor))!;
-  const learners = await listSharing(found.cohort);
-  const { breakers } = await selectRuleBoard(found, learners);
+  const { breakers } = found.board;
   const counted = [];
-  for (const { id } of learners) {
+  for (const { id } of found.sharing) {
     const rows = await database().submission.findMany({
       where: { accountId: id, kata },
       orderBy: { createdAt: 'asc' },
@@ -122,7 +122,7 @@ it('agrees with the cohort’s page that a rule is not fixed if a verdict had no
   const full = failed(...['a', 'b', 'c', 'd', 'e'].map((name) => violation(name, 3)));
   const learner = await learns([failed(violation('one-event-per-tick', 3)), full]);
   const found = (await asked(instructor, 'one-event-per-tick'))!;
-  const { breakers } = await selectRuleBoard(found, await listSharing(found.cohort));
+  const { breakers } = found.board;
   expect(breakers.map((one) => [one.learner.id, one.tries, one.mended])).toEqual([[learner, 1, false]]);
   const { rules } = (await selectOptionalBoard(instructor, cohort))!;
   expect(rules.find((one) => one.rule === 'one-event-per-tick')).toMatchObject({ learners: 1, still: 1 });
@@ -132,21 +132,41 @@ it('shows a class a short story rather than a single dot', async () => {
   const tries = [1, 1, 1, 40, 3].map((events) => failed(violation('stamps-never-change', events)));
   await learns(tries);
   const found = (await asked(instructor, 'stamps-never-change'))!;
-  expect((await selectOptionalClearest(found, await listSharing(found.cohort)))!.message).toBe('3 events break it.');
+  expect((await selectOptionalClearest(found))!.message).toBe('3 events break it.');
 });
 
 it('shows no code if a rule is about the code itself', async () => {
   await learns([failed(violation('stamps-well-formed', 1, []))]);
   const found = (await asked(instructor, 'stamps-well-formed'))!;
-  expect(await selectOptionalClearest(found, await listSharing(found.cohort))).toBeNull();
+  expect(await selectOptionalClearest(found)).toBeNull();
 });
 
 it('has a page for a rule that nobody broke, and none for an unknown rule', async () => {
   const found = (await asked(instructor, 'delivered-once'))!;
-  const learners = await listSharing(found.cohort);
-  expect((await selectRuleBoard(found, learners)).breakers).toEqual([]);
-  expect(await selectOptionalClearest(found, learners)).toBeNull();
+  expect(found.board.breakers).toEqual([]);
+  expect(await selectOptionalClearest(found)).toBeNull();
   expect(await asked(instructor, 'single-leader-per-term')).toBeNull();
+});
+
+it('uses the names of the language in which most learners broke a rule, and shows an execution in it', async () => {
+  const [payments, long] = ['idempotent-payments', 'handler-under-30-lines'];
+  const breaks = (language: Language, events: number) =>
+    learns(
+      Array.from({ length: 4 }, () => failed(violation(long, events))),
+      {},
+      { kata: payments, language },
+    );
+  const [python, typescript] = [await breaks('python', 6), await breaks('typescript', 3), await breaks('python', 5)];
+  const title = '`handle_payment` is under 30 lines long';
+  const found = (await selectOptionalRule(instructor, { id: cohort, kata: payments, rule: long }))!;
+  expect(found.rule.title).toBe(title);
+  expect((await selectOptionalClearest(found))!.message).toBe('5 events break it.');
+
+  const { rules, rows } = (await selectOptionalBoard(instructor, cohort))!;
+  expect(rules.find((one) => one.rule === long)).toMatchObject({ title, learners: 3 });
+  const whyStuck = (learner: string) => rows.find(({ id }) => id === learner)!.work!.stuck[0]!.why;
+  expect(whyStuck(python)).toContain('broke “handle_payment is under');
+  expect(whyStuck(typescript)).toContain('broke “handlePayment is under');
 });
 
 it('lists the concepts that sharing learners miss', async () => {
@@ -172,5 +192,5 @@ it('exists only for the cohort’s managers, and shows no work once it is archiv
   await database().cohort.update({ where: { id: cohort }, data: { archivedAt: new Date() } });
   const found = (await asked(instructor))!;
   expect(found.cohort.archived).toBe(true);
-  expect(await listSharing(found.cohort)).toEqual([]);
+  expect(found.sharing).toEqual([]);
 });

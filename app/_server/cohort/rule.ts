@@ -4,22 +4,31 @@
  */
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
 import { clearestOf } from '../../../content/trouble/clearest.ts';
+import { familyOf, languageOfRule } from '../../../content/trouble/rule-language.ts';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
-import { findRule, type RuleWords } from '../../../content/kata-files/read-rules.ts';
+import { findRule, ruleIn, type RuleWords } from '../../../content/kata-files/read-rules.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { violationSchema, type Violation } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { readTries, triesOf } from './learner-rows.ts';
-import { selectManagedCohort, type ManagedCohort, type SharingLearner } from './managed.ts';
+import { readTries, triesOf, type TriesRow } from './learner-rows.ts';
+import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from './managed.ts';
 
 export interface CohortRule {
   cohort: ManagedCohort;
   kata: Kata;
+  /** In the words of `language`. */
   rule: RuleWords;
+  language: Language;
+  sharing: readonly SharingLearner[];
+  board: RuleBoard;
 }
 
-/** Returns null if the actor does not manage the cohort or the kata has no such rule. */
+/**
+ * Returns null if the actor does not manage the cohort or the kata has no such rule. Reads one row per learner, however
+ * much they submitted, and unpacks no verdicts.
+ */
 export async function selectOptionalRule(
   actor: Actor,
   asked: { id: string; kata: string; rule: string },
@@ -28,7 +37,15 @@ export async function selectOptionalRule(
   const rule = await findRule(asked.kata, asked.rule);
   if (kata === undefined || rule === undefined) return null;
   const cohort = await selectManagedCohort(actor, asked.id);
-  return cohort && { cohort, kata, rule };
+  if (cohort === null) return null;
+  const sharing = await listSharing(cohort);
+  const rows = await readTries(
+    sharing.map(({ id }) => id),
+    kata.slug,
+  );
+  const language = languageOfRule(rule.id, rows.map(triesOf));
+  const board = boardOf(rule.id, sharing, rows);
+  return { cohort, kata, rule: ruleIn(language, kata.slug, rule), language, sharing, board };
 }
 
 /** A learner who broke the rule. */
@@ -42,7 +59,7 @@ export interface Breaker {
   lastAt: Date;
 }
 
-export interface RuleBoard {
+interface RuleBoard {
   /** Sorted by name. */
   breakers: readonly Breaker[];
   /** How many submissions for the kata were judged, and how many learners made them. */
@@ -50,19 +67,11 @@ export interface RuleBoard {
   learners: number;
 }
 
-/** Reads one row per learner, however much they submitted, and unpacks no verdicts. */
-export async function selectRuleBoard(
-  { kata, rule }: CohortRule,
-  learners: readonly SharingLearner[],
-): Promise<RuleBoard> {
-  const rows = await readTries(
-    learners.map(({ id }) => id),
-    kata.slug,
-  );
+function boardOf(rule: string, learners: readonly SharingLearner[], rows: readonly TriesRow[]): RuleBoard {
   const byId = new Map(rows.map((row) => [row.accountId, { tries: triesOf(row), lastAt: row.triedAt }]));
   const breakers = learners.flatMap((learner): Breaker[] => {
     const { tries, lastAt } = byId.get(learner.id) ?? {};
-    const broken = tries && brokenRulesOf(tries).find((one) => one.rule === rule.id);
+    const broken = tries && brokenRulesOf(tries).find((one) => one.rule === rule);
     return broken && lastAt ? [{ learner, ...broken, judged: tries.length, lastAt }] : [];
   });
   const judged = [...byId.values()].reduce((sum, { tries }) => sum + tries.length, 0);
@@ -74,14 +83,11 @@ const candidatesMax = 16;
 const candidatesPerLength = 2;
 
 /**
- * The clearest of the short executions in which these learners broke the rule, or null if there is none. Ties go to the
- * oldest. A rule about the source itself has no execution: its verdict shows a learner's code, which a class should not
- * see.
+ * The clearest of the short executions that break the rule and use the same names as its text, or null if there is
+ * none. Ties go to the oldest. A rule about the source itself has no execution: its verdict shows a learner's code,
+ * which a class should not see.
  */
-export async function selectOptionalClearest(
-  { kata, rule }: CohortRule,
-  learners: readonly SharingLearner[],
-): Promise<Violation | null> {
+export async function selectOptionalClearest({ kata, rule, language, sharing }: CohortRule): Promise<Violation | null> {
   const rows = await database().$queryRaw<{ violation: unknown }[]>`
     select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
     from (
@@ -90,7 +96,8 @@ export async function selectOptionalClearest(
           row_number() over (partition by broken.events order by "createdAt", id) as place
         from "Submission"
         cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
-        where "accountId" = any(${learners.map(({ id }) => id)}::uuid[]) and kata = ${kata.slug} and broken.rule = ${rule.id}) as tries
+        where "accountId" = any(${sharing.map(({ id }) => id)}::uuid[]) and kata = ${kata.slug}
+          and language = any(${familyOf(language)}::text[]) and broken.rule = ${rule.id}) as tries
       where place <= ${candidatesPerLength}
       order by events, place
       limit ${candidatesMax}) as candidates

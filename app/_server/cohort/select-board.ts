@@ -8,8 +8,9 @@ import type { Requirement } from '../../../content/standing/requirement.ts';
 import { standard } from '../../../content/standing/standard.ts';
 import type { RequirementStanding, WhyNot } from '../../../content/standing/standing.ts';
 import { stagesHeld } from '../../../content/trouble/progress.ts';
-import { sincePass, stuckOn, type Try } from '../../../content/trouble/stuck.ts';
-import { stuckWords } from '../../../content/trouble/stuck-words.ts';
+import { languageOfRule, type TryInLanguage } from '../../../content/trouble/rule-language.ts';
+import { sincePass, stuckOn, type Stuck, type Try } from '../../../content/trouble/stuck.ts';
+import { stuckWords, type StuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
 import { listDues } from '../assignment/list-dues.ts';
 import { now } from '../../../records/clock.ts';
@@ -37,8 +38,10 @@ export async function selectOptionalBoard(actor: Actor, cohortId: string): Promi
   ]);
   const atWork = new Set(open.map(({ accountId }) => accountId));
   const sharing = [...facts.values()];
+  const wordsOf = (stuck: Stuck, learner: LearnerFacts): StuckWords =>
+    stuckWords(stuck, (kata, rule) => quoted(titleOf)(kata, rule, triesAt(kata, learner).at(-1)?.language));
   return {
-    ...boardOf({ learners, facts, atWork, dues, nameRule: quoted(titleOf) }, now()),
+    ...boardOf({ learners, facts, atWork, dues, wordsOf }, now()),
     times: timesOf(sharing),
     rules: rulesOf(sharing, titleOf),
   };
@@ -54,20 +57,20 @@ interface BoardSources {
   atWork: ReadonlySet<string>;
   /** By kata. */
   dues: ReadonlyMap<string, BoardDue>;
-  /** Names a rule in the sentence that says why a learner is stuck. */
-  nameRule: TitleOfRule;
+  /** Says why a learner is stuck. */
+  wordsOf: (stuck: Stuck, learner: LearnerFacts) => StuckWords;
 }
 
 /** Assembles the board's table from rows that were already read. Pure: `at` decides what is late. */
 export function boardOf(sources: BoardSources, at: Date): Pick<Board, 'dues' | 'rows'> {
-  const { learners, facts, atWork, dues: byKata, nameRule } = sources;
+  const { learners, facts, atWork, dues: byKata, wordsOf } = sources;
   const dues = standard.map(({ katas }) => (katas.length === 1 ? (byKata.get(katas[0]!) ?? null) : null));
   const rows = learners
     .map(({ id, name }): BoardRow => ({
       id,
       name,
       atWork: atWork.has(id),
-      work: workOf(facts.get(id), dues, nameRule, at),
+      work: workOf(facts.get(id), dues, wordsOf, at),
     }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
   return { dues, rows };
@@ -76,7 +79,7 @@ export function boardOf(sources: BoardSources, at: Date): Pick<Board, 'dues' | '
 function workOf(
   facts: LearnerFacts | undefined,
   dues: Board['dues'],
-  nameRule: TitleOfRule,
+  wordsOf: BoardSources['wordsOf'],
   at: Date,
 ): BoardRow['work'] {
   if (facts === undefined) return null;
@@ -86,7 +89,7 @@ function workOf(
     cells: facts.requirements.map((standing) => cellOf(standing, facts)),
     met: facts.requirements.filter(({ state }) => state === 'met').length,
     seenMs: facts.seenAt?.getTime() ?? null,
-    stuck: stuckOn(facts, at).map((stuck) => stuckWords(stuck, nameRule)),
+    stuck: stuckOn(facts, at).map((stuck) => wordsOf(stuck, facts)),
     late: facts.requirements.flatMap((one, column) => (isLate(one, column) ? column : [])),
   };
 }
@@ -113,8 +116,11 @@ function triesOf(requirement: Requirement, facts: LearnerFacts): number {
 }
 
 /** The judged submissions for the requirement's kata. Empty if it has several. */
-const submitted = ({ katas }: Requirement, { katas: works }: LearnerFacts): readonly Try[] =>
-  (katas.length === 1 && works.find(({ kata }) => kata === katas[0])?.tries) || [];
+const submitted = ({ katas }: Requirement, facts: LearnerFacts): readonly Try[] =>
+  katas.length === 1 ? triesAt(katas[0]!, facts) : [];
+
+const triesAt = (kata: string, { katas }: LearnerFacts): readonly TryInLanguage[] =>
+  katas.find((work) => work.kata === kata)?.tries ?? [];
 
 /** Returns the times for each kata that has its own requirement. */
 const timesOf = (learners: readonly LearnerFacts[]): KataTimes[] =>
@@ -143,7 +149,7 @@ function fastestMs({ evidence }: RequirementStanding): number | null {
 
 function rulesOf(learners: readonly LearnerFacts[], titleOf: TitleOfRule): BrokenRule[] {
   const broken = learners.flatMap(({ katas }) =>
-    katas.flatMap(({ kata, tries }) => brokenRulesOf(tries).map((one) => ({ kata, ...one }))),
+    katas.flatMap(({ kata, tries }) => brokenRulesOf(tries).map((one) => ({ kata, ...one, all: tries }))),
   );
   return [...Map.groupBy(broken, ({ kata, rule }) => `${kata} ${rule}`).values()]
     .map((ofRule) => {
@@ -151,7 +157,11 @@ function rulesOf(learners: readonly LearnerFacts[], titleOf: TitleOfRule): Broke
       const mended = ofRule.filter((one) => one.mended);
       const triesUntilMended = medianOf(mended.map(({ tries }) => tries));
       const still = ofRule.length - mended.length;
-      return { kata, rule, title: titleOf(kata, rule), learners: ofRule.length, still, triesUntilMended };
+      const language = languageOfRule(
+        rule,
+        ofRule.map(({ all }) => all),
+      );
+      return { kata, rule, title: titleOf(kata, rule, language), learners: ofRule.length, still, triesUntilMended };
     })
     .toSorted(
       (one, other) => other.learners - one.learners || other.still - one.still || byName.compare(one.rule, other.rule),

@@ -1,5 +1,6 @@
 /** The cohort's matrix: one row per learner, with five columns per requirement of the standard. */
 import { standard } from '../../../content/standing/standard.ts';
+import { exportedStuckWords } from '../../../content/trouble/stuck-words.ts';
 import { now } from '../../../records/clock.ts';
 import type { BoardCell, BoardRow } from '../cohort/board.ts';
 import { listLearnerFacts } from '../cohort/learner-facts.ts';
@@ -41,8 +42,10 @@ export const matrix: Table<Work> = {
   },
   async read(learners) {
     const facts = await listLearnerFacts(learners.map(({ id }) => id));
-    const nameRule = (_kata: string, id: string): string => id;
-    const { rows } = boardOf({ learners, facts, atWork: new Set(), dues: new Map(), nameRule }, now());
+    const { rows } = boardOf(
+      { learners, facts, atWork: new Set(), dues: new Map(), wordsOf: exportedStuckWords },
+      now(),
+    );
     return new Map(rows.map(({ id, work }) => [id, work === null ? [] : [work]]));
   },
 };

@@ -6,8 +6,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { medianOf } from '../../../../../../../content/trouble/broken-rules.ts';
 import { counted } from '../../../../../../../contract/text/counted.ts';
-import { listSharing } from '../../../../../../_server/cohort/managed.ts';
-import { selectOptionalRule, selectOptionalClearest, selectRuleBoard } from '../../../../../../_server/cohort/rule.ts';
+import { selectOptionalClearest } from '../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../_server/review/teaching.ts';
 import { notFoundTitle, titled } from '../../../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
@@ -17,27 +16,21 @@ import { Example } from './_rule/example.tsx';
 import { NobodyBrokeIt } from './_rule/nobody-broke-it.tsx';
 import { RuleFigures } from './_rule/rule-figures.tsx';
 import { RuleHead } from './_rule/rule-head.tsx';
+import { type RulePageProps, selectOptionalAsked } from './_rule/select-asked.ts';
 import { TriesChart } from './_rule/tries-chart.tsx';
 
-interface RulePageProps {
-  params: Promise<{ id: string; kata: string; rule: string }>;
-}
-
-export async function generateMetadata({ params }: RulePageProps): Promise<Metadata> {
-  const asked = await selectOptionalRule(await requireTeacher(), await params);
+export async function generateMetadata(props: RulePageProps): Promise<Metadata> {
+  const asked = await selectOptionalAsked(props);
   return asked ? titled(asked.rule.title.replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
 }
 
-export default async function RulePage({ params }: RulePageProps) {
+export default async function RulePage(props: RulePageProps) {
   const actor = await requireTeacher();
-  const asked = await selectOptionalRule(actor, await params);
+  const asked = await selectOptionalAsked(props);
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
-  const sharing = await listSharing(cohort);
-  const [{ breakers, judged, learners }, example] = await Promise.all([
-    selectRuleBoard(asked, sharing),
-    selectOptionalClearest(asked, sharing),
-  ]);
+  const { breakers, judged, learners } = asked.board;
+  const example = await selectOptionalClearest(asked);
   const mended = breakers.filter((one) => one.mended);
   const median = medianOf(mended.map(({ tries }) => tries));
   return (

@@ -1,27 +1,21 @@
 /** A rule on the projector, without names or code. It has its own address, so that a link can open it. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { listSharing } from '../../../../../../../_server/cohort/managed.ts';
-import { selectOptionalRule, selectOptionalClearest } from '../../../../../../../_server/cohort/rule.ts';
-import { requireTeacher } from '../../../../../../../_server/review/teaching.ts';
+import { selectOptionalClearest } from '../../../../../../../_server/cohort/rule.ts';
 import { notFoundTitle, titled } from '../../../../../../../_ui/shell/titled.ts';
+import { type RulePageProps, selectOptionalAsked } from '../_rule/select-asked.ts';
 import { Stage } from '../_rule/stage.tsx';
 
-interface ClassPageProps {
-  params: Promise<{ id: string; kata: string; rule: string }>;
-}
-
-export async function generateMetadata({ params }: ClassPageProps): Promise<Metadata> {
-  const asked = await selectOptionalRule(await requireTeacher(), await params);
+export async function generateMetadata(props: RulePageProps): Promise<Metadata> {
+  const asked = await selectOptionalAsked(props);
   return asked ? titled('Class view', asked.rule.title.replaceAll('`', ''), asked.cohort.name) : notFoundTitle;
 }
 
-export default async function ClassPage({ params }: ClassPageProps) {
-  const actor = await requireTeacher();
-  const asked = await selectOptionalRule(actor, await params);
+export default async function ClassPage(props: RulePageProps) {
+  const asked = await selectOptionalAsked(props);
   if (asked === null) notFound();
   const { cohort, kata, rule } = asked;
-  const violation = await selectOptionalClearest(asked, await listSharing(cohort));
+  const violation = await selectOptionalClearest(asked);
   const back = `/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}`;
   return <Stage rule={rule} kata={{ slug: kata.slug, title: kata.title }} violation={violation} back={back} />;
 }

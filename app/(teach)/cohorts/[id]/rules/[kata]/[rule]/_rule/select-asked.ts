@@ -1,0 +1,17 @@
+/** The rule that the address names. A page and its title share one read. Server only. */
+import { cache } from 'react';
+import { type CohortRule, selectOptionalRule } from '../../../../../../../_server/cohort/rule.ts';
+import { requireTeacher } from '../../../../../../../_server/review/teaching.ts';
+
+export interface RulePageProps {
+  params: Promise<{ id: string; kata: string; rule: string }>;
+}
+
+const selectOnce = cache(async (id: string, kata: string, rule: string) =>
+  selectOptionalRule(await requireTeacher(), { id, kata, rule }),
+);
+
+export async function selectOptionalAsked({ params }: RulePageProps): Promise<CohortRule | null> {
+  const { id, kata, rule } = await params;
+  return selectOnce(id, kata, rule);
+}

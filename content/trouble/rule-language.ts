@@ -1,0 +1,23 @@
+/** Chooses the language whose names a page uses for a rule, if the page sums up many learners' work. Pure. */
+import { type Language, languageRecords, languages } from '../../contract/languages.ts';
+import type { Try } from './stuck.ts';
+
+export interface TryInLanguage extends Try {
+  language: Language;
+}
+
+/**
+ * The language in which most learners last broke the rule, so that it has a counterexample to show. If nobody broke it,
+ * their latest tries decide. A family counts as its first language, and ties go to the first. `learners` holds each
+ * one's tries of the rule's kata, oldest first.
+ */
+export function languageOfRule(rule: string, learners: readonly (readonly TryInLanguage[])[]): Language {
+  const breaking = learners.flatMap((tries) => tries.findLast(({ rules }) => rules.includes(rule)) ?? []);
+  const votes = breaking.length > 0 ? breaking : learners.flatMap((tries) => tries.at(-1) ?? []);
+  const votesFor = (one: Language): number => votes.filter(({ language }) => familyOf(one).includes(language)).length;
+  return languages.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
+}
+
+/** The languages that share this one's names, itself included. */
+export const familyOf = (language: Language): Language[] =>
+  languages.filter((other) => languageRecords[other].family === languageRecords[language].family);
