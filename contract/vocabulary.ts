@@ -52,7 +52,7 @@ export const quoted = new RegExp(
     /(?<=threw: ).*/,
     /(?<=^|with )(?!Error: |TypeError: The [\w.]+ is )[A-Z]\w*: .*/, // an exception, after its class
     /\n {2}line \d.*/, // a traceback
-    /(?<=with the body )(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON
+    /(?<=with the body )(?!null\b)(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON, unless there is no body
   ]
     .map(({ source }) => source)
     .join('|'),

@@ -41,6 +41,7 @@ test.each([
   ['Error: votedFor is null', 'Error: voted_for is None'],
   ['TypeError: The votedFor is null\n  line 3, in array', 'TypeError: The voted_for is None\n  line 3, in array'],
   ['201 with the body {"a b":null}, not null', '201 with the body {"a b":null}, not None'],
+  ['402 with the body null, not "null"', '402 with the body None, not "null"'],
 ])('the judge rewords only its own part of %s', (error, expected) => {
   const report: RunReport = { ...common, kind: 'crashed', error, console: 'votedFor null' };
   expect(inLanguage(report, wording)).toEqual({ ...report, error: expected });
