@@ -5,6 +5,7 @@
  */
 import { useRef, useState } from 'react';
 import type { Prose } from '../../../contract/draft.ts';
+import { languageRecords } from '../../../contract/languages.ts';
 import { Button } from '../button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DraftContent } from './draft-sync.ts';
@@ -42,7 +43,10 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
   return (
     <>
       <div className="mt-3 flex items-center gap-3 text-12 text-ink-3">
-        <span className="flex-1">− Saved elsewhere{theirs.language !== mine.language && `, ${theirs.language}`}</span>
+        <span className="flex-1">
+          − Saved elsewhere
+          {theirs.language && theirs.language !== mine.language && `, ${languageRecords[theirs.language].name}`}
+        </span>
         {parts.length > 1 && (
           <span className="segmented" role="group" aria-label="Content to compare">
             {parts.map((part) => (
@@ -60,6 +64,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
             options={{
               ...texts[part],
               language: (part === 'code' ? mine.language : null) ?? 'markdown',
+              leftLanguage: part === 'code' ? theirs.language : null,
               editable: true,
               pasteOff,
               onChange: (right) => {

@@ -11,8 +11,10 @@ interface DiffEditorProps {
   className?: string;
 }
 
-const load = async ({ language }: DiffOptions) =>
-  (await loadEditor(language === 'markdown' ? null : language)).mountDiff;
+async function load({ language, leftLanguage = null }: DiffOptions) {
+  const [editor] = await Promise.all([loadEditor(language === 'markdown' ? null : language), loadEditor(leftLanguage)]);
+  return editor.mountDiff;
+}
 
 export function DiffEditor({ options, onReady, className = 'min-h-0 flex-1' }: DiffEditorProps) {
   const { container, state, retry } = useMounted(load, options, onReady);

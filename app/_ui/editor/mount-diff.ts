@@ -10,6 +10,8 @@ export interface DiffOptions {
   left: string;
   right: string;
   language: Language | 'markdown';
+  /** For a left-hand text that may be in another language. */
+  leftLanguage?: Language | null;
   /** Whether the right-hand text is editable. */
   editable: boolean;
   pasteOff?: boolean;
@@ -33,7 +35,10 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
   const stopTheme = followTheme();
   const idOf = options.editable ? editedAs : readAs;
   const language = options.language === 'markdown' ? 'plaintext' : idOf(options.language);
-  const original = monaco.editor.createModel(options.left, language);
+  const original = monaco.editor.createModel(
+    options.left,
+    options.leftLanguage ? readAs(options.leftLanguage) : language,
+  );
   const modified = monaco.editor.createModel(options.right, language);
   const editor = monaco.editor.createDiffEditor(container, {
     ...appearance(),

@@ -17,6 +17,8 @@ export interface ComparedSide {
   /** Shown beside the name: its time and outcome. */
   detail: ReactNode;
   text: string;
+  /** Null if the version has no code. */
+  language: Language | null;
   /** A note, if only part of the text is compared. */
   cut: string | null;
 }
@@ -24,12 +26,12 @@ export interface ComparedSide {
 interface CompareViewProps {
   left: ComparedSide;
   right: ComparedSide;
-  /** Null for prose. */
-  language: Language | null;
+  /** Whether the texts are prose rather than code. */
+  prose?: boolean;
   lines: { added: number; removed: number };
 }
 
-export function CompareView({ left, right, language, lines }: CompareViewProps) {
+export function CompareView({ left, right, prose = false, lines }: CompareViewProps) {
   const handle = useRef<DiffHandle | null>(null);
   const [places, setPlaces] = useState<number | null>(null);
   useEffect(() => {
@@ -71,7 +73,8 @@ export function CompareView({ left, right, language, lines }: CompareViewProps) 
         options={{
           left: left.text,
           right: right.text,
-          language: language ?? 'markdown',
+          language: (prose ? null : (right.language ?? left.language)) ?? 'markdown',
+          leftLanguage: prose ? null : left.language,
           editable: false,
           onDifferences: setPlaces,
         }}

@@ -33,6 +33,7 @@ export function comparedSide({ name, href, at, language, verdict }: SideFacts, w
       </>
     ),
     text,
+    language,
     cut: leftOut > 0 ? `The last ${leftOut.toLocaleString('en-GB')} characters are not shown.` : null,
   };
 }

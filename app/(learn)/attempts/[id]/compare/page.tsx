@@ -77,7 +77,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
         key={`${left.id} ${right.id} ${inProse}`}
         left={before}
         right={after}
-        language={inProse ? null : (right.language ?? left.language)}
+        prose={inProse}
         lines={{ added, removed }}
       />
     </main>

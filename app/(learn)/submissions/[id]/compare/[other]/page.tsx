@@ -56,13 +56,7 @@ export default async function ComparePage({ params }: { params: Params }) {
           learner={learner}
         />
       </div>
-      <CompareView
-        key={`${id} ${other}`}
-        left={before}
-        right={after}
-        language={right.language}
-        lines={{ added, removed }}
-      />
+      <CompareView key={`${id} ${other}`} left={before} right={after} lines={{ added, removed }} />
     </main>
   );
 }
