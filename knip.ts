@@ -11,6 +11,7 @@ export default {
     // Started or bundled by their paths.
     'records/publication/reading/reader.ts',
     'app/_server/roster/reading/reader.ts',
+    'e2e/harness/steady-nonce.ts',
     'grader/sandbox/child/{child,watch-parent}.ts',
     'grader/sandbox/testing/endless-job.ts',
     'grader/sandbox/static-checks/static-child.ts',

@@ -22,6 +22,11 @@ test('an operator who starts an installation makes the first account, solves kat
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
 
+  await test.step('each page has a nonce of its own', async () => {
+    const policy = async () => (await context.request.get('/sign-in')).headers()['content-security-policy'];
+    expect(await policy()).not.toBe(await policy());
+  });
+
   await test.step('a stranger cannot be first', async () => {
     const stranger = await browser.newPage({ baseURL: url });
     await stranger.goto('/');

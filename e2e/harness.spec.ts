@@ -31,3 +31,8 @@ test('a browser that the tests use again keeps nothing of its last use', async (
   expect(found).toEqual({ stored: ['', null, null], databases: [], width: 1440, calm: !isFull, dark: false });
   expect(loads).toBe(0);
 });
+
+test('pages share a nonce, except in the full tests', async ({ request }) => {
+  const policy = async () => (await request.get('/sign-in')).headers()['content-security-policy'];
+  expect((await policy()) === (await policy())).toBe(!isFull);
+});

@@ -28,6 +28,9 @@ const url = `http://127.0.0.1:${port}`;
 const settings = readSettings({ PORT: String(port), PUBLIC_URL: url, DATA_DIR: join(folder, 'data') });
 const workerPidFile = join(folder, 'worker.pid');
 
+if (process.argv.includes('--steady-nonce'))
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${import.meta.resolve('./steady-nonce.ts')}`;
+
 const installation = await startInstallation({
   settings,
   mode: 'production',

@@ -1,7 +1,7 @@
 /** The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. */
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
-import { byDepth } from '../../contract/testing/depth.ts';
+import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import { createPrisma } from '../../prisma/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { makeAccount, removeAccount, signIn, type TestAccount } from './account.ts';
@@ -68,7 +68,7 @@ export const test = base.extend<Fixtures, SharedFixtures>({
   installation: [
     // Playwright reads a fixture's dependencies from this destructuring pattern.
     async ({}, provide, { workerIndex }) => {
-      const { installation, down } = await bringUp(`installation-${workerIndex}`);
+      const { installation, down } = await bringUp(`installation-${workerIndex}`, { steadyNonce: !isFull });
       await provide(installation);
       await down();
     },
