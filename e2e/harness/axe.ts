@@ -22,16 +22,23 @@ async function loadAxe(page: Page): Promise<void> {
   await devTools.detach();
 }
 
-/** `runOnly` lists rules or their tags, and `exclude` the selectors of parts to leave out. */
-export async function findViolations(page: Page, runOnly: string[], exclude: string[] = []): Promise<Violation[]> {
+/** `runOnly` lists rules or their tags. `exclude` has the selectors of parts to leave out, and `without` the rules. */
+export async function findViolations(
+  page: Page,
+  runOnly: string[],
+  { exclude = [], without = [] }: { exclude?: string[]; without?: string[] } = {},
+): Promise<Violation[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await loadAxe(page);
   return page.evaluate(
-    async ({ runOnly, exclude }) => {
+    async ({ runOnly, exclude, rules }) => {
       const { axe } = window as unknown as { axe: typeof Axe };
       // Describing the elements that pass would be most of the work.
-      const { violations } = await axe.run({ exclude }, { runOnly, resultTypes: ['violations'], selectors: false });
+      const { violations } = await axe.run(
+        { exclude },
+        { runOnly, rules, resultTypes: ['violations'], selectors: false },
+      );
       return violations.map(({ id, nodes }) => ({ id, elements: nodes.map(({ html }) => html) }));
     },
-    { runOnly, exclude },
+    { runOnly, exclude, rules: Object.fromEntries(without.map((rule) => [rule, { enabled: false }])) },
   );
 }

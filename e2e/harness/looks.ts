@@ -20,7 +20,8 @@ const wanted = process.env.SCREENSHOTS === '1';
  * The page is left as it was.
  *
  * `check` is slow. A thorough check reads the whole page, wide and light, and then narrow and dark. `npm test` asks
- * for that once for each layout. For the layout's other states it checks only the first look.
+ * for that once for each layout. For the layout's other states it checks only the first look, and leaves out
+ * the `costly` parts and rules.
  */
 export async function takeScreenshots(
   page: Page,
@@ -62,8 +63,13 @@ async function takeForcedColours(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ forcedColors: null });
 }
 
-/** The code and the prompt look alike in every state of a page, and their contrast is most of the work. */
-const unchanging = ['.view-lines', '.margin-view-overlays', '[aria-label=Prompt] .prose'];
+/** What only a thorough check covers. */
+const costly = {
+  // The code and the prompt look alike in every state of a page.
+  exclude: ['.view-lines', '.margin-view-overlays', '[aria-label=Prompt] .prose'],
+  // These two measure every element on the page, which takes longer than all the other rules together.
+  without: ['color-contrast', 'target-size'],
+};
 
 /** Checks WCAG 2.2 A and AA as far as a program can, and names the offending elements. */
 export async function expectAccessible(page: Page, thorough = true): Promise<void> {
@@ -75,5 +81,5 @@ export async function expectAccessible(page: Page, thorough = true): Promise<voi
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
   });
   const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-  expect(await findViolations(page, rules, thorough ? [] : unchanging)).toEqual([]);
+  expect(await findViolations(page, rules, thorough ? {} : costly)).toEqual([]);
 }
