@@ -3,9 +3,7 @@ import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { signIn } from './harness/account.ts';
 import { expect, test } from './harness/test.ts';
-import { zoneAtNoon } from './harness/time.ts';
-
-test.use({ timezoneId: zoneAtNoon() });
+import { moveToZone, zoneAtNoon } from './harness/time.ts';
 
 const { source: broken, invariant } = mutant('live-vector-in-stamps.ts');
 
@@ -15,6 +13,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
   database,
 }) => {
   const { page } = workbench;
+  const leaveZone = await moveToZone(page, zoneAtNoon());
   await workbench.judge(broken, 'failed');
   await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
   await workbench.judge(correct, 'passed');
@@ -122,6 +121,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(page).toHaveURL(`/submissions/${first!.id}/compare/${second!.id}`);
     await page.locator('[data-diff=ready]').waitFor();
   });
+  await leaveZone();
 });
 
 test('what is hostile is shown as text, cut, and handed out as a file; what is somebody else’s is not there', async ({

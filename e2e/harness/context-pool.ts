@@ -18,6 +18,7 @@ interface Pooled {
   resident: Page;
   /** The first page of each loan. */
   kept?: KeptPage;
+  createdAt: number;
   /** Set by anything that we cannot undo. */
   spoilt: boolean;
   /** The context's own methods, which a loan replaces. */
@@ -27,12 +28,13 @@ interface Pooled {
 /** `launch` must give a context with a profile on disk, because only there does Chromium keep the compiled editor. */
 export function createContextPool(launch: () => Promise<BrowserContext>, origin: string): ContextPool {
   const idleAddress = `${origin}/robots.txt`;
+  /** Oldest first. Every test's first browser is then the same one, and the others seldom compile the editor. */
   const idle: Pooled[] = [];
 
   async function create(): Promise<Pooled> {
     const context = await launch();
     const own = { newPage: context.newPage.bind(context), close: context.close.bind(context) };
-    const pooled = { context, resident: context.pages()[0]!, spoilt: false, own };
+    const pooled = { context, resident: context.pages()[0]!, createdAt: performance.now(), spoilt: false, own };
     await pooled.resident.goto(idleAddress);
     pooled.resident.on('crash', () => (pooled.spoilt = true));
     const install = context.clock.install.bind(context.clock);
@@ -54,6 +56,7 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
     if (!(await pooled.kept?.reset())) pooled.kept = undefined;
     await closeOtherPages();
     idle.push(pooled);
+    idle.sort((a, b) => a.createdAt - b.createdAt);
   }
 
   /** This waits for the next loan, because a closing page may still write. */
@@ -64,7 +67,7 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
   }
 
   async function lend({ languageService }: { languageService: boolean }): Promise<BrowserContext> {
-    const pooled = idle.pop() ?? (await create());
+    const pooled = idle.shift() ?? (await create());
     const { context, own } = pooled;
     await empty(pooled);
     const held = languageService ? undefined : await holdLanguageService(context);

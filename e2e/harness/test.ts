@@ -95,11 +95,10 @@ export const test = base.extend<Fixtures, SharedFixtures>({
   // Without a GPU, every frame of a transition is painted in software.
   reducedMotion: byDepth('reduce', 'no-preference'),
   languageService: [false, { option: true }],
-  anotherBrowser: async ({ browser, contexts, languageService, timezoneId }, provide) => {
+  anotherBrowser: async ({ contexts, languageService }, provide) => {
     const closers: (() => Promise<void>)[] = [];
     await provide(async () => {
-      // A context keeps its time zone for life.
-      const context = await (timezoneId ? browser.newContext() : contexts.lend({ languageService }));
+      const context = await contexts.lend({ languageService });
       closers.push(context.close.bind(context));
       return context;
     });

@@ -1,4 +1,5 @@
 /** Lets time pass for an attempt without waiting, by moving its records into the past. */
+import type { Page } from '@playwright/test';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 
 /** Moves everything back by this many minutes. If the deadline has then passed, its job becomes due. */
@@ -23,4 +24,11 @@ export async function tellOf(database: PrismaClient, attempt: string): Promise<v
 export function zoneAtNoon(): string {
   const hoursBehind = new Date().getUTCHours() - 12;
   return `Etc/GMT${hoursBehind < 0 ? '' : '+'}${hoursBehind}`;
+}
+
+/** Moves a page into a time zone, and returns the way back. Playwright's own option needs a new, cold browser. */
+export async function moveToZone(page: Page, timezoneId: string): Promise<() => Promise<void>> {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Emulation.setTimezoneOverride', { timezoneId });
+  return () => devTools.detach();
 }
