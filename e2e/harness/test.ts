@@ -4,6 +4,7 @@ import { type BrowserContext, expect, type Page, test as base } from '@playwrigh
 import { byDepth, isFull } from '../../contract/testing/depth.ts';
 import { createPrisma } from '../../prisma/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
+import { someAttempt } from '../../prisma/testing/attempt.ts';
 import { makeAccount, removeAccount, signIn, type TestAccount } from './account.ts';
 import { keepPagesAwake } from './awake.ts';
 import { bringUp } from './bring-up.ts';
@@ -30,7 +31,7 @@ interface Fixtures {
   account: TestAccount;
   /** A page in which `account` is signed in. */
   signedIn: Page;
-  /** The first kata in that page, with the editor loaded. */
+  /** A practice attempt at the first kata in that page, with the editor loaded. Only the full tests press Start. */
   workbench: Workbench;
   /** A second account, like `account`. */
   other: TestAccount;
@@ -136,7 +137,8 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     await signIn(context, installation, account);
     await provide(page);
   },
-  workbench: async ({ signedIn }, provide) => {
+  workbench: async ({ signedIn, database, account }, provide) => {
+    if (!isFull) await someAttempt(database, account.id, { startedAt: new Date() });
     const workbench = new Workbench(signedIn);
     await workbench.open();
     await provide(workbench);
