@@ -1,76 +1,10 @@
+import { isFull } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correct, correctInJavaScript, starter } from './harness/sources.ts';
+import { correctInJavaScript, starter } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
 
-test.use({ languageService: true });
-
-test('TypeScript runs in a worker of its own, and says what is not yet as the contract wants it', async ({
-  workbench,
-}) => {
-  const { page } = workbench;
-  await workbench.paste('export const verify = 1;\n');
-  await workbench.untilTyped('TypeScript ready, 0 problems');
-  const urls = page.workers().map((worker) => worker.url());
-  expect(urls.length).toBeGreaterThan(0);
-  const running = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name)));
-  expect(running).toContain('typescript');
-  await expect(workbench.editor).toContainText('Process, simulate and concurrentPairs are not exported yet');
-  await expect(workbench.editor).toContainText('verify has the wrong type');
-});
-
-test('completion offers the names of the contract', async ({ workbench }) => {
-  const { page } = workbench;
-  const before = 'import type { ';
-  await workbench.paste(`${before} } from './logical-clocks';`);
-  await workbench.untilTyped(/TypeScript ready/);
-  await page.keyboard.press('Home');
-  for (let column = 0; column < before.length; column++) await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Control+Space');
-  const offered = page.locator('.suggest-widget.visible').getByRole('option');
-  await expect(offered.filter({ hasText: 'TraceEvent' })).toBeVisible();
-  for (const name of ['Message', 'Stamp', 'TraceEvent', 'concurrentPairs', 'simulate', 'verify'])
-    await expect(offered.filter({ hasText: name }).first()).toBeVisible();
-});
-
-test('an editor that is opened second in a page completes, marks and undoes like the first, without a word on the console', async ({
-  workbench,
-}) => {
-  const { page } = workbench;
-  const complaints: string[] = [];
-  page.on('pageerror', ({ message }) => complaints.push(message));
-  page.on('console', (said) => ['error', 'warning'].includes(said.type()) && complaints.push(said.text()));
-  await workbench.untilTyped(/TypeScript ready/);
-  await page.evaluate(() => ((window as { same?: boolean }).same = true));
-  await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Katas' }).click();
-  await page.getByRole('link', { name: 'Raft leader election', exact: true }).first().click();
-  await page.waitForURL('**/katas/raft-election');
-  await workbench.begin('practice');
-
-  await workbench.paste("const wrong: number = 'a word';\n");
-  await workbench.untilTyped('TypeScript ready, 1 problem');
-  await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
-  const before = 'import type { ';
-  await workbench.paste(`${before} } from './raft-election';`);
-  await workbench.untilTyped(/TypeScript ready/);
-  await page.keyboard.press('Home');
-  for (let column = 0; column < before.length; column++) await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Control+Space');
-  const offered = page.locator('.suggest-widget.visible').getByRole('option');
-  await expect(offered.filter({ hasText: 'Environment' }).first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Control+Z');
-  await expect(workbench.text).toContainText('const wrong');
-  expect(await page.evaluate(() => (window as { same?: boolean }).same)).toBe(true);
-  expect(complaints).toEqual([]);
-});
-
-test('a type error is counted and does not stand in the way of submitting', async ({ workbench }) => {
-  await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
-  await workbench.untilTyped('TypeScript ready, 1 problem');
-  await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
-  await workbench.submit();
-  await workbench.expectVerdict('passed');
-});
+// editor-types.spec.ts tests the language service itself.
+test.use({ languageService: isFull });
 
 test('each language keeps a draft of its own, over a reload, and is judged as what it is', async ({
   workbench,
@@ -181,7 +115,7 @@ test('a learner who has not begun sees prompt, starter and an empty verdict, on 
 }) => {
   const { page } = workbench;
   await expect(workbench.prompt).toContainText('Order events by cause');
-  await workbench.untilTyped(/TypeScript ready/);
+  if (isFull) await workbench.untilTyped(/TypeScript ready/);
   await takeScreenshots(page, 'workbench', expectAccessible);
   await page.setViewportSize({ width: 768, height: 1024 });
   await expect(workbench.prompt).toBeVisible();

@@ -1,3 +1,4 @@
+import { isFull } from '../contract/testing/depth.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
@@ -5,7 +6,8 @@ import { Workbench } from './harness/workbench.ts';
 
 const sentence = 'correct horse battery staple';
 
-test.use({ languageService: true });
+// editor-types.spec.ts also checks that the language service leaves the console silent.
+test.use({ languageService: isFull });
 
 test('an operator who starts an installation makes the first account, solves kata 1, breaks it, and finds both verdicts again', async ({
   browser,
