@@ -1,3 +1,4 @@
+import { byDepth } from '../contract/testing/depth.ts';
 import { newestOf } from './harness/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
@@ -20,9 +21,10 @@ test('kata 3 counts the handler’s lines as one types, and its argument is hand
 
   await workbench.editor.getByRole('button', { name: 'Argument' }).click();
   const argument = workbench.editor.getByRole('textbox', { name: /Argument/ });
-  await argument.fill('word '.repeat(20_000));
+  const tooLong = 'word '.repeat(byDepth(4100, 20_000));
+  await argument.fill(tooLong);
   await expect(workbench.editor.getByText('Keep your argument to 20,000 characters or fewer.')).toBeVisible();
-  await expect(argument).toHaveValue('word '.repeat(20_000));
+  await expect(argument).toHaveValue(tooLong);
   await argument.fill(`A retry **cannot** charge twice. ${'word '.repeat(44)}`);
   await expect(workbench.editor).toContainText('49 of 50 words');
   await takeScreenshots(signedIn, 'attempt-argument', expectAccessible);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { byDepth } from '../contract/testing/depth.ts';
 import { signIn } from './harness/account.ts';
 import {
   answersOf,
@@ -16,6 +17,9 @@ import { expect, test } from './harness/test.ts';
 const incident = 'github-2018-10-21';
 const hostile =
   '<img src=x onerror="document.title=1"><script>document.title=1</script> \u202Eevil\u202C [x](javascript:alert(1))';
+
+/** Over every field's limit. Drawing it takes seconds. */
+const longWord = 'x'.repeat(byDepth(10_001, 100_000));
 
 const start = (page: Page) => startAnalysis(page, incident);
 /** Writes a complete analysis. */
@@ -54,7 +58,7 @@ test('what fell short is handed in again, and what is refused stays in the field
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}`);
   await page.reload();
   await expect(second).toHaveValue(`${hostile}${goodGithubAnalysis.answers[1]}`);
-  await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}${'x'.repeat(100_000)}`);
+  await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}${longWord}`);
   await expect(page.locator('[data-check=size]')).toContainText('the limit is 10,000');
   await second.press('End');
   await page.keyboard.type('xx');
@@ -182,13 +186,13 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   await expect(field(tab)).toHaveValue('A leader needs a majority, and no node votes twice.');
   await takeScreenshots(tab, 'explanation-saved', expectAccessible);
 
-  await field(tab).fill('x'.repeat(100_000));
+  await field(tab).fill(longWord);
   await expect(savedOf(tab)).toHaveAttribute('data-revision', '3');
   await tab.getByRole('button', { name: /Submit/ }).click();
   await expect(tab.getByRole('main').getByRole('alert')).toHaveText(
     'This is too long for one sentence. Your text is still here.',
   );
-  await expect(field(tab)).toHaveValue('x'.repeat(100_000));
+  await expect(field(tab)).toHaveValue(longWord);
   await field(tab).fill('A leader needs a majority, majorities share a node, and no node votes twice in a term.');
   await tab.getByRole('button', { name: /Submit/ }).click();
   await tab.waitForURL(/\/writings\//);

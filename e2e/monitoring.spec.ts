@@ -1,5 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { byDepth } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -100,7 +101,8 @@ test('a form that is too large to send says so, and leads back', async ({ signed
     await expect(name).toBeVisible({ timeout: 500 });
   }).toPass();
   // Neither typing nor pasting gets past a field's length.
-  await name.evaluate((input: HTMLInputElement) => void (input.value = 'x'.repeat(5_000_000)));
+  const length = byDepth(40_000, 5_000_000);
+  await name.evaluate((input: HTMLInputElement, length) => void (input.value = 'x'.repeat(length)), length);
   await name.press('Enter');
   await expect(page.getByRole('main')).toContainText('This is too large to send, so nothing was changed.');
   await takeScreenshots(page, 'form-too-large', expectAccessible);

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { byDepth } from '../contract/testing/depth.ts';
 import { makeAccount, removeAccount } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
@@ -7,6 +8,7 @@ import { expect, test } from './harness/test.ts';
 const second =
   'A leader needs a majority, any two majorities share a node, and a node writes its one vote of a term to disk before it answers.';
 const hostile = 'Where is the vote kept? <img src=x onerror="document.title=1"> \u202Eevil\u202C';
+const tooManyWords = byDepth(2000, 20_000);
 
 // `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });
@@ -85,7 +87,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await page.reload();
     await expect(page.getByText('2 of 3 marked')).toBeVisible();
     await expect(page.getByLabel('Remark on line 3')).toHaveValue('Third, a remark with r and a.');
-    await page.getByLabel('Remark on line 3').fill('How? '.repeat(20_000));
+    await page.getByLabel('Remark on line 3').fill('How? '.repeat(tooManyWords));
     await page.keyboard.press('Escape');
     await page.keyboard.press('a');
     await expect(page.locator('.decide').getByRole('alert')).toHaveText('A remark must be 2,000 characters or fewer.');
@@ -96,7 +98,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /Return work/ }).click();
     await expect(dialog.getByRole('alert')).toHaveText('Give at least one reason for returning this work.');
-    const long = 'Why? '.repeat(20_000);
+    const long = 'Why? '.repeat(tooManyWords);
     await dialog.getByLabel('Reasons').fill(long);
     await page.keyboard.press('Control+Enter');
     await expect(dialog.getByRole('alert')).toHaveText('Reasons must be 5,000 characters or fewer.');
