@@ -50,7 +50,8 @@ test('a newcomer makes an account, is told what is wrong with it first, signs ou
   await database.account.delete({ where: { email } });
 });
 
-test('a wrong password says how many tries are left, and after the last the right one does not help either', async ({
+// lock-out.spec.ts also counts the tries down to the refusal.
+test('a wrong password says how many tries are left, and after the last the right one does not help either @full', async ({
   page,
   account,
 }) => {
@@ -230,7 +231,8 @@ test.describe('an operator', () => {
   });
 });
 
-test('the page of people does not exist for a learner', async ({ signedIn }) => {
+// access.spec.ts asks for this page in every role.
+test('the page of people does not exist for a learner @full', async ({ signedIn }) => {
   expect((await signedIn.goto('/people'))!.status()).toBe(404);
   await expect(signedIn.getByRole('heading', { name: 'Page not found' })).toBeVisible();
 });

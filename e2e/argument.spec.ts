@@ -42,7 +42,8 @@ test('kata 3 counts the handler’s lines as one types, and its argument is hand
   expect(writings.map(({ kind, words }) => [kind, words])).toEqual([['argument', 50]]);
 });
 
-test('where time runs out with an argument and no code, the next start says what was handed in', async ({
+// attempt-end.spec.ts shows two other ends by the deadline, and the worker's tests submit an argument alone.
+test('where time runs out with an argument and no code, the next start says what was handed in @full', async ({
   signedIn: page,
   account,
   database,

@@ -90,7 +90,8 @@ test('an attempt that runs out with the browser closed is handed in, and may be 
   await again.endPassed();
 });
 
-test('an attempt that runs out with nothing written says that nothing was handed in, and its page wakes as it was sent', async ({
+// The test above goes on in overtime, and the worker's tests end an attempt without a draft.
+test('an attempt that runs out with nothing written says that nothing was handed in, and its page wakes as it was sent @full', async ({
   signedIn: page,
   account,
   database,

@@ -1,6 +1,5 @@
 /** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. */
 import { join } from 'node:path';
-import { isFull } from '../contract/testing/depth.ts';
 import { openBrowser, type Sent } from '../ops/bench-load/browser.ts';
 import { readDialect } from '../ops/bench-load/dialect.ts';
 import { createLedger } from '../ops/bench-load/ledger.ts';
@@ -24,9 +23,8 @@ function shapeOf({ method, path, headers = {}, body }: Sent): string[] {
   return /\.\w+($|\?)/.test(address) ? [] : [[method, address, how, ...fields].join(' ')];
 }
 
-test.skip(!isFull, 'It checks a benchmark, not the product.');
-
-test('the load benchmark’s learners send what the editor sends', async ({
+// It checks a benchmark, not the product.
+test('the load benchmark’s learners send what the editor sends @full', async ({
   browser: chromium,
   installation,
   account,

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { goodResolverAnalysis } from '../content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { isFull } from '../contract/testing/depth.ts';
 import { signIn } from './harness/account.ts';
 import { answersOf, handInAnalysis, startAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
 import { passCodingKatas, sentences } from './harness/completion.ts';
@@ -34,9 +33,8 @@ async function accept(instructor: Page, waiting: number): Promise<void> {
   await instructor.keyboard.press('a');
 }
 
-test.skip(!isFull, 'It joins steps that the tests of analyses, reviews and standing each take.');
-
-test('a learner’s standing goes from empty to complete by what they hand in and what their instructor says of it', async ({
+// It joins steps that the tests of analyses, reviews and standing each take.
+test('a learner’s standing goes from empty to complete by what they hand in and what their instructor says of it @full', async ({
   signedIn: instructor,
   anotherBrowser,
   installation,

@@ -17,7 +17,8 @@ test('TypeScript runs in a worker of its own, and says what is not yet as the co
   await expect(workbench.editor).toContainText('verify has the wrong type');
 });
 
-test('completion offers the names of the contract', async ({ workbench }) => {
+// The next test also completes a name of the contract.
+test('completion offers the names of the contract @full', async ({ workbench }) => {
   const { page } = workbench;
   const before = 'import type { ';
   await workbench.paste(`${before} } from './logical-clocks';`);

@@ -37,7 +37,43 @@ async function explain(page: Page, kata: string): Promise<void> {
   await assess(page);
 }
 
-test('a learner on their own gets from a first pass to “5 of 5” and a record by following the filled button', async ({
+/** Finishing the third kata without its argument only opens a question, which leads to the field. */
+async function addArgument(workbench: Workbench): Promise<void> {
+  const { page } = workbench;
+  await expect(workbench.verdict).toContainText('You still need to finish the argument');
+  await page.getByRole('banner').getByRole('button', { name: 'Finish' }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Without it, a pass doesn’t count');
+  await takeScreenshots(page, 'end-without-argument');
+  await expect(page.locator('.btn-primary:visible')).toHaveText([/^Submit /, 'Write the argument']);
+  await dialog.getByRole('button', { name: 'Write the argument' }).click();
+  await expect(workbench.editor.getByRole('textbox', { name: /Argument/ })).toBeFocused();
+  await page.keyboard.insertText(argument);
+}
+
+test('the filled button leads from a first pass to its explanation and the next kata, and asks for a missing argument', async ({
+  signedIn: page,
+}) => {
+  const workbench = new Workbench(page);
+  await page.goto('/');
+  await follow(page, 'Open kata', /\/katas\/logical-clocks\?/);
+  await workbench.begin('timed');
+  await workbench.judge(correct, 'passed');
+  await workbench.endPassed();
+  await expect(page.getByRole('main')).toContainText('1 of 2towards requirement 1');
+  await explain(page, 'logical-clocks');
+  await follow(page, 'Open kata', /\/katas\/raft-election\?/);
+
+  await workbench.open('/katas/idempotent-payments', 'timed');
+  await workbench.judge(correctPayments, 'passed');
+  await addArgument(workbench);
+  await workbench.endPassed();
+  await expect(page.getByRole('main')).toContainText('Bonus missed');
+  await expect(page.locator('.asks > li').last()).toContainText('Assess your argument');
+});
+
+// The test above takes the first of these steps, and records.spec.ts the last.
+test('a learner on their own gets from a first pass to “5 of 5” and a record by following the filled button @full', async ({
   signedIn: page,
   account,
 }) => {
@@ -76,15 +112,7 @@ test('a learner on their own gets from a first pass to “5 of 5” and a record
   await explain(page, 'raft-election');
 
   await pass('idempotent-payments', correctPayments);
-  await expect(workbench.verdict).toContainText('You still need to finish the argument');
-  await page.getByRole('banner').getByRole('button', { name: 'Finish' }).click();
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Without it, a pass doesn’t count');
-  await takeScreenshots(page, 'end-without-argument');
-  await expect(page.locator('.btn-primary:visible')).toHaveText([/^Submit /, 'Write the argument']);
-  await dialog.getByRole('button', { name: 'Write the argument' }).click();
-  await expect(workbench.editor.getByRole('textbox', { name: /Argument/ })).toBeFocused();
-  await page.keyboard.insertText(argument);
+  await addArgument(workbench);
   await end('2 of 5');
   await expect(page.getByRole('main')).toContainText('Bonus missed');
   await takeScreenshots(page, 'passed-payments', expectAccessible);

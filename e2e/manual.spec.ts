@@ -13,14 +13,9 @@ import { breakVotes } from './harness/broken-vote.ts';
 import { openTerminal, type Terminal } from './harness/terminal.ts';
 import { expect, test } from './harness/test.ts';
 
-/** Several pages give the same command, such as `npm start`. Only the full tests repeat it. */
-async function follow(terminal: Terminal, followed: string[], elsewhere: string[] = []): Promise<string> {
+async function follow(terminal: Terminal, followed: string[]): Promise<string> {
   let output = '';
-  const done = new Set(elsewhere.flatMap(commandsToRun).map(({ line }) => line));
-  for (const command of followed.flatMap(commandsToRun)) {
-    if (isFull || !done.has(command.line)) output += await terminal.run(command);
-    done.add(command.line);
-  }
+  for (const command of followed.flatMap(commandsToRun)) output += await terminal.run(command);
   return output;
 }
 
@@ -41,12 +36,15 @@ const recipe = 'docs/adding-a-kata.md';
 
 test('the example counterexample is the one that grade prints', async () => {
   using terminal = openTerminal();
-  const output = await follow(terminal, [judge]);
-  for (const line of blocksOf(judge, 'text')[0]!.split('\n')) expect(output).toContain(line);
+  const example = blocksOf(judge, 'text')[0]!.split('\n');
+  let output = '';
+  for (const command of commandsToRun(judge))
+    if (isFull || !output.includes(example[0]!)) output += await terminal.run(command);
+  for (const line of example) expect(output).toContain(line);
 });
 
-test('an operator restores an account, imports a report and finds both again in a restored backup', async () => {
-  test.skip(!isFull, 'Each of these commands has a database test of its own.');
+// Each of these commands has a database test of its own.
+test('an operator restores an account, imports a report and finds both again in a restored backup @full', async () => {
   using terminal = openTerminal();
   const email = 'ada@example.org';
   writeFileSync(
@@ -73,13 +71,13 @@ test('an operator restores an account, imports a report and finds both again in 
   });
 });
 
-test('every other command in the manual ends as its page says', async () => {
+// e2e/stopping.spec.ts runs `npm start`, and the first test runs `grade`.
+test('every other command in the manual ends as its page says @full', async () => {
   using terminal = openTerminal();
   const covered: string[] = [judge, accounts, reviewing, backups, recipe];
   const output = await follow(
     terminal,
     pages.filter((page) => !covered.includes(page)),
-    [backups],
   );
   expect(output).toContain('https://dojo.example.org/set-up?token=');
 });

@@ -7,7 +7,6 @@ import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { catalogue } from '../content/catalogue.ts';
-import { isFull } from '../contract/testing/depth.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { openOperatorFolder } from './harness/operator-folder.ts';
 import { correct } from './harness/sources.ts';
@@ -17,9 +16,10 @@ import { Workbench } from './harness/workbench.ts';
 const root = join(import.meta.dirname, '..');
 const started = 'Ctrl-C stops everything.';
 
-test.skip(!isFull, 'It makes a second installation. The tests in ops/package check what the package holds.');
-
-test('an operator installs the package, grades, starts, upgrades and finds the data again', async ({ browser }) => {
+// It makes a second installation. The tests in ops/package check what the package holds.
+test('an operator installs the package, grades, starts, upgrades and finds the data again @full', async ({
+  browser,
+}) => {
   using operator = openOperatorFolder();
   const { folder, home } = operator;
   const succeed = async (line: string): Promise<string> => {

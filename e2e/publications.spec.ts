@@ -116,7 +116,8 @@ test.describe('an operator', () => {
   });
 });
 
-test('only an operator finds publications, and only for known incidents', async ({ signedIn: page }) => {
+// access.spec.ts asks for these pages in every role, and secrets.spec.ts for addresses that name nothing.
+test('only an operator finds publications, and only for known incidents @full', async ({ signedIn: page }) => {
   for (const path of [
     '/publications',
     '/katas/outage-postmortem/no-such',

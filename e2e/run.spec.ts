@@ -48,7 +48,8 @@ test('what a run prints is shown as text: no colours, no hidden turns, no markup
   expect(dialogs).toEqual([]);
 });
 
-test('a solution that prints megabytes passes, and its run shows how the output begins and ends', async ({
+// The judge's tests cut such output, and the test above shows output on the page.
+test('a solution that prints megabytes passes, and its run shows how the output begins and ends @full', async ({
   workbench,
 }) => {
   const { source } = inLocalEvent(`console.log('flood '.repeat(1e5), 'over');`);

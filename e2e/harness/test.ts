@@ -39,6 +39,8 @@ interface Fixtures {
   newInstallation: InstallationUnderTest;
   /** Kills the worker as a power cut would (SIGKILL). The supervisor restarts it. */
   killWorker(): void;
+  /** Leaves a test whose title ends in `@full` to `npm run test:full`, before its other fixtures are set up. */
+  keepsDepth: void;
   /** Fails any test in which a page violates the content security policy. */
   keepsPolicy: void;
   /** Applies `languageService` to the contexts that a test creates with `browser`. */
@@ -92,6 +94,13 @@ export const test = base.extend<Fixtures, SharedFixtures>({
       await pool.close();
     },
     { scope: 'worker' },
+  ],
+  keepsDepth: [
+    async ({}, provide, { tags }) => {
+      base.skip(!isFull && tags.includes('@full'), 'Only npm run test:full runs it.');
+      await provide();
+    },
+    { auto: true },
   ],
   // Without a GPU, every frame of a transition is painted in software.
   reducedMotion: byDepth('reduce', 'no-preference'),
