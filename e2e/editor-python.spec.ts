@@ -1,15 +1,17 @@
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
 
 test.use({ languageService: true });
 
 // One test, because basedpyright takes seconds of CPU time to start.
 test('the editor checks, completes, indents, counts and formats Python, and finds syntax errors without its checker', async ({
-  workbench,
+  signedIn: page,
   context,
 }) => {
   test.slow();
-  const { page, editor, text } = workbench;
+  const workbench = new Workbench(page);
+  const { editor, text } = workbench;
   const { keyboard } = page;
   const checker = '**/static/editor/pyright.worker-*';
   await context.route(checker, (route) => route.abort('internetdisconnected'));
