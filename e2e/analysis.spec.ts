@@ -120,7 +120,8 @@ test('an analysis of a few words at its deadline is saved but not reviewed, and 
   await expect(page.locator('[data-last=expired]')).toContainText('fewer than 200 words');
 });
 
-test('an unfinished analysis of 200 words is in time at its deadline, and is marked with what is missing', async ({
+// The test above meets a deadline too, and the worker's tests submit an unfinished analysis.
+test('an unfinished analysis of 200 words is in time at its deadline, and is marked with what is missing @full', async ({
   signedIn: page,
   database,
 }) => {

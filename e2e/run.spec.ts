@@ -60,7 +60,8 @@ test('a solution that prints megabytes passes, and its run shows how the output 
   await workbench.judge(source, 'passed');
 });
 
-test('a run of code that throws says what it threw, and where', async ({ workbench }) => {
+// verdicts.spec.ts shows what a solution throws, and where.
+test('a run of code that throws says what it threw, and where @full', async ({ workbench }) => {
   const { source, line } = inLocalEvent("throw new Error('boom');");
   await workbench.paste(source);
   await workbench.page.keyboard.press(`Control+'`);
