@@ -17,6 +17,10 @@ class Node:
         ${start.replaceAll('\n', '\n        ')}
 `;
 const figureTwo = readFileSync('content/katas/raft-election/solutions/figure-two.py', 'utf8');
+function rightNodeOf(top: string, start: string): string {
+  const [before, after] = figureTwo.split('def start(self) -> None:') as [string, string];
+  return `${top}\n${before}def start(self) -> None:${`\n${start}`.replaceAll('\n', '\n        ')}${after}`;
+}
 const request = (source: string) => ({ kata: 'raft-election', language: 'python', source, seed: 1 }) as const;
 
 /** Each changes its module in a way that lending an instance again could miss, and raises if it finds the change. */
@@ -37,6 +41,11 @@ const changes = {
   'an empty set': ['seen = set()', 'assert not seen\nseen.add(1)'],
   'an iterator': ['from itertools import count\nids = count()', 'assert next(ids) == 0'],
   'a bytearray': ['raw = bytearray(1)', 'assert not raw[0]\nraw[0] = 1'],
+  'a cache': ['from functools import cache\nf = cache(lambda: [])', 'assert not f()\nf().append(1)'],
+  'a dict’s order': ['table = {"a": 1, "b": 1}', 'assert [*table] == ["a", "b"]\ntable["a"] = table.pop("a")'],
+  'a full set': ['left = {1, 2}', 'left.remove(1)'],
+  'a function’s attribute': ['def f(): pass', 'assert not hasattr(f, "x")\nf.x = 1'],
+  'a method': ['class A:\n    def f(self): return 0', 'assert not A().f()\nA.f = lambda self: 1\nassert A().f()'],
   'a generator of its own': ['from random import Random\nown = Random(1)', 'assert own.random() == Random(1).random()'],
 } as const;
 
@@ -44,8 +53,8 @@ test.each(sample(Object.keys(changes), ['a move between lists', 'an attribute’
   'no node finds what another did to %s',
   async (name) => {
     const [top, start] = changes[name as keyof typeof changes];
-    const report = await judge.run(request(nodeOf(top, start)));
-    expect(report).toMatchObject({ kind: 'ran' });
+    // A run would prove nothing, because its nodes are watched, and each of those executes the module.
+    expect(await judge.grade({ ...request(rightNodeOf(top, start)), schedules: 8 })).toMatchObject({ kind: 'passed' });
   },
 );
 
@@ -118,7 +127,7 @@ for number in (self.id, *self.env.peers):
   expect(await judge.run(request(nodeOf('', start)))).toMatchObject({ kind: 'ran' });
 });
 
-test('a module with the usual kinds of class is executed a few times, not once per node', async () => {
+test('a module with the usual classes, tallies and caches is executed a few times, not once per node', async () => {
   // Executed for each of hundreds of nodes, the sum would exceed the time limit many times over.
   const top = `from __future__ import annotations
 WORK = sum(range(2_000_000))
@@ -151,7 +160,34 @@ class Sends(Protocol):
 class Base[T](ABC):
     @abstractmethod
     def act(self) -> T: ...
+import collections, functools
+starts, tally, table, seen, order = 0, collections.Counter(), {"a": 1}, set(), [1, 2]
+class Stats:
+    total = 0
+@dataclass(slots=True)
+class Slotted:
+    n: int = 0
+stats, slotted = Stats(), Slotted()
+@functools.lru_cache(maxsize=8)
+def double(n):
+    return 2 * n
+def counter():
+    n = 0
+    def count():
+        nonlocal n
+        n += 1
+        return n
+    return count
+count = counter()
+def change(default=[]):
+    global starts, added
+    assert (starts, tally, table, seen, order, default) == (0, {}, {"a": 1}, set(), [1, 2], [])
+    assert (Stats.total, vars(stats), slotted.n, count(), hasattr(Stats, "new")) == (0, {}, 0, 1, False)
+    assert double.cache_info()[:2] == (0, 0)
+    starts = added = tally["x"] = table["b"] = Stats.total = Stats.new = stats.n = slotted.n = table["a"] = double(2)
+    seen.add(order.pop(0))
+    default.append(1)
 `;
-  const verdict = await judge.grade({ ...request(top + figureTwo), schedules: 200 });
+  const verdict = await judge.grade({ ...request(rightNodeOf(top, 'change()')), schedules: 200 });
   expect(verdict).toMatchObject({ kind: 'passed' });
 });

@@ -1,23 +1,25 @@
 """Gives each life a module instance of its own.
 
 Executing a module with a few dataclasses costs more than all the events of a life, and a verdict has thousands of
-lives. So an instance is lent again, but only if everything that it reaches is exactly as it was after its execution.
+lives. So an instance is put back and lent again, but only if everything that it reaches is then exactly as it was after
+its execution.
 """
 
 import gc
 import marshal
 import re
-from collections import OrderedDict, defaultdict, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Callable
+from functools import _lru_cache_wrapper
 from itertools import chain
 from operator import attrgetter, is_
 from types import CellType, CodeType, MemberDescriptorType
 from typing import Any
 
 import guard
-
-type Slot = tuple[Any, object]
-"""A descriptor, and the object or cell that it reads."""
+import restoring
+from guard_shared import SHARED, dict_of
+from restoring import EMPTY, Slot, Undo, value_in
 
 _HEAP_TYPE = 1 << 9
 _UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))
@@ -31,7 +33,7 @@ _TRANSPARENT = {
     *("object", "type", "function", "cell", "property", "classmethod"),
     *("staticmethod", "partial", "str", "int", "float", "dict"),
     *("list", "set", "deque", "defaultdict", "SimpleNamespace", "TypeAliasType"),
-    *("TypeVar", "Generic"),
+    *("TypeVar", "Generic", "_lru_cache_wrapper"),
 }
 """Built-in kinds whose whole state the collector sees. An iterator or a bytearray, say, has more."""
 _MISSES_MAX = 20
@@ -43,7 +45,7 @@ _hits = _misses = 0
 
 
 class Lent:
-    __slots__ = ("classes", "dicts", "empty", "holders", "namespace", "sized", "state")
+    __slots__ = ("classes", "dicts", "empty", "holders", "namespace", "needed", "sized", "state", "undos")
 
     def __init__(self, namespace: dict[str, Any]) -> None:
         self.namespace = namespace
@@ -53,6 +55,9 @@ class Lent:
         self.classes: list[type] = []
         self.empty: list[Slot] = []
         """The collector skips these, so it would not show a value that has moved into one."""
+        self.undos: list[Undo] = []
+        self.needed: list[Undo] = []
+        """The few undos that an earlier life has made necessary."""
         self.state: tuple[list[object], list[object]] | None = None
         """None if it cannot be lent again."""
 
@@ -61,6 +66,12 @@ class Lent:
         held = gc.get_referents(*self.holders)
         held.extend(chain.from_iterable(self.dicts))
         return held, [*map(len, self.sized), *map(_name_of, self.classes), *map(_is_empty, self.empty)]
+
+    def is_unchanged(self) -> bool:
+        if self.state is None:
+            return False
+        (held, shape), (held_before, shape_before) = self.read(), self.state
+        return len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before, strict=True))
 
 
 def prepare(code: CodeType) -> None:
@@ -83,19 +94,42 @@ def borrow(watched: bool, had_effects: Callable[[], bool]) -> Lent:
     exec(marshal.loads(_code), lent.namespace)
     if _misses <= _MISSES_MAX + _hits and not had_effects() and _find_holders(lent):
         lent.state = lent.read()
+        _prepare_undos(lent)
     return lent
 
 
 def give_back(lent: Lent) -> None:
-    if lent.state is None:
+    if lent.state is None or not _put_back(lent):
         return
-    (held, shape), (held_before, shape_before) = lent.read(), lent.state
-    if len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before, strict=True)):
-        for each in lent.sized:
-            # An emptied set remembers its past, which would show in the order of its next members.
-            if not each:
-                each.clear()
-        _idle.append(lent)
+    for each in lent.sized:
+        # An emptied set remembers its past, which would show in the order of its next members.
+        if not each:
+            each.clear()
+    _idle.append(lent)
+
+
+def _put_back(lent: Lent) -> bool:
+    try:
+        for undo in lent.needed:
+            undo()
+        if lent.is_unchanged():
+            return True
+        lent.needed += [undo for undo in lent.undos if undo()]
+    except AttributeError, TypeError:
+        # CPython lets a class gain some special attributes, but not lose them.
+        return False
+    return lent.is_unchanged()
+
+
+def _prepare_undos(lent: Lent) -> None:
+    # A cache counts its hits where the collector cannot see them, so it is cleared every time.
+    lent.needed += [restoring.of_cache(one) for one in lent.holders if issubclass(type(one), _lru_cache_wrapper)]
+    attributes = {id(cls): gc.get_referents(dict_of(cls))[0] for cls in lent.classes}
+    # A learner's metaclass could run code of its own when an attribute is set.
+    lent.undos += [restoring.of_class(cls, attributes[id(cls)]) for cls in lent.classes if id(type(cls)) in SHARED]
+    of_classes = set(map(id, attributes.values()))
+    lent.undos += [restoring.of_collection(one) for one in lent.sized if id(one) not in of_classes]
+    lent.undos += [restoring.of_slot(slot) for one in lent.holders for slot in _slots_of(one)]
 
 
 def _find_holders(lent: Lent) -> bool:
@@ -119,7 +153,7 @@ def _find_holders(lent: Lent) -> bool:
         if base not in _FIXED or _is_written_in_python(kind):
             lent.holders.append(one)
         if issubclass(kind, _SIZED):
-            if kind not in (*_SIZED, defaultdict) or issubclass(kind, OrderedDict):
+            if kind not in (*_SIZED, defaultdict, Counter):
                 return False
             lent.sized.append(one)
             if issubclass(kind, dict):
@@ -128,8 +162,10 @@ def _find_holders(lent: Lent) -> bool:
         if issubclass(kind, type):
             lent.classes.append(one)
         elif kind.__dictoffset__ and _is_written_in_python(kind):
-            # Until it has a real dict, an instance shows the collector its attributes' values but not their names.
-            object.__getattribute__(one, "__dict__")
+            # An instance shows the collector its attributes' values, but neither their names nor its dict.
+            attributes = object.__getattribute__(one, "__dict__")
+            recent.add(id(attributes))
+            pending.append(attributes)
         pending.extend(gc.get_referents(one))
     return True
 
@@ -148,13 +184,13 @@ def _is_written_in_python(kind: type) -> bool:
 def _slots_of(one: object) -> list[Slot]:
     if type(one) is CellType:
         return [(vars(CellType)["cell_contents"], one)]
-    members = (member for each in filter(_is_written_in_python, type(one).__mro__) for member in vars(each).values())
-    return [(member, one) for member in members if type(member) is MemberDescriptorType]
+    return [
+        (member, one)
+        for kind in filter(_is_written_in_python, type(one).__mro__)
+        for member in vars(kind).values()
+        if type(member) is MemberDescriptorType and member.__objclass__ is kind
+    ]
 
 
 def _is_empty(slot: Slot) -> bool:
-    try:
-        slot[0].__get__(slot[1])
-    except AttributeError, ValueError:
-        return True
-    return False
+    return value_in(slot) is EMPTY
