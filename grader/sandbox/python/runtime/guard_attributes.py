@@ -5,9 +5,9 @@ guard_source compiles them into calls of this module, and `getattr` and its like
 """
 
 import typing
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import _lru_cache_wrapper, partial
-from types import FunctionType, GenericAlias, MethodType, MethodWrapperType, SimpleNamespace
+from types import FunctionType, GenericAlias, MappingProxyType, MethodType, MethodWrapperType, SimpleNamespace
 from typing import Any
 
 from guard_shared import LIBRARY, SHARED, all_classes, dict_of, is_ours, mro_of, package_of, unchangeable
@@ -121,10 +121,18 @@ def own_dict(thing: object) -> dict[str, Any]:
     return thing.__dict__
 
 
+def own_vars(thing: Any) -> Mapping[str, Any]:
+    """For a learner's class it is a read-only copy, without the names that need a check."""
+    if not issubclass(type(thing), type) or is_foreign(thing):
+        return own_dict(thing)
+    named = ((name, value) for name, value in dict_of(thing).items() if type(name) is str)
+    return MappingProxyType({name: value for name, value in named if name not in MEDIATED and not is_refused(name)})
+
+
 def read(thing: object, name: str) -> Any:
     """Reads one of the `MEDIATED` names."""
     if name == "__dict__":
-        return own_dict(thing)
+        return own_vars(thing)
     if name == "__wrapped__" and is_foreign(thing):
         raise AttributeError(refusal(name))
     if name == "__subclasses__":

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 from types import ModuleType
 from typing import Any, NoReturn
 
-from guard_attributes import checked_delattr, checked_getattr, checked_hasattr, checked_setattr, own_dict
+from guard_attributes import checked_delattr, checked_getattr, checked_hasattr, checked_setattr, own_vars
 from guard_imports import STANDARD, import_refusal
 from guard_shared import unchangeable
 from guard_source import HELPERS
@@ -71,7 +71,7 @@ def furnish(offered: Mapping[str, ModuleType], own_builtins: Mapping[str, object
     for names, advice in _MISSING_BUILTINS.items():
         BUILTINS.update((name, _missing(name, advice)) for name in names.split())
     BUILTINS.update(getattr=checked_getattr, hasattr=checked_hasattr, setattr=checked_setattr, delattr=checked_delattr)
-    BUILTINS.update(vars=own_dict, __import__=_import, __build_class__=builtins.__build_class__)
+    BUILTINS.update(vars=own_vars, __import__=_import, __build_class__=builtins.__build_class__)
     BUILTINS.update({**HELPERS, **own_builtins})
 
 
