@@ -34,7 +34,7 @@ test(
     const { walls } = JSON.parse(stdout) as Diagnosis;
     const open = walls.filter(({ holds }) => !holds);
     expect(walls.filter(({ name }) => name.startsWith('Python'))).toMatchObject(
-      ['Python runs', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
+      ['Python runs', 'Python’s guard', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
     );
     expect(open.map(({ name }) => name)).toEqual(expect.arrayContaining(['Network namespace', 'Parser cut off']));
     expect(open.filter(({ remedy }) => !remedy)).toEqual([]);

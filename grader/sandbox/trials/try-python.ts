@@ -13,9 +13,11 @@ import { wall, type Wall } from './walls.ts';
 
 const heapMib = defaultLimits.memoryMib / 2;
 
-/** Both run as the module is evaluated, so they suit any kata. */
+/** These run as the module is evaluated, so they suit any kata. */
 const computes = 'raise ValueError(sum(range(100)))';
 const hoards = `hoard = bytes(${heapMib + 1} << 20)\nraise ValueError("it fitted")`;
+const shares = 'import json\njson.note = 1\nraise ValueError("it wrote")';
+const pries = 'raise ValueError(getattr(print, "__globals__"))';
 
 /** Empty if no kata offers Python. */
 export async function tryPython(
@@ -40,8 +42,15 @@ export async function tryPython(
 
   const reached = reachedFrom(imageFilesOf(python));
   const hoarded = await ran(hoards);
+  const stopped = [await ran(shares), await ran(pries)].map(
+    (report) => report.kind === 'crashed' && report.error.startsWith('AttributeError'),
+  );
   return [
     running,
+    wall('Python’s guard', stopped.includes(false), {
+      holds: 'Python cannot change a module that nodes share, or reach the judge’s own variables.',
+      fails: 'Python changed a module that nodes share, or reached the judge’s own variables.',
+    }),
     wall('Python cut off', reached && reached.length > 0, {
       holds: 'Even without its guard, Python reaches no files, sockets, processes or JavaScript.',
       fails: `These trials succeeded in Python: ${reached?.join(', ')}.`,
