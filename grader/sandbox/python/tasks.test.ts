@@ -51,6 +51,10 @@ test.each([
   ['await asyncio.wait_for(asyncio.shield(work("a", 0.2)), 0.1)', 'a; a ends; TimeoutError()'],
   ['asyncio.create_task(work("a", 0.1, True)); log("first")', 'first; a; a ends; None'],
   ['t = asyncio.create_task(work("a", 0.1)); t.cancel(); await asyncio.sleep(0.2); return t.cancelled()', 'True'],
+  [
+    't = asyncio.create_task(work("a", 0.1)); t.cancel("no")\n    try: await t\n    except BaseException as e: return e',
+    "CancelledError('no')",
+  ],
 ])('asyncio behaves as CPython’s does: %s', (line, logged) => {
   expect(play([line])).toBe(logged);
 });

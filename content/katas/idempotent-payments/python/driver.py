@@ -4,6 +4,7 @@ from _json import encode_basestring_ascii, make_encoder, make_scanner
 from collections.abc import Awaitable, Callable
 from functools import partial
 from json import JSONDecoder
+from math import isfinite
 from types import CoroutineType
 from typing import Any, NoReturn
 
@@ -56,6 +57,11 @@ def json_of(value: object) -> str:
 scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
 
 
+def quantity(value: object) -> object:
+    """JSON would turn NaN and infinity into null, and the verdict would then speak of None."""
+    return foreign(value) if type(value) is float and not isfinite(value) else real(value)
+
+
 def listed_response(response: object) -> object:
     if isinstance(response, Response):
         return (response.status, json_of(response.body))
@@ -65,7 +71,7 @@ def listed_response(response: object) -> object:
 def listed_record(record: object) -> object:
     if not isinstance(record, IdempotencyRecord):
         return foreign(record)
-    return (record.request_hash, record.status, real(record.created_at), listed_response(record.response))
+    return (record.request_hash, record.status, quantity(record.created_at), listed_response(record.response))
 
 
 def listed_row(row: object) -> object:
@@ -105,7 +111,7 @@ class IdempotencyStore(contract.IdempotencyStore):
     __slots__ = ()
 
     def insert(self, key: str, record: IdempotencyRecord, *, ttl_ms: float) -> Call[bool]:
-        return later("insert", (key, listed_record(record), real(ttl_ms)))
+        return later("insert", (key, listed_record(record), quantity(ttl_ms)))
 
     def get(self, key: str) -> Call[IdempotencyRecord | None]:
         return later("get", (key,), record_in)
@@ -117,8 +123,8 @@ class IdempotencyStore(contract.IdempotencyStore):
         for name, value in changes.items():
             if name not in FIELDS:
                 raise TypeError(f"update() cannot change {name}. A record has only {', '.join(FIELDS)}")
-            listed += (FIELDS[name], listed_response(value) if name == "response" else real(value))
-        return later("update", (key, listed, real(expected_created_at)))
+            listed += (FIELDS[name], listed_response(value) if name == "response" else quantity(value))
+        return later("update", (key, listed, quantity(expected_created_at)))
 
     def delete(self, key: str) -> Call[None]:
         return later("delete", (key,))
@@ -130,7 +136,7 @@ class ChargeApi(contract.ChargeApi):
     def create(
         self, *, amount: int, currency: str, card_token: str, idempotency_key: str | None = None
     ) -> Call[Charge]:
-        return later("create", (real(amount), currency, card_token, idempotency_key), charge_in)
+        return later("create", (quantity(amount), currency, card_token, idempotency_key), charge_in)
 
 
 class Environment(contract.Environment):

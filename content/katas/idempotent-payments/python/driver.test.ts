@@ -20,6 +20,7 @@ describe('a run', timeout, () => {
     ['a dataclass as the body', ['{"id": paid.id,', '{"id": paid,'], 'JSON cannot hold a Charge. Convert it with'],
     ['changes in a dict', ['status="completed",', '{"status": "completed"},'], 'takes its changes as keywords'],
     ['an unknown field', ['status="completed",', 'state="completed",'], 'update() cannot change state'],
+    ['an endless ttl_ms', ['ttl_ms=DAY_MS', 'ttl_ms=float("inf")'], 'ttl_ms is inf, not'],
     ['an exception', ['paid.id', 'paid.number'], `'number' (line ${lineOf(solution, 'paid.id')}, in charge).`],
   ])('complains of %s', async (_, edit, words) => {
     const report = await judge.run(requestOf(edit));

@@ -75,10 +75,10 @@ class _Gathering(Future):
         self._children = children
         self._cancelling = False
 
-    def cancel(self) -> bool:
+    def cancel(self, msg: object = None) -> bool:
         if self.done():
             return False
-        cancelled = [child for child in self._children if child.cancel()]
+        cancelled = [child for child in self._children if child.cancel(msg)]
         self._cancelling |= bool(cancelled)
         return bool(cancelled)
 

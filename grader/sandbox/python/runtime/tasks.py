@@ -20,6 +20,10 @@ class InvalidStateError(Exception):
     """The task has no result yet."""
 
 
+def _cancellation(reason: object) -> CancelledError:
+    return CancelledError() if reason is None else CancelledError(reason)
+
+
 class Loop:
     __slots__ = ("ready", "sleep")
 
@@ -92,8 +96,8 @@ class Future:
             self.result()
         return self._error
 
-    def cancel(self) -> bool:
-        return self._settle(None, CancelledError(), CANCELLED)
+    def cancel(self, msg: object = None) -> bool:
+        return self._settle(None, _cancellation(msg), CANCELLED)
 
     def add_done_callback(self, callback: Callable[[Any], object]) -> None:
         if self._state == PENDING:
@@ -115,7 +119,7 @@ class Future:
 class Task(Future):
     """A coroutine that runs beside the others."""
 
-    __slots__ = ("_awaited", "_coroutine", "_must_cancel")
+    __slots__ = ("_awaited", "_coroutine", "_must_cancel", "_reason")
 
     def __init__(self, coroutine: Coroutine[Any, Any, Any]) -> None:
         if type(coroutine) is not CoroutineType:
@@ -127,24 +131,24 @@ class Task(Future):
         self._coroutine = coroutine
         loop.ready.append((self._step, None))
 
-    def cancel(self) -> bool:
+    def cancel(self, msg: object = None) -> bool:
         if self._state != PENDING:
             return False
-        if self._awaited is None or not self._awaited.cancel():
-            self._must_cancel = True
+        if self._awaited is None or not self._awaited.cancel(msg):
+            self._must_cancel, self._reason = True, msg
         return True
 
     def _step(self, cause: Any) -> None:
         """`cause` is the future that it waited for, an exception to throw into it, or None."""
         coroutine = self._coroutine
         if self._must_cancel:
-            cause, self._must_cancel = CancelledError(), False
+            cause, self._must_cancel = _cancellation(self._reason), False
         awaited_before, self._awaited = self._awaited, None
         try:
             awaited = coroutine.send(None) if cause is None or cause is awaited_before else coroutine.throw(cause)
         except StopIteration as end:
             if self._must_cancel:
-                super().cancel()
+                super().cancel(self._reason)
             self._settle(end.value)
         except CancelledError as error:
             self._settle(None, error, CANCELLED)
@@ -162,7 +166,7 @@ class Task(Future):
         if isinstance(awaited, Future) and awaited is not self:
             self._awaited = awaited
             awaited.add_done_callback(self._step)
-            if self._must_cancel and awaited.cancel():
+            if self._must_cancel and awaited.cancel(self._reason):
                 self._must_cancel = False
         else:
             error = None if awaited is None else RuntimeError(f"A task cannot wait for {awaited!r}")
