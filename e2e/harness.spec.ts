@@ -34,5 +34,6 @@ test('a browser that the tests use again keeps nothing of its last use', async (
 
 test('pages share a nonce, except in the full tests', async ({ request }) => {
   const policy = async () => (await request.get('/sign-in')).headers()['content-security-policy'];
-  expect((await policy()) === (await policy())).toBe(!isFull);
+  const [first, second] = [await policy(), await policy()];
+  expect(first === second).toBe(!isFull);
 });

@@ -15,7 +15,7 @@ import { after, kata, started, startedAt, submitted } from '../../app/_server/te
 import { internalErrorVerdict } from '../../contract/internal-error.ts';
 import { judgingQueue } from '../../contract/queue.ts';
 import type { Verdict } from '../../contract/verdict.ts';
-import { type Judge } from '../../grader/judge.ts';
+import type { Judge } from '../../grader/judge.ts';
 import { addPass } from './add-pass.ts';
 import { someoneWaits } from './judge-again.ts';
 import { findGains } from './regrade.ts';
