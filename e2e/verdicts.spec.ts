@@ -42,7 +42,9 @@ const rejected = {
 test('whatever a solution uses up, it is told of what and how much it may use, and the next one is judged as ever', async ({
   workbench,
 }) => {
-  for (const [title, { source, heading, says }] of Object.entries(exhausted))
+  // The judge's tests try the time limit, and app/_ui/verdict/words.test.ts its words.
+  const cases = sample(Object.entries(exhausted), ['a list that only grows used too much memory'], ([title]) => title);
+  for (const [title, { source, heading, says }] of cases)
     await test.step(title, async () => {
       const verdict = await workbench.judge(source, 'exhausted');
       await expect(verdict.getByRole('heading', { level: 2 })).toHaveText(heading);
