@@ -120,6 +120,8 @@ export class Workbench {
 
   async choose(language: Language): Promise<void> {
     await this.editor.getByRole('combobox', { name: 'Language' }).selectOption(language);
+    // The editor takes no keys until the language has arrived.
+    await expect(this.editor.getByText(/^Loading \w+…$/)).toBeHidden();
   }
 
   async expectCaret(line: number, column: number): Promise<void> {
