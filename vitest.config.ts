@@ -48,6 +48,8 @@ export default defineConfig({
   test: {
     // By default vitest leaves one core free, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
+    // A shared server would remember which modules Node loads itself, and the unit tests could no longer mock those.
+    sharedViteServer: false,
     // Projects start in the order of their names. The short unit tests come last, so no core waits long for the other.
     projects: [
       { test: { ...judging, name: 'content', include: [content], exclude: ignored } },
