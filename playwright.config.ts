@@ -24,8 +24,11 @@ const thriftyFlags = [
   '--process-per-site',
   '--renderer-process-limit=1',
   '--disable-site-isolation-trials',
+  // Fewer processes pass fewer messages.
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
   // No optimising compiler, and fewer garbage collections.
-  '--js-flags=--max-opt=1 --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256',
+  '--js-flags=--max-opt=1 --no-concurrent-sparkplug --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256',
 ];
 
 export default defineConfig({
